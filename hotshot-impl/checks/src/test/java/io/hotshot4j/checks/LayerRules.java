@@ -101,7 +101,7 @@ final class LayerRules {
   static ArchRule nettyStaysInTheTransports(String root) {
     return noClasses()
         .that()
-        .resideOutsideOfPackage(root + ".transport.cdn.internal..")
+        .resideOutsideOfPackage(root + ".transport.cdn..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")

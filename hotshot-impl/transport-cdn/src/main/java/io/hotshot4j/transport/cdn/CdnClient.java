@@ -1,25 +1,16 @@
 package io.hotshot4j.transport.cdn;
 
-import io.hotshot4j.api.Timing;
-import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.TransportException;
-import io.hotshot4j.transport.cdn.internal.ClientEvents;
-import io.hotshot4j.transport.cdn.internal.ClientSettings;
-import io.hotshot4j.transport.cdn.internal.LinkSettings;
-import io.hotshot4j.transport.cdn.internal.RelayClient;
-import java.util.concurrent.CompletableFuture;
+import java.net.InetAddress;
 import java.util.concurrent.CompletionStage;
 
 /** A node's side of the CDN: gets the network's configuration, then moves frames. */
 public final class CdnClient implements AutoCloseable {
   private final RelayClient relay;
-  private final CompletableFuture<NetworkConfig> network;
 
-  private CdnClient(RelayClient relay, CompletableFuture<NetworkConfig> network) {
+  private CdnClient(RelayClient relay) {
     this.relay = relay;
-    this.network = network;
   }
 
   /**
@@ -27,28 +18,7 @@ public final class CdnClient implements AutoCloseable {
    * until the server is there. Reconnects in the same way.
    */
   public static CdnClient create(CdnClientOptions options, CdnClientListener listener) {
-    CompletableFuture<NetworkConfig> network = new CompletableFuture<>();
-    CdnTimeouts timeouts = options.timeouts();
-    CdnQueues queues = options.queues();
-    ClientSettings settings =
-        new ClientSettings(
-            options.address().host(),
-            options.address().port(),
-            options.signer(),
-            options.chainId(),
-            options.genesis(),
-            options.hasRun(),
-            new LinkSettings(
-                timeouts.handshake(),
-                timeouts.heartbeat(),
-                timeouts.idle(),
-                queues.controlBytes(),
-                queues.bulkBytes()),
-            options.memberData());
-    PublicKey key = options.signer().publicKey();
-    RelayClient relay =
-        RelayClient.start(settings, new Events(options.address(), key, listener, network));
-    return new CdnClient(relay, network);
+    return new CdnClient(RelayClient.start(options, listener, InetAddress::getAllByName));
   }
 
   /**
@@ -56,7 +26,7 @@ public final class CdnClient implements AutoCloseable {
    * this node for good, and with a {@link TransportException} if the client is closed before.
    */
   public CompletionStage<NetworkConfig> network() {
-    return network.minimalCompletionStage();
+    return relay.network();
   }
 
   /**
@@ -71,46 +41,5 @@ public final class CdnClient implements AutoCloseable {
   @Override
   public void close() {
     relay.close();
-    network.completeExceptionally(
-        new TransportException("the CDN client was closed before the network started"));
-  }
-
-  private record Events(
-      CdnAddress server,
-      PublicKey key,
-      CdnClientListener listener,
-      CompletableFuture<NetworkConfig> network)
-      implements ClientEvents {
-    @Override
-    public void onConnected() {
-      listener.onConnected(server);
-    }
-
-    @Override
-    public void onDisconnected(String reason) {
-      listener.onDisconnected(reason);
-    }
-
-    @Override
-    public void onProgress(int connected, int expected) {
-      listener.onProgress(connected, expected);
-    }
-
-    @Override
-    public void onNotice(String text) {
-      listener.onNotice(text);
-    }
-
-    @Override
-    public void onStart(Genesis genesis, Timing timing, boolean founding) {
-      network.complete(
-          new NetworkConfig(genesis, timing, founding, genesis.committee().indexOf(key)));
-    }
-
-    @Override
-    public void onRefused(String reason) {
-      listener.onNotice("refused: " + reason);
-      network.completeExceptionally(new CdnRefusedException(reason));
-    }
   }
 }

@@ -3,7 +3,6 @@ package io.hotshot4j.transport.cdn;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.transport.cdn.internal.Wire;
 import java.util.Optional;
 
 /**

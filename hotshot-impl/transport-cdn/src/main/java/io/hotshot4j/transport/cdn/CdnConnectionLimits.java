@@ -40,6 +40,16 @@ public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
     return new CdnConnectionLimits(2 * nodes + handshakes + DEFAULT_OTHERS, perAddress, handshakes);
   }
 
+  /** Handshakes at a time from one address. */
+  int handshakesPerAddress() {
+    return handshakes / 8;
+  }
+
+  /** Clients that are no members of a network with so many. */
+  int observers(int members) {
+    return (total - handshakes) / 2 - members;
+  }
+
   void checkFor(int nodes) {
     if (total <= handshakes + 2 * nodes) {
       throw new IllegalArgumentException(

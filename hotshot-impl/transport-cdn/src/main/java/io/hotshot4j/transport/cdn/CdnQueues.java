@@ -13,6 +13,10 @@ public record CdnQueues(int controlBytes, int bulkBytes) {
     check("bulk queue", bulkBytes, 8 << 20);
   }
 
+  int bytes(Lane lane) {
+    return lane == Lane.CONTROL ? controlBytes : bulkBytes;
+  }
+
   private static void check(String what, int value, int least) {
     if (value < least || value > 1 << 30) {
       throw new IllegalArgumentException(

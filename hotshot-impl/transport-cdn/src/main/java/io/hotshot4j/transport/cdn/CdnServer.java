@@ -2,11 +2,6 @@ package io.hotshot4j.transport.cdn;
 
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.transport.cdn.internal.AdmissionLimits;
-import io.hotshot4j.transport.cdn.internal.LinkSettings;
-import io.hotshot4j.transport.cdn.internal.RelayServer;
-import io.hotshot4j.transport.cdn.internal.ServerSettings;
-import io.hotshot4j.transport.cdn.internal.ServerSnapshot;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 
@@ -32,32 +27,8 @@ public final class CdnServer implements AutoCloseable {
    * @throws IOException if the port cannot be had; the message says which and why
    */
   public static CdnServer start(CdnServerOptions options, Verifier verifier) throws IOException {
-    CdnTimeouts timeouts = options.timeouts();
-    CdnQueues queues = options.queues();
-    CdnConnectionLimits connections = options.connections();
-    return new CdnServer(
-        RelayServer.start(
-            new ServerSettings(
-                options.address(),
-                options.port(),
-                options.nodes(),
-                options.startDelay(),
-                options.timing(),
-                options.maxTransactions(),
-                options.availability(),
-                options.genesis(),
-                verifier,
-                new LinkSettings(
-                    timeouts.handshake(),
-                    timeouts.heartbeat(),
-                    timeouts.idle(),
-                    queues.controlBytes(),
-                    queues.bulkBytes()),
-                new AdmissionLimits(
-                    connections.total(), connections.perAddress(), connections.handshakes()),
-                FRAME_BYTES + options.nodes() * FRAME_BYTES_PER_MEMBER,
-                options.threads(),
-                options.application()::of)));
+    long frameBytes = FRAME_BYTES + options.nodes() * FRAME_BYTES_PER_MEMBER;
+    return new CdnServer(RelayServer.start(options, verifier, frameBytes));
   }
 
   /** The port it listens on. */
@@ -67,24 +38,12 @@ public final class CdnServer implements AutoCloseable {
 
   /** How it is doing now. */
   public CdnServerStatus status() {
-    ServerSnapshot now = relay.snapshot();
-    return new CdnServerStatus(
-        now.connections(),
-        now.connected(),
-        now.expected(),
-        now.observers(),
-        now.started(),
-        now.genesis(),
-        now.relayedFrames(),
-        now.relayedBytes(),
-        now.droppedFrames(),
-        now.refusedConnections(),
-        now.slowClients());
+    return relay.status();
   }
 
   /** Completes at the start signal, with the genesis of the network. */
   public CompletionStage<Genesis> started() {
-    return relay.startSignal();
+    return relay.hub().startSignal().minimalCompletionStage();
   }
 
   /** Says goodbye to the clients; returns when the port is free and every thread has ended. */

@@ -1,0 +1,309 @@
+package io.hotshot4j.transport.cdn;
+
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.TransportException;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.EventLoop;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's connection to the relay, for as long as the node lives: connects, registers, reconnects.
+ * All state belongs to one event loop.
+ */
+final class RelayClient implements AutoCloseable {
+  private static final long OVERLOAD_PAUSE_MILLIS = 10;
+
+  // Frames are handed to the engine, so each is a heap array of its own.
+  private static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
+
+  private final CdnClientOptions options;
+  private final CdnClientListener listener;
+  private final Loops loops;
+  private final EventLoop loop;
+  private final Dialer dialer;
+  private final RelayTransport transport;
+  private final Hash instance = Nonces.next();
+  private final CompletableFuture<NetworkConfig> network = new CompletableFuture<>();
+  private final Owner owner = new Owner();
+  private volatile boolean closed;
+
+  // Touched by the event loop only.
+  private final Backoff backoff = Backoff.ofConnections();
+  private final Backoff bulkBackoff = Backoff.ofConnections();
+
+  /**
+   * To a server of the first release the newest connection of a key counts: two processes that both
+   * came back at once would push each other out for ever. So the changes become rare.
+   */
+  private final Backoff replacedBackoff = new Backoff(5_000, 300_000);
+
+  private Optional<Genesis> genesis;
+  private boolean hasRun;
+  private boolean started;
+  private boolean registered;
+  private long session;
+  private @Nullable ClientLink control;
+  private @Nullable ClientLink bulk;
+  private String lastNotice = "";
+
+  private RelayClient(
+      CdnClientOptions options, CdnClientListener listener, Dialer.Resolver resolver) {
+    this.options = options;
+    this.listener = listener;
+    this.genesis = options.genesis();
+    this.hasRun = options.hasRun();
+    this.loops = new Loops(1, "hotshot-cdn-client");
+    this.loop = loops.next();
+    this.dialer = new Dialer(loop, resolver, options.address().host(), options.address().port());
+    this.transport = new RelayTransport(this, options.signer().publicKey().toPeerId());
+  }
+
+  /** Begins to connect in the background. */
+  static RelayClient start(
+      CdnClientOptions options, CdnClientListener listener, Dialer.Resolver resolver) {
+    RelayClient client = new RelayClient(options, listener, resolver);
+    client.loop.execute(client::connect);
+    return client;
+  }
+
+  /** Completes at the start signal. */
+  CompletionStage<NetworkConfig> network() {
+    return network.minimalCompletionStage();
+  }
+
+  /** The transport over this client; closing either closes both. */
+  Transport transport() {
+    return transport;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    transport.end();
+    loops.stop();
+    network.completeExceptionally(
+        new TransportException("the CDN client was closed before the network started"));
+  }
+
+  /** The transport has started. */
+  void subscribe() {
+    try {
+      loop.execute(this::sendSubscription);
+    } catch (RejectedExecutionException e) {
+      transport.end();
+    }
+  }
+
+  private void sendSubscription() {
+    if (control != null && registered && transport.wantsFrames()) {
+      control.send(Wire.SUBSCRIBE, transport.subscription().encoded());
+    }
+  }
+
+  private void connect() {
+    if (!closed) {
+      dialer.dial(
+          channel -> handlers(channel, Lane.CONTROL, 0), failure -> retry(failure, backoff));
+    }
+  }
+
+  private void connectBulk(long forSession) {
+    ClientLink first = control;
+    if (!closed && first != null && registered && session == forSession && bulk == null) {
+      // Not by name: the session is at that address only, and votes would wait for the resolver.
+      dialer.dial(
+          first.address(),
+          channel -> handlers(channel, Lane.BULK, forSession),
+          failure -> later(bulkBackoff, () -> connectBulk(forSession)));
+    }
+  }
+
+  private List<ChannelHandler> handlers(Channel channel, Lane lane, long forSession) {
+    FrameDecoder decoder = new FrameDecoder(HEAP, Integer.MAX_VALUE, System::nanoTime);
+    CdnTimeouts timeouts = options.timeouts();
+    return List.of(
+        new Heartbeat(timeouts.heartbeat(), timeouts.idle()),
+        decoder,
+        new ClientLink(owner, options, lane, forSession, channel, decoder));
+  }
+
+  private void retry(String why, Backoff wait) {
+    if (!closed && !why.equals(lastNotice)) {
+      lastNotice = why;
+      transport.problem(Optional.of(why));
+      listener.onNotice(why);
+    }
+    later(wait, this::connect);
+  }
+
+  private void later(Backoff wait, Runnable task) {
+    if (!closed) {
+      loop.schedule(task, wait.nextMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private final class Owner implements ClientLink.Owner {
+    @Override
+    public void onAccepted(ClientLink link, long given) {
+      if (link.lane() == Lane.CONTROL) {
+        control = link;
+        session = given;
+        if (!options.memberData().isEmpty()) {
+          link.send(Wire.PING, options.memberData());
+        }
+        Messages.Register register = new Messages.Register(instance, hasRun, genesis);
+        link.send(Wire.REGISTER, register.encoded());
+      } else {
+        bulk = link;
+        bulkBackoff.reset();
+        transport.connected(Lane.BULK, link.queue());
+      }
+    }
+
+    @Override
+    public int longestFrame() {
+      return Wire.limitAfter(transport.maxFrameLength());
+    }
+
+    @Override
+    public void onFrame(ClientLink link, int type, ByteBuf frame) throws DecodeException {
+      if (closed) {
+        return;
+      }
+      if (type == Wire.DIRECT || type == Wire.BROADCAST) {
+        deliver(link, frame);
+      } else if (link == control) {
+        onControl(link, type, frame);
+      } else {
+        throw new DecodeException("frame of type " + type + " on a bulk connection");
+      }
+    }
+
+    @Override
+    public void onClosed(ClientLink link, Refusal reason) {
+      if (closed) {
+        return;
+      }
+      if (link.lane() == Lane.BULK) {
+        bulkLost(link);
+      } else {
+        controlLost(reason);
+      }
+    }
+  }
+
+  private void deliver(ClientLink link, ByteBuf frame) throws DecodeException {
+    RelayHeader header = RelayHeader.of(frame, transport.maxFrameLength());
+    Admission admission = transport.deliver(frame, header);
+    if (admission == Admission.OVERLOADED && link.lane() == Lane.BULK) {
+      link.pauseReading(OVERLOAD_PAUSE_MILLIS);
+    }
+  }
+
+  private void onControl(ClientLink link, int type, ByteBuf frame) throws DecodeException {
+    switch (type) {
+      case Wire.PROGRESS -> onProgress(link, Messages.Progress.decode(Wire.body(frame)));
+      case Wire.START -> onStart(link, Messages.Start.decode(Wire.body(frame)));
+      case Wire.PEERS -> transport.notePeers(Messages.Peers.decode(Wire.body(frame)).present());
+      case Wire.PEER -> {
+        Messages.Peer peer = Messages.Peer.decode(Wire.body(frame));
+        transport.notePeer(peer.peer(), peer.present());
+      }
+      default -> throw new DecodeException("unknown frame type " + type);
+    }
+  }
+
+  private void onProgress(ClientLink link, Messages.Progress progress) {
+    if (!registered) {
+      registered = true;
+      backoff.reset();
+      lastNotice = "";
+      transport.connected(Lane.CONTROL, link.queue());
+      transport.problem(Optional.empty());
+      connectBulk(session);
+      sendSubscription();
+      listener.onConnected(options.address());
+    }
+    if (!started) {
+      listener.onProgress(progress.connected(), progress.expected());
+    }
+  }
+
+  private void onStart(ClientLink link, Messages.Start start) {
+    Genesis offered = start.genesis();
+    if (offered.chainId() != options.chainId()) {
+      link.close(
+          new Refusal(
+              CloseReason.CHAIN_ID,
+              "this node has chain id "
+                  + options.chainId()
+                  + ", but the network's chain id is "
+                  + offered.chainId()));
+    } else if (genesis.isPresent() && !genesis.get().hash().equals(offered.hash())) {
+      link.close(
+          new Refusal(
+              CloseReason.GENESIS,
+              "this node belongs to the network "
+                  + genesis.get().hash()
+                  + ", but the CDN server serves "
+                  + offered.hash()));
+    } else if (!started) {
+      started = true;
+      genesis = Optional.of(offered);
+      transport.maxPayload(Wire.maxPayload(offered));
+      hasRun = true;
+      OptionalInt index = offered.committee().indexOf(options.signer().publicKey());
+      network.complete(new NetworkConfig(offered, start.timing(), start.founding(), index));
+    }
+  }
+
+  private void bulkLost(ClientLink link) {
+    if (bulk == link) {
+      bulk = null;
+      transport.disconnected(Lane.BULK);
+    }
+    long lost = session;
+    if (registered) {
+      later(bulkBackoff, () -> connectBulk(lost));
+    }
+  }
+
+  private void controlLost(Refusal reason) {
+    boolean wasRegistered = registered;
+    control = null;
+    registered = false;
+    if (bulk != null) {
+      bulk.close(reason);
+    }
+    transport.problem(Optional.of(reason.text()));
+    transport.disconnected(Lane.CONTROL);
+    if (wasRegistered) {
+      listener.onDisconnected(reason.text());
+    }
+    if (!started && reason.reason().retryUseless()) {
+      listener.onNotice("refused: " + reason.text());
+      network.completeExceptionally(new CdnRefusedException(reason.text()));
+    } else {
+      retry(reason.text(), reason.reason() == CloseReason.REPLACED ? replacedBackoff : backoff);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "client of the relay at " + options.address().host() + ":" + options.address().port();
+  }
+}

@@ -1,0 +1,114 @@
+package io.hotshot4j.transport.cdn;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import java.nio.ByteBuffer;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way out of a client on one connection, for any thread. What waits stays on the heap, where it
+ * is shared with the engine: only what the socket takes soon is copied to direct memory, in pieces
+ * of a size that is pooled. Many small frames share a piece, and cost one wake-up of the event loop
+ * and one flush.
+ */
+final class SendQueue {
+  /** The channel takes frames until so much is ahead of the socket, one frame more at most. */
+  static final int AHEAD_BYTES = 512 << 10;
+
+  private static final int PIECE_BYTES = 64 << 10;
+
+  private record Outgoing(int type, byte[] target, ByteBuffer payload) {}
+
+  private final Channel channel;
+  private final byte[] self;
+  private final int limit;
+  private final Queue<Outgoing> queue = new ConcurrentLinkedQueue<>();
+  private final AtomicLong queuedBytes = new AtomicLong();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
+  private @Nullable ByteBuf piece; // Touched by the event loop only.
+
+  /** With the most bytes that wait. */
+  SendQueue(Channel channel, byte[] self, int limit) {
+    this.channel = channel;
+    this.self = self;
+    this.limit = limit;
+  }
+
+  /** Takes a frame, or not for want of room. */
+  boolean offer(int type, byte[] target, ByteBuffer payload) {
+    int size = RelayHeader.frameLength(self, target, payload.remaining());
+    if (queuedBytes.addAndGet(size) > limit) {
+      queuedBytes.addAndGet(-size);
+      return false;
+    }
+    queue.add(new Outgoing(type, target, payload.duplicate()));
+    if (!scheduled.getAndSet(true)) {
+      try {
+        channel.eventLoop().execute(this::drain);
+      } catch (RejectedExecutionException e) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** What waits here and in front of the socket. */
+  long unsentBytes() {
+    long ahead = channel.config().getWriteBufferHighWaterMark() - channel.bytesBeforeUnwritable();
+    return queuedBytes.get() + Math.max(0, ahead);
+  }
+
+  /** Writes what the channel takes now; to be called again when it takes more. Event loop only. */
+  void drain() {
+    scheduled.set(false);
+    while (channel.isWritable()) {
+      Outgoing next = queue.poll();
+      if (next == null) {
+        break;
+      }
+      write(next);
+    }
+    endPiece();
+    channel.flush();
+  }
+
+  /** A frame is written in one go: whatever else is sent on the channel comes before or after. */
+  private void write(Outgoing frame) {
+    ByteBuffer payload = frame.payload();
+    ByteBuf head = pieceWith(RelayHeader.MAX_BYTES);
+    RelayHeader.write(head, frame.type(), self, frame.target(), payload.remaining());
+    queuedBytes.addAndGet(-RelayHeader.frameLength(self, frame.target(), 0));
+    while (payload.hasRemaining()) {
+      ByteBuf next = pieceWith(1);
+      int length = Math.min(next.writableBytes(), payload.remaining());
+      next.writeBytes(payload.slice(payload.position(), length));
+      payload.position(payload.position() + length);
+      queuedBytes.addAndGet(-length);
+    }
+  }
+
+  /** The piece under way, or a new one that is no larger than what waits. */
+  private ByteBuf pieceWith(int bytes) {
+    ByteBuf current = piece;
+    if (current == null || current.writableBytes() < bytes) {
+      endPiece();
+      int size = (int) Math.min(PIECE_BYTES, Math.max(RelayHeader.MAX_BYTES, queuedBytes.get()));
+      current = channel.alloc().directBuffer(size, size);
+      piece = current;
+    }
+    return current;
+  }
+
+  private void endPiece() {
+    ByteBuf full = piece;
+    piece = null;
+    if (full != null) {
+      channel.write(full, channel.voidPromise());
+    }
+  }
+}
