@@ -29,19 +29,6 @@ class OriginalScenariosTest {
         .sum();
   }
 
-  private static void assertSameChain(Cluster cluster) {
-    List<Block> longest = List.of();
-    for (Cluster.Node node : cluster.nodes) {
-      List<Block> chain = node.decided.stream().map(Effect.Decided::block).toList();
-      int common = Math.min(chain.size(), longest.size());
-      assertEquals(longest.subList(0, common), chain.subList(0, common));
-      for (int i = 0; i < chain.size(); i++) {
-        assertEquals(i + 1, chain.get(i).height().value(), "J-6: no height is left out");
-      }
-      longest = chain.size() > longest.size() ? chain : longest;
-    }
-  }
-
   /** One transaction after the other, from living nodes in turn, each decided by all of them. */
   private static void decide(Cluster cluster, int count) {
     int before = transactions(alive(cluster).get(0));
@@ -54,7 +41,7 @@ class OriginalScenariosTest {
           () -> alive(cluster).stream().allMatch(each -> transactions(each) >= expected),
           600_000);
     }
-    assertSameChain(cluster);
+    new Spoken(cluster).assertSameChain();
   }
 
   private static Cluster started(int members) {
@@ -132,7 +119,7 @@ class OriginalScenariosTest {
     for (Cluster.Node node : cluster.nodes) {
       assertEquals(heights[node.index], node.height(), "node " + node.index);
     }
-    assertSameChain(cluster);
+    new Spoken(cluster).assertSameChain();
     restart(cluster, 10);
     decide(cluster, 5);
   }

@@ -5,11 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.Timing;
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.Vote;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -27,19 +25,6 @@ class ReplicaTest {
         .sum();
   }
 
-  private static void assertSameChain(Cluster cluster) {
-    List<Block> longest = List.of();
-    for (Cluster.Node node : cluster.nodes) {
-      List<Block> chain = node.decided.stream().map(Effect.Decided::block).toList();
-      int common = Math.min(chain.size(), longest.size());
-      assertEquals(longest.subList(0, common), chain.subList(0, common));
-      longest = chain.size() > longest.size() ? chain : longest;
-      for (int i = 0; i < chain.size(); i++) {
-        assertEquals(i + 1, chain.get(i).height().value());
-      }
-    }
-  }
-
   /** P-4. */
   @Test
   void aLoneTransactionIsFinalEverywhereAfterTwoViews() {
@@ -48,7 +33,7 @@ class ReplicaTest {
     cluster.run(50);
     cluster.node(2).submit("hello");
     cluster.runUntil("a decide at every node", () -> allDecided(cluster, 1), 20);
-    assertSameChain(cluster);
+    new Spoken(cluster).assertSameChain();
   }
 
   @Test
@@ -89,7 +74,7 @@ class ReplicaTest {
             .noneMatch(message -> message instanceof Vote vote && vote.leaf().equals(lost)));
     forgetful.losesPayloads = false;
     cluster.runUntil("a decide at every node", () -> allDecided(cluster, 1), 10_000);
-    assertSameChain(cluster);
+    new Spoken(cluster).assertSameChain();
   }
 
   @Test
@@ -129,7 +114,7 @@ class ReplicaTest {
               cluster.node(i % 3).submit("transaction " + i);
               cluster.runUntil("a decide", () -> allDecided(cluster, i + 1), 60);
             });
-    assertSameChain(cluster);
+    new Spoken(cluster).assertSameChain();
   }
 
   /** Each honest member is told that the next one is gone, and the fourth member says nothing. */
@@ -178,7 +163,7 @@ class ReplicaTest {
     cluster.run(500);
     assertTrue(
         cluster.node(1).sent.stream().anyMatch(io.hotshot4j.core.message.Vote.class::isInstance));
-    assertSameChain(cluster);
+    new Spoken(cluster).assertSameChain();
   }
 
   @Test
@@ -200,7 +185,7 @@ class ReplicaTest {
       int expected = round + 2;
       cluster.runUntil("a decide", () -> allDecided(cluster, expected), 10_000);
     }
-    assertSameChain(cluster);
+    new Spoken(cluster).assertSameChain();
   }
 
   @Test
@@ -217,7 +202,7 @@ class ReplicaTest {
     assertTrue(cluster.node(0).height() <= height + 1);
     cluster.lost = (from, to) -> false;
     cluster.runUntil("a decide, at the observer too", () -> allDecided(cluster, 1), 20_000);
-    assertSameChain(cluster);
+    new Spoken(cluster).assertSameChain();
   }
 
   @Test

@@ -79,6 +79,9 @@ final class Spoken {
       for (int i = 0; i < Math.min(longest.size(), node.decided.size()); i++) {
         assertEquals(longest.get(i).block(), node.decided.get(i).block());
       }
+      for (int i = 0; i < node.decided.size(); i++) {
+        assertEquals(i + 1, node.decided.get(i).block().height().value(), "no height is left out");
+      }
       longest = node.decided.size() > longest.size() ? node.decided : longest;
     }
   }

@@ -11,8 +11,8 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
+import io.hotshot4j.runtime.internal.apply.BlockRepair;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
-import io.hotshot4j.runtime.internal.apply.Mender;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.lane.Stages;
@@ -29,8 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,17 +42,15 @@ final class Decisions {
 
   private static final long PRUNE_INTERVAL_BYTES = 4L << 20;
 
+  private final NodeContext node;
   private final ConsensusStorage storage;
   private final BlockLog log;
   private final PayloadMemory memory;
   private final Custody custody;
   private final ApplicationLane application;
   private final ApplyCursor cursor;
-  private final Mender mender;
-  private final Reports reports;
+  private final BlockRepair repair;
   private final Executor replicaThread;
-  private final Consumer<Throwable> onFailure;
-  private final LongConsumer decidedBytes;
   private final LongSupplier keptFrom;
   private final WriteBacklog backlog = new WriteBacklog();
 
@@ -65,42 +61,32 @@ final class Decisions {
   private final ArrayDeque<Effect.Decide> waiting = new ArrayDeque<>();
 
   /** Payloads of its blocks that others have given. */
-  private final Map<Hash, Payload> mended = new HashMap<>();
+  private final Map<Hash, Payload> repaired = new HashMap<>();
 
   private @Nullable UncheckedIOException misread;
 
   private long nextPrune;
   private long bytesSincePrune;
 
-  /**
-   * Of one node.
-   *
-   * @param decidedBytes told how long the payload of each decided block is
-   * @param keptFrom the lowest height that is kept
-   */
+  /** Prunes the log below the height that {@code keptFrom} gives. */
   Decisions(
-      ConsensusStorage storage,
+      NodeContext node,
       BlockLog log,
       PayloadMemory memory,
       ApplicationLane application,
       ApplyCursor cursor,
-      Mender mender,
-      Reports reports,
+      BlockRepair repair,
       Executor replicaThread,
-      Consumer<Throwable> onFailure,
-      LongConsumer decidedBytes,
       LongSupplier keptFrom) {
-    this.storage = storage;
+    this.node = node;
+    this.storage = node.components.storage();
     this.log = log;
     this.memory = memory;
     this.custody = memory.custody();
     this.application = application;
     this.cursor = cursor;
-    this.mender = mender;
-    this.reports = reports;
+    this.repair = repair;
     this.replicaThread = replicaThread;
-    this.onFailure = onFailure;
-    this.decidedBytes = decidedBytes;
     this.keptFrom = keptFrom;
   }
 
@@ -179,13 +165,13 @@ final class Decisions {
       for (Effect.Decided decided : waiting.element().blocks()) {
         FinalBlock block = read(decided);
         if (block.payload().isEmpty() && !custody.isDispersed()) {
-          mend(decided);
+          awaitRepair(decided);
           return;
         }
         blocks.add(block);
       }
       waiting.remove();
-      mended.clear();
+      repaired.clear();
       decide(blocks);
     }
   }
@@ -195,11 +181,11 @@ final class Decisions {
     return new FinalBlock(
         block,
         decided.proof(),
-        Optional.ofNullable(mended.get(block.commitment())).or(() -> payload(block)));
+        Optional.ofNullable(repaired.get(block.commitment())).or(() -> payload(block)));
   }
 
   /** A final block cannot be taken back, so what follows it waits until its payload has come. */
-  private void mend(Effect.Decided decided) {
+  private void awaitRepair(Effect.Decided decided) {
     Block block = decided.block();
     Effect.Decide first = waiting.element();
     Throwable why =
@@ -207,7 +193,7 @@ final class Decisions {
             ? misread
             : new IllegalStateException("No payload is held for the final " + block);
     Stages.then(
-        mender.get(
+        repair.get(
             block.height(), () -> Optional.of(read(decided)).filter(FinalBlock::isWhole), why),
         replicaThread,
         (found, failure) -> {
@@ -215,9 +201,9 @@ final class Decisions {
             return; // The chain has begun anew above it.
           }
           if (failure != null) {
-            onFailure.accept(failure);
+            node.onFailure.accept(failure);
           } else if (found != null) {
-            mended.put(block.commitment(), found.payload().orElseThrow());
+            repaired.put(block.commitment(), found.payload().orElseThrow());
             decideWaiting();
           }
         });
@@ -230,12 +216,10 @@ final class Decisions {
       records.add(
           new WriteBatch.DecidedRecord(
               block.height(), block.commitment(), ProofRecord.encode(each.proof())));
-      decidedBytes.accept(block.header().payloadLength());
+      node.strangers.onDecided(block.header().payloadLength());
     }
     Block last = blocks.get(blocks.size() - 1).block();
-    application.decided(
-        blocks.stream().map(FinalBlock::block).toList(),
-        blocks.stream().flatMap(block -> block.payload().stream()).toList());
+    application.decided(blocks);
     memory.prune(last.view());
     long length = blocks.stream().mapToLong(FinalBlock::length).sum();
     backlog.begin(length);
@@ -246,7 +230,7 @@ final class Decisions {
           backlog.end(length);
           log.onDurable(last);
           cursor.onDurable(blocks);
-          blocks.forEach(block -> reports.decided(block.block()));
+          blocks.forEach(block -> node.reports.decided(block.block()));
           prune(last, length);
         });
   }
@@ -261,7 +245,7 @@ final class Decisions {
     Block block = record.block();
     WriteBatch first = record.beginning();
     waiting.clear(); // All below is forgotten.
-    application.decided(List.of(block), List.of());
+    application.decided(List.of(new FinalBlock(block, record.proof(), Optional.empty())));
     memory.prune(block.view());
     onceDone(
         storage.beginAnew(first),
@@ -299,7 +283,7 @@ final class Decisions {
       return log.block(leaf);
     } catch (UncheckedIOException e) {
       misread = e;
-      reports.trouble("a block cannot be read: " + e.getMessage());
+      node.reports.trouble("a block cannot be read: " + e.getMessage());
       return Optional.empty();
     }
   }
@@ -320,7 +304,7 @@ final class Decisions {
         replicaThread,
         (done, failure) -> {
           if (failure != null) {
-            onFailure.accept(failure);
+            node.onFailure.accept(failure);
           } else {
             then.run();
           }

@@ -2,7 +2,6 @@ package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
@@ -18,9 +17,8 @@ import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.attest.AttestLane;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
-import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.runtime.internal.verify.Arrival;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -33,17 +31,13 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
   /** At first; twice as long each time, up to half a minute. */
   private static final long VALIDATE_AGAIN_NANOS = 1_000_000_000L;
 
-  private final Scheduling scheduling;
+  private final NodeContext node;
   private final ReplicaLoop loop;
-  private final Outbound outbound;
   private final PayloadMemory memory;
   private final ApplicationLane application;
   private final Decisions decisions;
   private final Forwarder forwarder;
   private final CertificateVerifier certificates;
-  private final Committee committee;
-  private final Reports reports;
-  private final Consumer<Throwable> onFailure;
   private final BiConsumer<View, Payload> disseminator;
   private Consumer<BlockHeight> seeker = decided -> {};
   private @Nullable AttestLane attestLane;
@@ -56,30 +50,22 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
   }
 
   EffectRunner(
-      Scheduling scheduling,
+      NodeContext node,
       ReplicaLoop loop,
-      Outbound outbound,
       PayloadMemory memory,
       ApplicationLane application,
       Decisions decisions,
       Forwarder forwarder,
       CertificateVerifier certificates,
-      Committee committee,
-      Reports reports,
-      BiConsumer<View, Payload> disseminator,
-      Consumer<Throwable> onFailure) {
-    this.scheduling = scheduling;
+      BiConsumer<View, Payload> disseminator) {
+    this.node = node;
     this.loop = loop;
-    this.outbound = outbound;
     this.memory = memory;
     this.application = application;
     this.decisions = decisions;
     this.forwarder = forwarder;
     this.certificates = certificates;
-    this.committee = committee;
-    this.reports = reports;
     this.disseminator = disseminator;
-    this.onFailure = onFailure;
   }
 
   /** Where attest effects go; a node that may not sign has none. */
@@ -94,26 +80,21 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
 
   /** Statements that are not sent yet. */
   int unsent() {
-    AttestLane lane = attestLane;
-    return lane == null ? 0 : lane.size();
+    return attestLane == null ? 0 : attestLane.size();
   }
 
   @Override
   public void onAttest(Effect.Attest effect) {
-    AttestLane lane = attestLane;
-    if (lane == null) {
-      throw new IllegalStateException("An observer was asked to sign " + effect.statement());
-    }
-    lane.attest(effect);
+    attestLane().attest(effect);
   }
 
   @Override
   public void onReturn(Effect.Return effect) {
-    AttestLane lane = attestLane;
-    if (lane == null) {
-      throw new IllegalStateException("An observer was asked to come back");
-    }
-    lane.comeBack(effect);
+    attestLane().comeBack(effect);
+  }
+
+  private AttestLane attestLane() {
+    return Objects.requireNonNull(attestLane, "An observer was asked to sign");
   }
 
   @Override
@@ -123,40 +104,39 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
 
   @Override
   public void attested(Recipients to, Message message) {
-    outbound.send(to, message);
+    node.outbound.send(to, message);
     loop.step(new Input.Attested(message));
   }
 
   @Override
   public void unsigned(Effect.Attest effect, Throwable cause) {
     View view = effect.statement().view();
-    reports.trouble("the signer failed in view " + view + ": " + cause);
+    node.reports.trouble("the signer failed in view " + view + ": " + cause);
     if (effect.statement() instanceof Unsigned.UnsignedReport) {
       return; // Whoever wants it asks again, and by then it says something else.
     }
     // Nothing else may be signed in its place, and without it the others may wait for ever.
     loop.timers()
         .set(
-            scheduling.nanoTime() + SIGN_AGAIN_NANOS,
+            node.scheduling.nanoTime() + SIGN_AGAIN_NANOS,
             () -> {
-              AttestLane lane = attestLane;
-              if (lane != null && !currentView.isAfter(view)) {
-                lane.signAgain(effect);
+              if (!currentView.isAfter(view)) {
+                attestLane().signAgain(effect);
               }
             });
   }
 
   @Override
   public void fatal(Throwable cause) {
-    onFailure.accept(cause);
+    node.onFailure.accept(cause);
   }
 
   @Override
   public void onSend(Effect.Send effect) {
     if (effect.message() instanceof RangeRequest) {
-      decisions.whenWritten(effect.to(), () -> outbound.send(effect.to(), effect.message()));
+      decisions.whenWritten(effect.to(), () -> node.outbound.send(effect.to(), effect.message()));
     } else {
-      outbound.send(effect.to(), effect.message());
+      node.outbound.send(effect.to(), effect.message());
     }
   }
 
@@ -182,9 +162,9 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
     ticket.deadline =
         loop.timers()
             .set(
-                scheduling.nanoTime() + effect.budgetNanos(),
+                node.scheduling.nanoTime() + effect.budgetNanos(),
                 () -> {
-                  reports.trouble("build of view " + effect.view() + " is late");
+                  node.reports.trouble("build of view " + effect.view() + " is late");
                   onBuilt(ticket, application.empty(effect));
                 });
     application.build(effect, built -> loop.execute(() -> onBuilt(ticket, built)));
@@ -219,7 +199,7 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
           }
         };
     Runnable failed =
-        () -> loop.execute(() -> loop.timers().set(scheduling.nanoTime() + againNanos, again));
+        () -> loop.execute(() -> loop.timers().set(node.scheduling.nanoTime() + againNanos, again));
     // Looked up now, because a decide may let go of it before the application gets to it.
     decisions
         .payload(effect.block())
@@ -230,7 +210,7 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
   }
 
   private void payloadLost(Block block) {
-    reports.trouble("the payload of " + block + " cannot be read and is asked for again");
+    node.reports.trouble("the payload of " + block + " cannot be read and is asked for again");
     loop.step(new Input.PayloadLost(block.commitment()));
   }
 
@@ -272,7 +252,7 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
 
   @Override
   public void onNextProposer(Effect.NextProposer effect) {
-    PublicKey leader = committee.member(effect.member()).key();
+    PublicKey leader = node.components.genesis().committee().member(effect.member()).key();
     forwarder.onNextProposer(effect.view(), leader.toPeerId());
   }
 
@@ -287,9 +267,9 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
       }
       currentView = entered.view();
     }
-    reports.trace(effect.event());
+    node.reports.trace(effect.event());
     if (effect.event() instanceof TraceEvent.Forgotten forgotten) {
-      onFailure.accept(Rollback.found(forgotten.what(), forgotten.view(), forgotten.known()));
+      node.onFailure.accept(Rollback.found(forgotten.what(), forgotten.view(), forgotten.known()));
     }
   }
 }

@@ -8,7 +8,6 @@ import io.hotshot4j.runtime.internal.net.Handovers;
 import io.hotshot4j.runtime.internal.net.Serving;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.verify.Arrivals;
-import io.hotshot4j.runtime.internal.verify.Rejections;
 import io.hotshot4j.runtime.internal.verify.RequestSink;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.Admission;
@@ -16,43 +15,35 @@ import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import java.nio.ByteBuffer;
 
-/** The door for frames: admission on transport threads. */
+/** Admits or refuses incoming frames, on transport threads. */
 final class Network implements InboundHandler {
+  private final NodeContext node;
   private final int maxFrameBytes;
-  private final Leap leap;
+  private final SnapshotSync snapshotSync;
   private final Arrivals arrivals;
-  private final Rejections rejections;
-  private final PeerTable peers;
   private final ReplicaLoop loop;
 
-  Network(
-      int maxFrameBytes,
-      Leap leap,
-      Arrivals arrivals,
-      Rejections rejections,
-      PeerTable peers,
-      ReplicaLoop loop) {
-    this.maxFrameBytes = maxFrameBytes;
-    this.leap = leap;
+  Network(NodeContext node, SnapshotSync snapshotSync, Arrivals arrivals, ReplicaLoop loop) {
+    this.node = node;
+    this.maxFrameBytes = node.codec.limits().frameBytes();
+    this.snapshotSync = snapshotSync;
     this.arrivals = arrivals;
-    this.rejections = rejections;
-    this.peers = peers;
     this.loop = loop;
   }
 
   @Override
   public Admission onFrame(PeerId from, ByteBuffer frame) {
     if (frame.remaining() > maxFrameBytes) {
-      rejections.add(
+      node.rejections.add(
           from, "frame of " + frame.remaining() + " bytes, at most " + maxFrameBytes + " allowed");
       return Admission.BANNED;
     }
     Bytes bytes = Bytes.wrap(frame);
-    if (WireCodec.isSnapshotResponse(bytes) && leap.takes(from, bytes)) {
+    if (WireCodec.isSnapshotResponse(bytes) && snapshotSync.takes(from, bytes)) {
       return Admission.ACCEPTED;
     }
     if (!arrivals.offer(from, bytes)) {
-      rejections.add(from, "more frames than may wait");
+      node.rejections.add(from, "more frames than may wait");
       return Admission.OVERLOADED;
     }
     return Admission.ACCEPTED;
@@ -60,7 +51,7 @@ final class Network implements InboundHandler {
 
   @Override
   public void onPeer(PeerId peer, boolean present) {
-    peers.note(peer, present);
+    node.peers.note(peer, present);
     loop.wake();
   }
 

@@ -67,6 +67,10 @@ public record NodeComponents(
     return genesis.committee().members().stream().map(member -> member.key().toPeerId()).toList();
   }
 
+  List<PeerId> otherMembers() {
+    return memberPeers().stream().filter(peer -> !peer.equals(self().toPeerId())).toList();
+  }
+
   WireLimits wireLimits() {
     return WireLimits.of(genesis, crypto.quorums());
   }

@@ -29,14 +29,13 @@ import java.util.concurrent.Flow;
 
 /** A node as its host sees it. Any thread. */
 public final class NodeRuntime implements HotShotNode {
-  private final Scheduling scheduling;
+  private final NodeContext node;
   private final Lifecycle lifecycle;
   private final Engine engine;
   private final Connection connection;
 
-  private NodeRuntime(
-      Scheduling scheduling, Lifecycle lifecycle, Engine engine, Connection connection) {
-    this.scheduling = scheduling;
+  private NodeRuntime(Lifecycle lifecycle, Engine engine, Connection connection) {
+    this.node = engine.node;
     this.lifecycle = lifecycle;
     this.engine = engine;
     this.connection = connection;
@@ -52,15 +51,16 @@ public final class NodeRuntime implements HotShotNode {
     Closers closers = new Closers();
     try {
       Engine engine = new Engine(components, scheduling, lifecycle, closers);
+      NodeContext node = engine.node;
       Connection connection =
           new Connection(
-              engine.genesis.committee(), components.self(), engine.events, engine.reports);
-      engine.peers.tell(connection);
+              components.genesis().committee(), components.self(), node.events, node.reports);
+      node.peers.tell(connection);
       if (components.transport() instanceof ReportingTransport transport) {
         transport.reportTo(connection::onProblem);
       }
       engine.start();
-      return new NodeRuntime(scheduling, lifecycle, engine, connection);
+      return new NodeRuntime(lifecycle, engine, connection);
     } catch (RuntimeException | Error e) {
       // Failure policy: whatever kept the node from starting, nothing of it may be left behind.
       lifecycle.stop();
@@ -92,7 +92,7 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public Flow.Publisher<NodeEvent> events() {
-    return engine.events;
+    return node.events;
   }
 
   @Override
@@ -103,19 +103,19 @@ public final class NodeRuntime implements HotShotNode {
         lifecycle.state(),
         replica.signs() ? Role.MEMBER : Role.OBSERVER,
         replica.view(),
-        engine.genesis.committee().member(replica.leader()).key(),
+        key(replica.leader()),
         replica.record().highQc().view(),
         decided.view(),
         decided.height(),
         decided.commitment(),
         engine.applied(),
-        engine.peers.count(),
+        node.peers.count(),
         engine.pool.size(),
         engine.pool.bytes(),
         replica.failedViews(),
-        engine.reports.viewsTimedOut(),
-        engine.rejections.count(),
-        engine.rejections.last(),
+        node.reports.viewsTimedOut(),
+        node.rejections.count(),
+        node.rejections.last(),
         replica.homecoming().map(this::rejoining),
         connection.isConnected(),
         connection.problem(),
@@ -134,7 +134,11 @@ public final class NodeRuntime implements HotShotNode {
   }
 
   private List<PublicKey> keys(List<Integer> members) {
-    return members.stream().map(member -> engine.genesis.committee().member(member).key()).toList();
+    return members.stream().map(this::key).toList();
+  }
+
+  private PublicKey key(int member) {
+    return node.components.genesis().committee().member(member).key();
   }
 
   @Override
@@ -154,7 +158,7 @@ public final class NodeRuntime implements HotShotNode {
             .log
             .decided(height)
             .map(BlockLog.Decided::record)
-            .flatMap(engine.custody::ownShare);
+            .flatMap(node.components.custody()::ownShare);
   }
 
   @Override
@@ -166,11 +170,11 @@ public final class NodeRuntime implements HotShotNode {
   public void close() {
     if (lifecycle.stop()) {
       // Never on the caller's thread: what is called back at the end may call this once more.
-      scheduling.detach("close", engine::tearDown);
+      node.scheduling.detach("close", engine::tearDown);
     }
-    if (!scheduling.isOwnThread()) {
+    if (!node.scheduling.isOwnThread()) {
       // A callback cannot wait for itself; the node ends right after it.
-      scheduling.await(lifecycle.ended());
+      node.scheduling.await(lifecycle.ended());
     }
   }
 }

@@ -15,7 +15,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
@@ -28,11 +27,10 @@ import java.util.concurrent.CompletionException;
 
 /** Finds out from the storage where a node resumes and whether it may sign. */
 final class Recovery {
+  private final NodeContext node;
   private final NodeComponents components;
   private final Genesis genesis;
   private final ConsensusStorage storage;
-  private final Reports reports;
-  private final Scheduling scheduling;
   private final Startup startup;
 
   /**
@@ -46,12 +44,11 @@ final class Recovery {
   record Resume(boolean votes, SafetyRecord durable, Recovered replica, BlockLog log) {}
 
   /** For one start. */
-  Recovery(NodeComponents components, Reports reports, Scheduling scheduling, Startup startup) {
-    this.components = components;
+  Recovery(NodeContext node, Startup startup) {
+    this.node = node;
+    this.components = node.components;
     this.genesis = components.genesis();
     this.storage = components.storage();
-    this.reports = reports;
-    this.scheduling = scheduling;
     this.startup = startup;
   }
 
@@ -66,7 +63,7 @@ final class Recovery {
         storage.discardSafetyRecord();
       }
       RecoveredState state = storage.recover();
-      state.notes().forEach(reports::warn);
+      state.notes().forEach(node.reports::warn);
       StoredSafety safety = safety(state);
       return resume(begun(state, safety), safety);
     } catch (IOException e) {
@@ -143,7 +140,7 @@ final class Recovery {
             decided,
             proof,
             undecided,
-            recordLost ? Optional.of(scheduling.nonce()) : Optional.empty()),
+            recordLost ? Optional.of(node.scheduling.nonce()) : Optional.empty()),
         new BlockLog(storage, decided));
   }
 
@@ -214,7 +211,7 @@ final class Recovery {
     StoredSafety first =
         new StoredSafety(genesis.hash(), components.self(), record, discardsRecord());
     try {
-      scheduling.await(
+      node.scheduling.await(
           storage
               .append(WriteBatch.ofSafetyRecord(first.encoded()), Durability.SYNCED)
               .toCompletableFuture());
@@ -225,7 +222,7 @@ final class Recovery {
   }
 
   private void comesBack(String why) {
-    reports.info(
+    node.reports.info(
         "this member "
             + why
             + ": it asks the others how far they are, and signs nothing before a quorum has"

@@ -87,6 +87,11 @@ final class ReplicaLoop implements Executor {
     loop.wake();
   }
 
+  /** Hands an input to the replica in its next turn. Any thread. */
+  void post(Input input) {
+    execute(() -> step(input));
+  }
+
   /** There is something new in the inbox, the pool or the peer table. Any thread. */
   void wake() {
     loop.wake();

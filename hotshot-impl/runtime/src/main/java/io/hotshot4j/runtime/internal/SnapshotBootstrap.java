@@ -5,9 +5,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
-import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
-import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
@@ -23,36 +21,32 @@ final class SnapshotBootstrap implements InboundHandler {
   /** No request for a snapshot is longer. */
   private static final int MAX_REQUEST_BYTES = 128;
 
-  private final PeerTable peers;
-  private final WireCodec codec;
-  private final Outbound outbound;
+  private final NodeContext node;
   private final SnapshotFetch fetch;
   private volatile @Nullable InboundHandler inside;
 
-  SnapshotBootstrap(PeerTable peers, WireCodec codec, Outbound outbound, SnapshotFetch fetch) {
-    this.peers = peers;
-    this.codec = codec;
-    this.outbound = outbound;
+  SnapshotBootstrap(NodeContext node, SnapshotFetch fetch) {
+    this.node = node;
     this.fetch = fetch;
   }
 
   /** From here on everything goes to the node. */
-  void open(InboundHandler node) {
-    inside = node;
+  void open(InboundHandler network) {
+    inside = network;
   }
 
   @Override
   public Admission onFrame(PeerId from, ByteBuffer frame) {
-    InboundHandler node = inside;
-    if (node != null) {
-      return node.onFrame(from, frame);
+    InboundHandler network = inside;
+    if (network != null) {
+      return network.onFrame(from, frame);
     }
-    if (frame.remaining() > codec.limits().frameBytes()) {
+    if (frame.remaining() > node.codec.limits().frameBytes()) {
       return Admission.BANNED;
     }
     Bytes bytes = Bytes.wrap(frame);
     if (isRequest(bytes)) {
-      outbound.send(Recipients.only(from), SnapshotResponse.NONE);
+      node.outbound.send(Recipients.only(from), SnapshotResponse.NONE);
     } else {
       fetch.onFrame(from, bytes);
     }
@@ -61,7 +55,8 @@ final class SnapshotBootstrap implements InboundHandler {
 
   private boolean isRequest(Bytes frame) {
     try {
-      return frame.length() <= MAX_REQUEST_BYTES && codec.decode(frame) instanceof SnapshotRequest;
+      return frame.length() <= MAX_REQUEST_BYTES
+          && node.codec.decode(frame) instanceof SnapshotRequest;
     } catch (DecodeException e) {
       return false;
     }
@@ -69,11 +64,11 @@ final class SnapshotBootstrap implements InboundHandler {
 
   @Override
   public void onPeer(PeerId peer, boolean present) {
-    InboundHandler node = inside;
-    if (node != null) {
-      node.onPeer(peer, present);
+    InboundHandler network = inside;
+    if (network != null) {
+      network.onPeer(peer, present);
     } else {
-      peers.note(peer, present);
+      node.peers.note(peer, present);
     }
   }
 }

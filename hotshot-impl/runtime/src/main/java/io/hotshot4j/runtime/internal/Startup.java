@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.verify.CommitProofVerifier;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
@@ -16,16 +15,13 @@ import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
-import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.InboundHandler;
-import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,51 +30,20 @@ import org.jspecify.annotations.Nullable;
  * the node.
  */
 final class Startup {
+  private final NodeContext node;
   private final NodeComponents components;
-  private final WireCodec codec;
-  private final Outbound outbound;
-  private final PeerTable peers;
   private final CommitProofVerifier proofs;
-  private final Scheduling scheduling;
-  private final Reports reports;
-  private final Closers closers;
-  private final Consumer<Throwable> onFailure;
-  private @Nullable Lane applicationLane;
+  private final Lane applicationLane;
   private @Nullable SnapshotBootstrap bootstrap;
 
   /** What the application has said, unless it was given another state since. */
   private Optional<BlockHeight> kept = Optional.empty();
 
-  Startup(
-      NodeComponents components,
-      WireCodec codec,
-      Outbound outbound,
-      PeerTable peers,
-      CommitProofVerifier proofs,
-      Scheduling scheduling,
-      Reports reports,
-      Closers closers,
-      Consumer<Throwable> onFailure) {
-    this.components = components;
-    this.codec = codec;
-    this.outbound = outbound;
-    this.peers = peers;
+  Startup(NodeContext node, CommitProofVerifier proofs, Lane applicationLane) {
+    this.node = node;
+    this.components = node.components;
+    this.applicationLane = applicationLane;
     this.proofs = proofs;
-    this.scheduling = scheduling;
-    this.reports = reports;
-    this.closers = closers;
-    this.onFailure = onFailure;
-  }
-
-  /** The lane on which the application is called, made when it is first needed. */
-  Lane applicationLane() {
-    Lane lane = applicationLane;
-    if (lane == null) {
-      lane = scheduling.lane("app", onFailure);
-      closers.add(lane::close);
-      applicationLane = lane;
-    }
-    return lane;
   }
 
   /** Snapshots of the application, kept and read on a lane. */
@@ -87,11 +52,11 @@ final class Startup {
         components.storage(),
         components.application(),
         components.options(),
-        codec.limits().chunkBytes(),
-        applicationLane(),
+        node.codec.limits().chunkBytes(),
+        applicationLane,
         io,
-        scheduling::nanoTime,
-        reports::trouble);
+        node.scheduling::nanoTime,
+        node.reports::trouble);
   }
 
   /**
@@ -101,16 +66,18 @@ final class Startup {
    */
   Optional<BlockHeight> begin(BlockHeight last) {
     Optional<Restorer> restorer = restorer();
-    if (restorer.isEmpty() || others().isEmpty() || components.custody().isDispersed()) {
+    if (restorer.isEmpty()
+        || components.otherMembers().isEmpty()
+        || components.custody().isDispersed()) {
       return Optional.empty();
     }
-    Snapshots snapshots = snapshots(applicationLane());
+    Snapshots snapshots = snapshots(applicationLane);
     // One that is stored may be in the application already, which then does not go back.
     long stored = snapshots.load().map(record -> record.block().height().value()).orElse(0L);
     long reached = kept.map(BlockHeight::value).orElse(0L) - 1;
     SnapshotFetch fetch = fetch(new BlockHeight(Math.max(Math.max(stored, reached), last.value())));
-    closers.add(fetch::close);
-    SnapshotBootstrap early = new SnapshotBootstrap(peers, codec, outbound, fetch);
+    node.closers.add(fetch::close);
+    SnapshotBootstrap early = new SnapshotBootstrap(node, fetch);
     startTransport(early);
     bootstrap = early;
     fetch.start();
@@ -122,8 +89,8 @@ final class Startup {
             block(last),
             proofs,
             components.storage(),
-            scheduling,
-            reports::info);
+            node.scheduling,
+            node.reports::info);
     Optional<BlockHeight> begun = joining.begin();
     fetch.close();
     if (begun.isPresent()) {
@@ -149,7 +116,7 @@ final class Startup {
         || !components.storage().canBeginAnew()) {
       return false;
     }
-    Snapshots snapshots = snapshots(applicationLane());
+    Snapshots snapshots = snapshots(applicationLane);
     Optional<SnapshotRecord> stored = snapshots.load();
     return stored.isPresent()
         ? stored.get().block().height().isAfter(last)
@@ -160,16 +127,15 @@ final class Startup {
   private BlockHeight kept(BlockHeight lastDecided) {
     if (kept.isEmpty()) {
       CompletableFuture<BlockHeight> height = new CompletableFuture<>();
-      applicationLane()
-          .execute(
-              () -> {
-                try {
-                  height.complete(components.application().onStart(lastDecided));
-                } catch (RuntimeException | Error e) {
-                  // Failure policy: an application that cannot start keeps the node from starting.
-                  height.completeExceptionally(e);
-                }
-              });
+      applicationLane.execute(
+          () -> {
+            try {
+              height.complete(components.application().onStart(lastDecided));
+            } catch (RuntimeException | Error e) {
+              // Failure policy: an application that cannot start keeps the node from starting.
+              height.completeExceptionally(e);
+            }
+          });
       kept = Optional.of(awaited(height, "The application failed in onStart"));
     }
     return kept.get();
@@ -178,22 +144,16 @@ final class Startup {
   /** Looks for snapshots of blocks above a height, once it is started. */
   SnapshotFetch fetch(BlockHeight above) {
     return new SnapshotFetch(
-        others(),
+        new HashSet<>(components.otherMembers()),
         components.isMember(),
         above,
-        codec,
-        (peer, request) -> outbound.send(Recipients.only(peer), request),
+        node.codec,
+        (peer, request) -> node.outbound.send(Recipients.only(peer), request),
         proofs,
         SnapshotRecord.maxContentBytes(
             components.genesis().maxBlockBytes(), components.options().maxSnapshotBytes()),
-        scheduling,
-        reports::info);
-  }
-
-  private Set<PeerId> others() {
-    Set<PeerId> others = new HashSet<>(components.memberPeers());
-    others.remove(components.self().toPeerId());
-    return others;
+        node.scheduling,
+        node.reports::info);
   }
 
   /** Hands snapshots to the application, if it takes any. */
@@ -203,9 +163,9 @@ final class Startup {
             new Restorer(
                 able,
                 CommitmentCheck.of(able, components.genesis(), components.custody()),
-                applicationLane(),
-                scheduling,
-                reports::warn))
+                applicationLane,
+                node.scheduling,
+                node.reports::warn))
         : Optional.empty();
   }
 
@@ -242,12 +202,12 @@ final class Startup {
   }
 
   /** From here on frames go to the node. */
-  void listen(InboundHandler node) {
+  void listen(InboundHandler network) {
     SnapshotBootstrap early = bootstrap;
     if (early != null) {
-      early.open(node);
+      early.open(network);
     } else {
-      startTransport(node);
+      startTransport(network);
     }
   }
 
@@ -264,7 +224,7 @@ final class Startup {
   /** Waits for something without which the node does not start. */
   <T> T awaited(CompletableFuture<T> future, String otherwise) {
     try {
-      return scheduling.await(future);
+      return node.scheduling.await(future);
     } catch (CompletionException e) {
       throw new HotShotException(otherwise + ": " + e.getCause(), e);
     }

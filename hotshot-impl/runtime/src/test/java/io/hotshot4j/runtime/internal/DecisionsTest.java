@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /** A member that keeps shares stores blocks. */
@@ -65,20 +66,13 @@ class DecisionsTest {
 
   @SuppressWarnings("NullAway") // What storing does not need.
   private Decisions decisions() {
-    return new Decisions(
-        storage,
-        log,
-        memory,
-        null,
-        null,
-        null,
-        null,
-        Runnable::run,
-        failure -> {
-          throw new AssertionError(failure);
-        },
-        decided -> {},
-        () -> 0);
+    NodeContext node =
+        Contexts.of(
+            Genesis.of(GENESIS.committee()),
+            Ed25519.insecureKeyPair(SELF),
+            storage,
+            Assertions::fail);
+    return new Decisions(node, log, memory, null, null, null, Runnable::run, () -> 0);
   }
 
   private void store(boolean complete) {

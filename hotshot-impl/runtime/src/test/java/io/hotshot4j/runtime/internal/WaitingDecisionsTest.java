@@ -3,7 +3,6 @@ package io.hotshot4j.runtime.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
@@ -17,13 +16,15 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.runtime.internal.apply.ApplicationContext;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
+import io.hotshot4j.runtime.internal.apply.States;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.lane.SystemScheduling;
-import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.storage.MemoryStorage;
@@ -37,7 +38,8 @@ import org.junit.jupiter.api.Test;
 /** A final block has no payload here, and other members are asked for it. */
 class WaitingDecisionsTest {
   private static final Payload PAYLOAD = Payload.of(List.of(Transaction.ofUtf8("text")));
-  private static final PublicKey SELF = new PublicKey(Bytes.ofUtf8("self"));
+  private static final KeyPair KEY = Ed25519.insecureKeyPair(0);
+  private static final PublicKey SELF = KEY.publicKey();
   private static final Genesis GENESIS = Genesis.of(Committee.ofEqualStake(List.of(SELF)));
 
   private final Block first = on(GENESIS.block());
@@ -69,22 +71,19 @@ class WaitingDecisionsTest {
     NoApplication none = new NoApplication();
     PayloadMemory memory =
         new PayloadMemory(none, Custody.of(GENESIS, SELF), GENESIS.maxBlockBytes());
+    NodeContext node = Contexts.of(GENESIS, KEY, storage, failures::add);
     ApplicationLane application =
         new ApplicationLane(
-            none,
+            new ApplicationContext(
+                none, new Inline(), node.components.newPool(), trouble -> {}, () -> {}),
             null,
             GENESIS,
-            new Inline(),
-            new SystemScheduling("test"),
+            node.scheduling,
             memory,
-            new TransactionPool(PoolLimits.defaults(), GENESIS, List.of(), transaction -> 0, true),
-            GENESIS.block(),
-            BlockHeight.GENESIS,
-            answer -> {},
-            trouble -> {},
-            () -> {});
+            new States(GENESIS.block(), BlockHeight.GENESIS),
+            answer -> {});
     return new Decisions(
-        storage,
+        node,
         new BlockLog(storage, GENESIS.block()),
         memory,
         application,
@@ -93,10 +92,7 @@ class WaitingDecisionsTest {
           asked.add(height);
           return given;
         },
-        null,
         Runnable::run,
-        failures::add,
-        decided -> {},
         () -> 0);
   }
 

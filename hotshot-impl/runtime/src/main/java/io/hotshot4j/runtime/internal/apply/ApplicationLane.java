@@ -8,9 +8,9 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
@@ -20,7 +20,6 @@ import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.verify.Arrival;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,66 +27,50 @@ import java.util.function.UnaryOperator;
 
 /** Calls the application, one call at a time, and turns its answers into inputs. */
 public final class ApplicationLane {
-  private final Application application;
+  private final ApplicationContext context;
   private final Genesis genesis;
   private final Lane lane;
   private final Scheduling scheduling;
   private final TransactionPool pool;
   private final Consumer<Input> replica;
   private final Consumer<String> trouble;
-  private final Runnable poolChanged;
   private final Execution execution;
   private final UnaryOperator<Payload> effective;
   private final BlockMaker maker;
   private final BlockValidator validator;
   private final NetworkTime time;
-  private final Doubts doubts;
+  private final PoolRecheck recheck;
 
   // On the lane only.
   private final States states;
-  private final List<Waiting> waiting = new ArrayList<>();
-  private BlockHeight applied;
-
-  /** A call that needs the application's own state after a block. */
-  private record Waiting(BlockHeight height, Runnable call) {}
 
   /**
    * Resumes after the last decided block.
    *
-   * @param applied what the application has applied
-   * @param replica takes answers, from any thread
-   * @param trouble takes errors the node can live with, from any thread
-   * @param poolChanged told when transactions have left the pool or come back
+   * @param replica takes verdicts, from any thread
    */
   public ApplicationLane(
-      Application application,
+      ApplicationContext context,
       Execution execution,
       Genesis genesis,
-      Lane lane,
       Scheduling scheduling,
       PayloadMemory memory,
-      TransactionPool pool,
-      Block decided,
-      BlockHeight applied,
-      Consumer<Input> replica,
-      Consumer<String> trouble,
-      Runnable poolChanged) {
-    this.application = application;
+      States states,
+      Consumer<Input> replica) {
+    this.context = context;
     this.genesis = genesis;
-    this.lane = lane;
+    this.lane = context.lane();
     this.scheduling = scheduling;
-    this.pool = pool;
-    this.states = new States(decided);
-    this.applied = applied;
+    this.pool = context.pool();
+    this.states = states;
     this.replica = replica;
-    this.trouble = trouble;
-    this.poolChanged = poolChanged;
-    this.maker = new BlockMaker(application, genesis, memory);
+    this.trouble = context.trouble();
+    this.maker = new BlockMaker(context.application(), genesis, memory);
     this.execution = execution;
-    this.effective = effective(application);
-    this.doubts = new Doubts(application, pool, lane, trouble, poolChanged);
+    this.effective = effective(context.application());
+    this.recheck = new PoolRecheck(context);
     this.validator = new BlockValidator(genesis, memory.emptyCommitment());
-    this.time = new NetworkTime(genesis, memory.custody().self(), decided.view());
+    this.time = new NetworkTime(genesis, memory.custody().self(), states.decidedView());
   }
 
   /** What counts of a payload for an application: where it judges headers it has a say in that. */
@@ -102,7 +85,8 @@ public final class ApplicationLane {
   /** Asks for a block. The answer may come late or never; the caller watches the clock. */
   public void build(Effect.Build effect, Consumer<Arrival> answer) {
     lane.execute(
-        () -> onState(effect.parent().commitment(), state -> build(effect, state, answer)));
+        () ->
+            states.whenKnown(effect.parent().commitment(), state -> build(effect, state, answer)));
   }
 
   private void build(Effect.Build effect, States.State parent, Consumer<Arrival> answer) {
@@ -112,7 +96,7 @@ public final class ApplicationLane {
             effect.parent().commitment(),
             genesis.maxTransactions(),
             genesis.maxBlockBytes());
-    BuildContext context =
+    BuildContext building =
         new BuildContext(
             effect.view(),
             effect.parent(),
@@ -122,7 +106,7 @@ public final class ApplicationLane {
             genesis.maxBlockBytes(),
             Duration.ofNanos(effect.budgetNanos()));
     Stages.then(
-        Stages.called(() -> application.build(context)),
+        Stages.called(() -> context.application().build(building)),
         lane::execute,
         (draft, failure) -> {
           pool.onBuilt(pending, draft == null ? Payload.EMPTY : draft.payload());
@@ -132,7 +116,7 @@ public final class ApplicationLane {
           } else {
             answer.accept(built(effect, draft));
           }
-          doubts.ask();
+          recheck.ask();
         });
   }
 
@@ -150,7 +134,7 @@ public final class ApplicationLane {
    */
   public void onForwardsRepeated() {
     if (pool.hasPassedOver()) {
-      lane.execute(doubts::ask);
+      lane.execute(recheck::ask);
     }
   }
 
@@ -178,7 +162,7 @@ public final class ApplicationLane {
     long cameMillis = scheduling.wallMillis();
     lane.execute(
         () ->
-            onState(
+            states.whenKnown(
                 effect.block().leaf().parent(),
                 parent -> {
                   if (effect.checkClock()) {
@@ -242,52 +226,28 @@ public final class ApplicationLane {
   // ---------------------------------------------------------------- decide
 
   /** Blocks became final; on the lane they take effect in the order of the calls. Any thread. */
-  public void decided(List<Block> blocks, List<Payload> finals) {
-    Block last = blocks.get(blocks.size() - 1);
-    time.decided(last.view());
+  public void decided(List<FinalBlock> blocks) {
+    View view = blocks.get(blocks.size() - 1).block().view();
+    time.decided(view);
     lane.execute(
         () -> {
-          states.decided(last);
-          waiting.removeIf(each -> last.height().isAfter(each.height()));
-          pool.onDecided(last.view(), finals.stream().map(effective).toList());
-          poolChanged.run();
+          blocks.forEach(block -> states.decided(block.block()));
+          pool.onDecided(
+              view,
+              blocks.stream().flatMap(block -> block.payload().stream()).map(effective).toList());
+          context.poolChanged().run();
         });
   }
 
   /** The payload of a decided block has come. On the lane. */
   public void onRetrieved(Block block, Payload payload) {
     pool.onDecided(block.view(), List.of(effective.apply(payload)));
-    poolChanged.run();
+    context.poolChanged().run();
   }
 
   /** The application has applied blocks up to here. On the lane. */
   public void onApplied(BlockHeight height) {
-    applied = height;
-    if (!waiting.isEmpty()) {
-      List<Waiting> ready = new ArrayList<>(waiting);
-      waiting.clear();
-      for (Waiting each : ready) {
-        if (each.height().isAfter(applied)) {
-          waiting.add(each);
-        } else {
-          each.call().run();
-        }
-      }
-    }
-    doubts.ask();
-  }
-
-  /** Continues with the state after a leaf, once the application has come as far. */
-  private void onState(Hash leaf, Consumer<States.State> call) {
-    Optional<States.State> state = states.after(leaf);
-    if (state.isEmpty()) {
-      // The block was decided over, so whatever was asked for is of no use any more.
-      return;
-    }
-    if (state.get().applied() && state.get().height().isAfter(applied)) {
-      waiting.add(new Waiting(state.get().height(), () -> call.accept(state.get())));
-    } else {
-      call.accept(state.get());
-    }
+    states.applied(height);
+    recheck.ask();
   }
 }

@@ -27,7 +27,7 @@ public final class ApplyCursor {
 
   private final Execution execution;
   private final BlockLog log;
-  private final Mender mender;
+  private final BlockRepair repair;
   private final Lane lane;
   private final Consumer<BlockHeight> onApplied;
   private final Consumer<Throwable> onFailure;
@@ -48,21 +48,21 @@ public final class ApplyCursor {
   /**
    * Begins above what is applied.
    *
-   * @param mender gets what the log does not give back
+   * @param repair gets what the log does not give back
    * @param onApplied told after each block, on the lane
    * @param onFailure told why the application cannot go on
    */
   public ApplyCursor(
       Execution execution,
       BlockLog log,
-      Mender mender,
+      BlockRepair repair,
       Lane lane,
       BlockHeight applied,
       Consumer<BlockHeight> onApplied,
       Consumer<Throwable> onFailure) {
     this.execution = execution;
     this.log = log;
-    this.mender = mender;
+    this.repair = repair;
     this.lane = lane;
     this.applied = applied;
     this.decided = applied;
@@ -145,7 +145,7 @@ public final class ApplyCursor {
       block = cached(height).or(() -> stored(height));
     } catch (UncheckedIOException e) {
       Stages.then(
-          mender.get(height, () -> stored(height), e),
+          repair.get(height, () -> stored(height), e),
           lane::execute,
           (found, failure) -> {
             if (failure != null) {

@@ -5,52 +5,70 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The states after undecided blocks and the last decided one, as the application named them. On the
  * application lane only.
  */
-final class States {
+public final class States {
   private final Map<Hash, State> byLeaf = new HashMap<>();
 
-  /**
-   * The state after a block.
-   *
-   * @param block the block
-   * @param reference what to hand back as the parent state
-   * @param applied whether it is the application's own state, left by {@code onDecide}, so that it
-   *     is there only once that has been called
-   */
-  record State(Block block, StateRef reference, boolean applied) {
-    BlockHeight height() {
-      return block.height();
+  /** Calls that need the last decided block applied, because it was not validated here. */
+  private final List<Runnable> waiting = new ArrayList<>();
+
+  private Block decided;
+  private BlockHeight applied;
+
+  /** A block, and what the application is given as the state after it. */
+  record State(Block block, StateRef reference) {}
+
+  /** After the last decided block, with an application that has come so far. */
+  public States(Block decided, BlockHeight applied) {
+    this.decided = decided;
+    this.applied = applied;
+  }
+
+  View decidedView() {
+    return decided.view();
+  }
+
+  /** Continues with the state after a leaf once there is one; never if it is decided over. */
+  void whenKnown(Hash leaf, Consumer<State> call) {
+    State validated = byLeaf.get(leaf);
+    if (validated != null) {
+      call.accept(validated);
+    } else if (leaf.equals(decided.commitment())) {
+      State own = new State(decided, StateRef.of(decided.header().stateCommitment()));
+      waiting.add(() -> call.accept(own));
+      applied(applied);
     }
   }
 
-  States(Block decided) {
-    byLeaf.put(decided.commitment(), appliedState(decided));
-  }
-
-  Optional<State> after(Hash leaf) {
-    return Optional.ofNullable(byLeaf.get(leaf));
-  }
-
   void accepted(Block block, StateRef reference) {
-    byLeaf.put(block.commitment(), new State(block, reference, false));
+    byLeaf.put(block.commitment(), new State(block, reference));
   }
 
   /** Forgets what lies below a decided block. */
   void decided(Block block) {
-    State known = byLeaf.get(block.commitment());
-    View view = block.view();
-    byLeaf.values().removeIf(state -> !state.block().view().isAfter(view));
-    byLeaf.put(block.commitment(), known == null ? appliedState(block) : known);
+    State validated = byLeaf.get(block.commitment());
+    byLeaf.values().removeIf(state -> !state.block().view().isAfter(block.view()));
+    if (validated != null) {
+      byLeaf.put(block.commitment(), validated);
+    }
+    decided = block;
+    waiting.clear();
   }
 
-  private static State appliedState(Block block) {
-    return new State(block, StateRef.of(block.header().stateCommitment()), true);
+  /** The application has applied blocks up to here. */
+  void applied(BlockHeight height) {
+    applied = height;
+    while (!waiting.isEmpty() && !decided.height().isAfter(height)) {
+      waiting.remove(0).run();
+    }
   }
 }

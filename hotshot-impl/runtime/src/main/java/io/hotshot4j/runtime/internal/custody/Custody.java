@@ -82,7 +82,7 @@ public class Custody {
   }
 
   /** The members who keep a share, but this one. */
-  public List<Integer> sharers() {
+  public List<Integer> shareHolders() {
     return others(false);
   }
 

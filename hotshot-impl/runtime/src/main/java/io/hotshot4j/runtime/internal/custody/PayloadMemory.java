@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What a node has in memory of the payloads of undecided blocks: payloads, and its own shares of
@@ -136,17 +137,26 @@ public final class PayloadMemory {
 
   /** The same for a range that had to wait: what it brought may have had to make room since. */
   public List<Input> keepAgain(RangeResponse range) {
-    Map<View, Known> answers = new LinkedHashMap<>();
-    for (RangeResponse.Entry entry : range.blocks()) {
-      if (!entry.payload().isEmpty()) { // It is where payloads are dispersed.
-        BlockHeader header = entry.block().header();
-        Payload payload = find(header).orElseGet(entry::verifiedPayload);
-        answers.put(
-            entry.block().view(),
-            new Known(header.payloadCommitment(), custody.commitment(header), payload));
+    return keepAnswers(
+        byView(
+            range.blocks(),
+            entry -> find(entry.block().header()).or(() -> Optional.of(entry.verifiedPayload()))));
+  }
+
+  /** The payloads of verified blocks. One that came without gets none, whatever its header says. */
+  public Map<View, Known> byView(
+      List<RangeResponse.Entry> blocks, Function<RangeResponse.Entry, Optional<Payload>> decoded) {
+    Map<View, Known> brought = new LinkedHashMap<>();
+    for (RangeResponse.Entry entry : blocks) {
+      BlockHeader header = entry.block().header();
+      if (!entry.payload().isEmpty()) {
+        decoded
+            .apply(entry)
+            .map(each -> new Known(header.payloadCommitment(), custody.commitment(header), each))
+            .ifPresent(known -> brought.put(entry.block().view(), known));
       }
     }
-    return keepAnswers(answers);
+    return brought;
   }
 
   private List<Input> keep(View view, Known known, boolean answer) {

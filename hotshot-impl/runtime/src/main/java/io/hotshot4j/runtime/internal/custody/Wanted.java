@@ -9,38 +9,21 @@ import java.util.Optional;
 /** Takes what was asked for to restore payloads of decided blocks. Any thread. */
 public interface Wanted {
   /** Nobody restores anything. */
-  Wanted NOTHING =
-      new Wanted() {
-        @Override
-        public boolean takes(Hash leaf) {
-          return false;
-        }
-
-        @Override
-        public boolean takesShares(Hash vid) {
-          return false;
-        }
-
-        @Override
-        public void onBlock(PeerId from, Hash leaf, Optional<Payload> payload) {
-          // Nothing was asked for.
-        }
-
-        @Override
-        public void onShare(VidShare message, ProvenShare share) {
-          // Nothing was asked for.
-        }
-      };
+  Wanted NOTHING = new Wanted() {};
 
   /** Whether the payload of this block is being restored. */
-  boolean takes(Hash leaf);
+  default boolean takes(Hash leaf) {
+    return false;
+  }
 
   /** Whether a payload with this commitment to its shares is. */
-  boolean takesShares(Hash vid);
+  default boolean takesShares(Hash vid) {
+    return false;
+  }
 
   /** A peer has answered, with the payload, which is the right one, or without. */
-  void onBlock(PeerId from, Hash leaf, Optional<Payload> payload);
+  default void onBlock(PeerId from, Hash leaf, Optional<Payload> payload) {}
 
   /** A share has come, and is proven. */
-  void onShare(VidShare message, ProvenShare share);
+  default void onShare(VidShare message, ProvenShare share) {}
 }

@@ -67,7 +67,7 @@ public final class Retrieval implements Wanted {
   private final PayloadCheck check;
   private final Scheduling scheduling;
   private final BiConsumer<Block, Payload> deliver;
-  private final Runnable moreWanted;
+  private final Consumer<Retrieval> moreWanted;
   private final Loop loop;
 
   /** What has happened, for the loop. Bounded by what was asked for. */
@@ -87,7 +87,7 @@ public final class Retrieval implements Wanted {
    * @param present whether a peer can be reached, as far as is known
    * @param check whether bytes are the payload of a header
    * @param deliver takes a payload; {@link #delivered} is called once it is dealt with
-   * @param moreWanted called when there is room for what the application lacks
+   * @param moreWanted called at the start and when there is room for what the application lacks
    */
   public Retrieval(
       Custody custody,
@@ -98,7 +98,7 @@ public final class Retrieval implements Wanted {
       PayloadCheck check,
       Scheduling scheduling,
       BiConsumer<Block, Payload> deliver,
-      Runnable moreWanted,
+      Consumer<Retrieval> moreWanted,
       Consumer<Throwable> onFailure) {
     this.custody = custody;
     this.log = log;
@@ -115,6 +115,7 @@ public final class Retrieval implements Wanted {
   /** Begins. */
   public void start() {
     loop.start();
+    moreWanted.accept(this);
   }
 
   /** Ends. */
@@ -209,7 +210,7 @@ public final class Retrieval implements Wanted {
     publish();
     if (waiting.isEmpty() && askAgain) {
       askAgain = false;
-      moreWanted.run();
+      moreWanted.accept(this);
     }
     long now = scheduling.nanoTime();
     long pause = Turn.IDLE;

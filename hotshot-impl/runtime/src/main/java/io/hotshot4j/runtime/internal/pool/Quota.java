@@ -14,7 +14,7 @@ final class Quota {
   private final ArrayDeque<Hash> arrivals = new ArrayDeque<>();
 
   private final boolean makesRoom;
-  private final Sharers sharers = new Sharers();
+  private final SenderQuotas sharers = new SenderQuotas();
 
   Quota(int maxTransactions, long maxBytes, boolean makesRoom) {
     this.maxTransactions = maxTransactions;

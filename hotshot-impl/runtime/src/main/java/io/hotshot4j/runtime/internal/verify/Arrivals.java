@@ -14,7 +14,4 @@ public interface Arrivals {
 
   /** Whether nothing waits to be delivered. */
   boolean isEmpty();
-
-  /** Ends the lanes, if there are any. */
-  void close();
 }

@@ -2,7 +2,6 @@ package io.hotshot4j.runtime.internal.verify;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.Verifier;
-import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
@@ -38,7 +37,6 @@ import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockRecord.StoredShare;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -166,37 +164,22 @@ public final class FrameReader {
       }
     }
     old.onTold(verified);
-    Map<View, Known> payloads = payloads(verified);
     Input input = new Input.Received(passed.message());
-    return Optional.of(
-        payloads.isEmpty()
-            ? new Arrival(input)
-            : new Arrival(input, () -> shared.memory().keepAnswers(payloads)));
+    List<RangeResponse.Entry> blocks = blocks(verified);
+    if (blocks.isEmpty()) {
+      return Optional.of(new Arrival(input));
+    }
+    Map<View, Known> payloads =
+        shared.memory().byView(blocks, entry -> payloadCheck.payload(entry.block().header()));
+    return Optional.of(new Arrival(input, () -> shared.memory().keepAnswers(payloads)));
   }
 
-  /** The payloads that a response has brought, by view. */
-  private Map<View, Known> payloads(Message message) {
+  /** The blocks that a response has brought. */
+  private static List<RangeResponse.Entry> blocks(Message message) {
     if (message instanceof BlockResponse response) {
-      return payloads(List.of(new RangeResponse.Entry(response.block(), response.payload())));
+      return List.of(new RangeResponse.Entry(response.block(), response.payload()));
     }
-    return message instanceof RangeResponse range ? payloads(range.blocks()) : Map.of();
-  }
-
-  /** A block that came without gets nothing of another one that says the same in its header. */
-  private Map<View, Known> payloads(List<RangeResponse.Entry> blocks) {
-    Map<View, Known> brought = new LinkedHashMap<>();
-    for (RangeResponse.Entry entry : blocks) {
-      BlockHeader header = entry.block().header();
-      if (!entry.payload().isEmpty()) {
-        payloadCheck
-            .payload(header)
-            .map(
-                payload ->
-                    new Known(header.payloadCommitment(), custody.commitment(header), payload))
-            .ifPresent(known -> brought.put(entry.block().view(), known));
-      }
-    }
-    return brought;
+    return message instanceof RangeResponse range ? range.blocks() : List.of();
   }
 
   private Optional<Arrival> readPayload(PeerId from, DaProposal ahead) throws DecodeException {

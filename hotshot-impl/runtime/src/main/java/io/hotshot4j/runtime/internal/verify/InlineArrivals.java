@@ -43,9 +43,4 @@ public final class InlineArrivals implements Arrivals {
   public boolean isEmpty() {
     return inbox.isEmpty();
   }
-
-  @Override
-  public void close() {
-    // There is no lane.
-  }
 }

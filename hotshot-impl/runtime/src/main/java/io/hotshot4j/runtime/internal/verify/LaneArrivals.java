@@ -98,7 +98,7 @@ public final class LaneArrivals implements Arrivals {
     return done.isEmpty();
   }
 
-  @Override
+  /** Ends the lanes. */
   public void close() {
     lanes.forEach(lane -> lane.loop.close());
   }

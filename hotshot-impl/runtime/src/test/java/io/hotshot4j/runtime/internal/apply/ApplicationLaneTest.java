@@ -18,6 +18,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
@@ -32,9 +33,11 @@ import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.storage.MemoryStorage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ApplicationLaneTest {
@@ -91,9 +94,10 @@ class ApplicationLaneTest {
           application, Custody.of(genesis, genesis.committee().member(0).key()), 1000);
   private final TransactionPool pool =
       new TransactionPool(PoolLimits.defaults(), genesis, List.of(), transaction -> 0, true);
+  private final States states = new States(genesis.block(), BlockHeight.GENESIS);
   private final ApplicationLane lane =
       new ApplicationLane(
-          application,
+          new ApplicationContext(application, tasks, pool, troubles::add, () -> {}),
           new WholeBlocks(
               application,
               new Snapshots(
@@ -107,15 +111,22 @@ class ApplicationLaneTest {
                   troubles::add),
               tasks),
           genesis,
-          tasks,
           new SystemScheduling("test"),
           memory,
-          pool,
-          genesis.block(),
-          BlockHeight.GENESIS,
-          answers::add,
-          troubles::add,
-          () -> {});
+          states,
+          answers::add);
+
+  private void decide(Block... blocks) {
+    lane.decided(Stream.of(blocks).map(this::finalized).toList());
+  }
+
+  private FinalBlock finalized(Block block) {
+    Leaf child = child(block, block.view().value() + 1).leaf();
+    return new FinalBlock(
+        block,
+        new CommitProof(List.of(block.leaf()), child, genesis.quorumCertificate()),
+        Optional.of(PAYLOAD));
+  }
 
   private static Block child(Block parent, long view) {
     BlockHeader header =
@@ -149,7 +160,7 @@ class ApplicationLaneTest {
     lane.validate(new Effect.Validate(block, false), PAYLOAD, failures::incrementAndGet);
     tasks.run();
     assertEquals(1, pool.proposable(), "it is in no block that counts");
-    lane.decided(List.of(block), List.of(PAYLOAD));
+    decide(block);
     tasks.run();
     lane.onRetrieved(block, PAYLOAD);
     assertEquals(1, pool.size());
@@ -162,7 +173,7 @@ class ApplicationLaneTest {
   void aBlockThatIsDecidedOverIsPassedOverInSilence() {
     Block first = child(genesis.block(), 1);
     Block other = child(first, 2);
-    lane.decided(List.of(first, other), List.of(PAYLOAD, PAYLOAD));
+    decide(first, other);
     lane.validate(new Effect.Validate(child(first, 3), false), PAYLOAD, failures::incrementAndGet);
     tasks.run();
     assertEquals(List.of(), answers);
@@ -174,11 +185,11 @@ class ApplicationLaneTest {
   void whatWaitsForTheApplicationIsForgottenWhenItIsDecidedOver() {
     Block first = child(genesis.block(), 1);
     Block second = child(first, 2);
-    lane.decided(List.of(first), List.of(PAYLOAD));
+    decide(first);
     lane.validate(new Effect.Validate(second, false), PAYLOAD, failures::incrementAndGet);
     tasks.run();
     assertEquals(List.of(), asked, "the state after the first block is not there yet");
-    lane.decided(List.of(second), List.of(PAYLOAD));
+    decide(second);
     tasks.run();
     lane.onApplied(second.height());
     tasks.run();

@@ -1,13 +1,9 @@
 package io.hotshot4j.runtime.internal.apply;
 
-import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,30 +12,17 @@ import org.slf4j.LoggerFactory;
  * those that can be in no block any more. Each is asked about once in a round, a few at a time so
  * that builds and verdicts get their turn in between. On the application lane.
  */
-final class Doubts {
-  private static final Logger LOG = LoggerFactory.getLogger(Doubts.class);
+final class PoolRecheck {
+  private static final Logger LOG = LoggerFactory.getLogger(PoolRecheck.class);
   static final int AT_A_TIME = 250;
 
-  private final Application application;
-  private final TransactionPool pool;
-  private final Lane lane;
-  private final Consumer<String> trouble;
-  private final Runnable poolChanged;
+  private final ApplicationContext context;
   private Iterator<Transaction> round = Collections.emptyIterator();
   private boolean another;
   private boolean failed;
 
-  Doubts(
-      Application application,
-      TransactionPool pool,
-      Lane lane,
-      Consumer<String> trouble,
-      Runnable poolChanged) {
-    this.application = application;
-    this.pool = pool;
-    this.lane = lane;
-    this.trouble = trouble;
-    this.poolChanged = poolChanged;
+  PoolRecheck(ApplicationContext context) {
+    this.context = context;
   }
 
   /** The answers may be others now: more was passed over, or the state has changed. */
@@ -50,9 +33,9 @@ final class Doubts {
     }
     another = false;
     failed = false;
-    round = pool.passedOver().iterator();
+    round = context.pool().passedOver().iterator();
     if (round.hasNext()) {
-      lane.execute(this::askSome);
+      context.lane().execute(this::askSome);
     }
   }
 
@@ -63,15 +46,15 @@ final class Doubts {
       Optional<String> objection = objectionTo(transaction);
       if (objection.isPresent()) {
         LOG.debug("transaction {} leaves the pool: {}", transaction.hash(), objection.get());
-        pool.onObjection(transaction);
+        context.pool().onObjection(transaction);
         changed = true;
       }
     }
     if (changed) {
-      poolChanged.run();
+      context.poolChanged().run();
     }
     if (round.hasNext()) {
-      lane.execute(this::askSome);
+      context.lane().execute(this::askSome);
     } else if (another) {
       ask();
     }
@@ -79,11 +62,11 @@ final class Doubts {
 
   private Optional<String> objectionTo(Transaction transaction) {
     try {
-      return application.objectionToPending(transaction);
+      return context.application().objectionToPending(transaction);
     } catch (RuntimeException e) {
       // Failure policy: without an answer a transaction stays. Once a round is said often enough.
       if (!failed) {
-        trouble.accept("objectionToPending of " + transaction.hash() + " failed: " + e);
+        context.trouble().accept("objectionToPending of " + transaction.hash() + " failed: " + e);
       }
       failed = true;
       return Optional.empty();

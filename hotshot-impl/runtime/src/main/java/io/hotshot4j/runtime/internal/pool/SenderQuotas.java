@@ -8,7 +8,7 @@ import java.util.Map;
  * left: a lone one nearly everything, several at once less each, and whoever comes next finds room.
  * Bounded by the transactions that are held.
  */
-final class Sharers {
+final class SenderQuotas {
   /** How many times the room that is left one sender may hold: a lone one, three quarters. */
   static final int OF_ROOM_LEFT = 3;
 

@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
-import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
@@ -27,18 +26,17 @@ import org.jspecify.annotations.Nullable;
  * a crash in between the next start finds a snapshot above its chain and does the rest ({@code
  * Joining}).
  */
-final class Leap {
+final class SnapshotSync {
   /** How long a search that found nothing is not repeated. */
   private static final long AGAIN_NANOS = 30_000_000_000L;
 
   private final Optional<String> objection;
+  private final NodeContext node;
   private final Startup startup;
   private final Snapshots snapshots;
   private final ApplyCursor cursor;
   private final Decisions decisions;
   private final ReplicaLoop loop;
-  private final Scheduling scheduling;
-  private final Reports reports;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile @Nullable SnapshotFetch fetch;
 
@@ -49,23 +47,20 @@ final class Leap {
   private Optional<BlockHeight> told = Optional.empty();
 
   /** Of one node. */
-  Leap(
-      NodeComponents components,
+  SnapshotSync(
+      NodeContext node,
       Startup startup,
       Snapshots snapshots,
       ApplyCursor cursor,
       Decisions decisions,
-      ReplicaLoop loop,
-      Scheduling scheduling,
-      Reports reports) {
-    this.objection = objection(components);
+      ReplicaLoop loop) {
+    this.node = node;
+    this.objection = objection(node.components);
     this.startup = startup;
     this.snapshots = snapshots;
     this.cursor = cursor;
     this.decisions = decisions;
     this.loop = loop;
-    this.scheduling = scheduling;
-    this.reports = reports;
   }
 
   /** Why a node cannot do this, if so. */
@@ -92,9 +87,9 @@ final class Leap {
         tell(decided, "cannot go on from a snapshot: " + objection.orElse(""));
       }
       sought = Optional.of(decided);
-    } else if (!underway && scheduling.nanoTime() >= notBeforeNanos) {
+    } else if (!underway && node.scheduling.nanoTime() >= notBeforeNanos) {
       underway = true;
-      scheduling.detach("leap", () -> run(decided, restorer.get()));
+      node.scheduling.detach("snapshot-sync", () -> run(decided, restorer.get()));
     }
   }
 
@@ -102,7 +97,7 @@ final class Leap {
   private void tell(BlockHeight decided, String why) {
     if (!told.equals(Optional.of(decided))) {
       told = Optional.of(decided);
-      reports.trouble(
+      node.reports.trouble(
           "no member that can be reached keeps the blocks above height %s, and this node %s"
               .formatted(decided, why));
     }
@@ -111,7 +106,7 @@ final class Leap {
   private void ended(BlockHeight decided, boolean found) {
     underway = false;
     if (!found) {
-      notBeforeNanos = scheduling.nanoTime() + AGAIN_NANOS;
+      notBeforeNanos = node.scheduling.nanoTime() + AGAIN_NANOS;
       tell(decided, "has got no snapshot of a later one either; it goes on asking");
     }
   }
@@ -147,7 +142,7 @@ final class Leap {
     } catch (IOException | RuntimeException e) {
       // Failure policy: a storage that cannot keep a snapshot may be good for everything else.
       if (!closed.isDone()) {
-        reports.trouble("the snapshot of another member is of no use here: " + e);
+        node.reports.trouble("the snapshot of another member is of no use here: " + e);
       }
     } finally {
       fetch = null;
@@ -188,7 +183,7 @@ final class Leap {
     await(begun(record));
     snapshots.onBegun(height);
     cursor.goOn(height);
-    reports.info(
+    node.reports.info(
         "goes on from the snapshot at height %s: no member keeps the blocks above %s any more"
             .formatted(height, decided));
     return true;
@@ -226,7 +221,7 @@ final class Leap {
 
   /** Waits for a step, unless the node ends. */
   private <T> T await(CompletableFuture<T> step) {
-    scheduling.await(CompletableFuture.anyOf(step, closed));
+    node.scheduling.await(CompletableFuture.anyOf(step, closed));
     return step.join();
   }
 }

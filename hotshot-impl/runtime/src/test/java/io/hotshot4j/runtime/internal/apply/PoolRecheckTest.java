@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class DoubtsTest {
+class PoolRecheckTest {
   private final Genesis genesis =
       Genesis.of(Committee.ofEqualStake(List.of(new PublicKey(Bytes.ofUtf8("only")))));
   private final TransactionPool pool =
@@ -57,8 +57,9 @@ class DoubtsTest {
           throw new AssertionError();
         }
       };
-  private final Doubts doubts =
-      new Doubts(application, pool, tasks, troubles::add, () -> changes++);
+  private final PoolRecheck recheck =
+      new PoolRecheck(
+          new ApplicationContext(application, tasks, pool, troubles::add, () -> changes++));
 
   /** In the pool, and a leader has had them. */
   private static List<Transaction> numbered(int from, int to) {
@@ -73,12 +74,12 @@ class DoubtsTest {
   @Test
   void onlyWhatWasPassedOverIsAskedAbout() {
     numbered(1, 3).forEach(pool::submit);
-    doubts.ask();
+    recheck.ask();
     tasks.run();
     assertEquals(List.of(), asked);
     useless.add("4");
     passOver(4, 6);
-    doubts.ask();
+    recheck.ask();
     tasks.run();
     assertEquals(List.of("4", "5"), asked);
     assertEquals(3, pool.size());
@@ -92,11 +93,11 @@ class DoubtsTest {
   @Test
   void theAnswerMayBeAnotherOneLater() {
     passOver(1, 2);
-    doubts.ask();
+    recheck.ask();
     tasks.run();
     assertEquals(1, pool.size());
     useless.add("1");
-    doubts.ask();
+    recheck.ask();
     tasks.run();
     assertEquals(0, pool.size());
   }
@@ -106,25 +107,25 @@ class DoubtsTest {
     useless.add("3");
     failing.addAll(List.of("1", "2"));
     passOver(1, 4);
-    doubts.ask();
+    recheck.ask();
     tasks.run();
     assertEquals(2, pool.size());
     assertEquals(1, troubles.size(), "said once a round");
-    doubts.ask();
+    recheck.ask();
     tasks.run();
     assertEquals(2, troubles.size());
   }
 
   @Test
   void othersGetTheirTurnInBetween() {
-    int count = 2 * Doubts.AT_A_TIME + 1;
+    int count = 2 * PoolRecheck.AT_A_TIME + 1;
     passOver(0, count);
-    doubts.ask();
+    recheck.ask();
     assertEquals(1, tasks.size());
     tasks.runOne();
-    assertEquals(Doubts.AT_A_TIME, asked.size());
-    doubts.ask(); // The state has changed meanwhile: another round comes after this one.
-    doubts.ask();
+    assertEquals(PoolRecheck.AT_A_TIME, asked.size());
+    recheck.ask(); // The state has changed meanwhile: another round comes after this one.
+    recheck.ask();
     assertEquals(1, tasks.size());
     tasks.run();
     assertEquals(2 * count, asked.size());

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Gets decided blocks from elsewhere that the own storage does not give back. Any thread. */
-public interface Mender {
+public interface BlockRepair {
   /**
    * Gets one of them.
    *

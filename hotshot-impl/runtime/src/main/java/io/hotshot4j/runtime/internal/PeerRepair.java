@@ -7,10 +7,8 @@ import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.runtime.internal.apply.BlockRepair;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
-import io.hotshot4j.runtime.internal.apply.Mender;
-import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -19,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -27,51 +24,33 @@ import java.util.function.Supplier;
  * be read costs a round trip, not the node. Few are asked for at a time, because whoever needs one
  * waits for it. On the replica thread, where nothing else is said.
  */
-final class Mending implements Mender {
+final class PeerRepair implements BlockRepair {
   /** How long one member is awaited. */
   private static final long PATIENCE_NANOS = 1_000_000_000L;
 
   /** After that the node ends after all: what is decided meanwhile waits in memory. */
   private static final long MOST_NANOS = 60 * PATIENCE_NANOS;
 
+  private final NodeContext node;
   private final List<PeerId> others;
-  private final Predicate<PeerId> present;
   private final boolean dispersed;
-  private final Outbound outbound;
   private final ReplicaLoop loop;
-  private final Scheduling scheduling;
-  private final Reports reports;
-  private final Map<BlockHeight, Wish> wishes = new HashMap<>();
+  private final Map<BlockHeight, Request> requests = new HashMap<>();
   private int turn;
   private volatile boolean open;
 
-  private record Wish(
+  private record Request(
       BlockHeight height,
       Supplier<Optional<FinalBlock>> again,
       Throwable why,
       long sinceNanos,
       CompletableFuture<FinalBlock> found) {}
 
-  /**
-   * Of one node.
-   *
-   * @param present whether a peer can be reached, as far as is known
-   */
-  Mending(
-      NodeComponents components,
-      Predicate<PeerId> present,
-      Outbound outbound,
-      ReplicaLoop loop,
-      Scheduling scheduling,
-      Reports reports) {
-    PeerId self = components.self().toPeerId();
-    this.others = components.memberPeers().stream().filter(peer -> !peer.equals(self)).toList();
-    this.present = present;
-    this.dispersed = components.custody().isDispersed();
-    this.outbound = outbound;
+  PeerRepair(NodeContext node, ReplicaLoop loop) {
+    this.node = node;
+    this.others = node.components.otherMembers();
+    this.dispersed = node.components.custody().isDispersed();
     this.loop = loop;
-    this.scheduling = scheduling;
-    this.reports = reports;
   }
 
   /** Others can be asked from now on. Any thread. */
@@ -85,37 +64,39 @@ final class Mending implements Mender {
     if (!open || others.isEmpty()) {
       return CompletableFuture.failedFuture(why);
     }
-    reports.trouble("height " + height + " cannot be read, and others are asked for it: " + why);
-    Wish wish = new Wish(height, again, why, scheduling.nanoTime(), new CompletableFuture<>());
+    node.reports.trouble(
+        "height " + height + " cannot be read, and others are asked for it: " + why);
+    Request request =
+        new Request(height, again, why, node.scheduling.nanoTime(), new CompletableFuture<>());
     loop.execute(
         () -> {
-          wishes.put(height, wish);
-          ask(wish);
+          requests.put(height, request);
+          ask(request);
         });
-    return wish.found();
+    return request.found();
   }
 
-  private void ask(Wish wish) {
-    if (wish.found().isDone()) {
+  private void ask(Request request) {
+    if (request.found().isDone()) {
       return;
     }
-    long now = scheduling.nanoTime();
-    Optional<FinalBlock> own = read(wish);
+    long now = node.scheduling.nanoTime();
+    Optional<FinalBlock> own = read(request);
     if (own.isPresent()) {
-      wishes.remove(wish.height());
-      wish.found().complete(own.get());
-    } else if (now - wish.sinceNanos() >= MOST_NANOS) {
-      wishes.remove(wish.height());
-      wish.found().completeExceptionally(wish.why());
+      requests.remove(request.height());
+      request.found().complete(own.get());
+    } else if (now - request.sinceNanos() >= MOST_NANOS) {
+      requests.remove(request.height());
+      request.found().completeExceptionally(request.why());
     } else {
-      outbound.send(Recipients.only(next()), new RangeRequest(wish.height()));
-      loop.timers().set(now + PATIENCE_NANOS, () -> ask(wish));
+      node.outbound.send(Recipients.only(next()), new RangeRequest(request.height()));
+      loop.timers().set(now + PATIENCE_NANOS, () -> ask(request));
     }
   }
 
-  private static Optional<FinalBlock> read(Wish wish) {
+  private static Optional<FinalBlock> read(Request request) {
     try {
-      return wish.again().get();
+      return request.again().get();
     } catch (UncheckedIOException e) {
       return Optional.empty(); // As before.
     }
@@ -124,7 +105,7 @@ final class Mending implements Mender {
   private PeerId next() {
     for (int i = 1; i <= others.size(); i++) {
       int next = (turn + i) % others.size();
-      if (present.test(others.get(next))) {
+      if (node.peers.isPresent(others.get(next))) {
         turn = next;
         return others.get(next);
       }
@@ -135,17 +116,17 @@ final class Mending implements Mender {
 
   /** Whether an input is the answer to such a request, and taken. */
   boolean takes(Input input) {
-    if (wishes.isEmpty()
+    if (requests.isEmpty()
         || !(input instanceof Input.Received received)
         || !(received.message().message() instanceof RangeResponse range)
         || range.blocks().isEmpty()) {
       return false;
     }
-    Wish wish = wishes.remove(range.blocks().get(0).block().height());
-    if (wish == null) {
+    Request request = requests.remove(range.blocks().get(0).block().height());
+    if (request == null) {
       return false;
     }
-    wish.found().complete(first(range));
+    request.found().complete(first(range));
     return true;
   }
 

@@ -1,0 +1,33 @@
+package io.hotshot4j.runtime.internal;
+
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Recipients;
+import io.hotshot4j.core.message.DaProposal;
+import io.hotshot4j.runtime.internal.apply.Execution;
+import io.hotshot4j.runtime.internal.apply.WholeBlocks;
+import io.hotshot4j.runtime.internal.custody.Wanted;
+import io.hotshot4j.runtime.internal.net.Outbound;
+import java.util.function.BiConsumer;
+
+/**
+ * The parts of a node that depend on who keeps payloads.
+ *
+ * @param execution how the application judges and applies blocks
+ * @param disseminator sends the payload of an own block to those who keep it
+ * @param wanted takes the answers that restore missing payloads
+ * @param start run once the node listens
+ */
+record AvailabilityMode(
+    Execution execution, BiConsumer<View, Payload> disseminator, Wanted wanted, Runnable start) {
+
+  /** Every node keeps every payload. The other mode is {@link DispersedMode}. */
+  static AvailabilityMode replicated(Outbound outbound, WholeBlocks execution) {
+    return new AvailabilityMode(
+        execution,
+        (view, payload) ->
+            outbound.send(Recipients.EVERYONE, new DaProposal(view, payload.encoded())),
+        Wanted.NOTHING,
+        () -> {});
+  }
+}

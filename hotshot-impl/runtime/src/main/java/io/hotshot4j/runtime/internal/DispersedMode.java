@@ -1,0 +1,116 @@
+package io.hotshot4j.runtime.internal;
+
+import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Recipients;
+import io.hotshot4j.core.message.DaProposal;
+import io.hotshot4j.runtime.internal.apply.Execution;
+import io.hotshot4j.runtime.internal.apply.HeadersFirst;
+import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.custody.Wanted;
+import io.hotshot4j.runtime.internal.disperse.Retrieval;
+import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
+import io.hotshot4j.transport.PeerId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** A committee keeps payloads and the others keep shares: sends both, retrieves what is missing. */
+final class DispersedMode {
+  /** Where a payload goes that comes after its block was decided, in this order. */
+  interface LatePayloads {
+    /** Into the log. Any thread. */
+    void store(BlockRecord whole, Runnable then);
+
+    /** To the application. On its lane. */
+    void apply(Block block, Payload payload);
+
+    /** Out of the pool, once the application has it. On its lane. */
+    void onRetrieved(Block block, Payload payload);
+  }
+
+  private final NodeContext node;
+  private final Custody custody;
+  private final List<PeerId> members;
+  private final DispersedApplication application;
+  private final BlockLog log;
+  private final Lane applicationLane;
+  private final LatePayloads late;
+
+  DispersedMode(NodeContext node, BlockLog log, Lane applicationLane, LatePayloads late) {
+    this.node = node;
+    this.custody = node.components.custody();
+    this.members = node.components.memberPeers();
+    this.application = (DispersedApplication) node.components.application();
+    this.log = log;
+    this.applicationLane = applicationLane;
+    this.late = late;
+  }
+
+  /** Makes the parts; called once. */
+  AvailabilityMode assemble() {
+    // Copying the shares of a large block takes longer than the replica should wait.
+    Lane lane = node.lane("disperse");
+    BiConsumer<View, Payload> sender = (view, payload) -> lane.execute(() -> send(view, payload));
+    if (!node.components.options().retrieval()) {
+      Execution headers =
+          new HeadersFirst(application, none -> {}, late::onRetrieved, applicationLane);
+      return new AvailabilityMode(headers, sender, Wanted.NOTHING, () -> {});
+    }
+    Retrieval retrieval =
+        new Retrieval(
+            custody,
+            log,
+            node.outbound,
+            members,
+            node.peers::isPresent,
+            CommitmentCheck.of(application, node.components.genesis(), custody),
+            node.scheduling,
+            this::onRestored,
+            this::askForMissing,
+            node.onFailure);
+    node.closers.add(retrieval::close);
+    BiConsumer<Block, Payload> applied =
+        (block, payload) -> {
+          late.onRetrieved(block, payload);
+          retrieval.delivered(block.height());
+        };
+    Execution execution = new HeadersFirst(application, retrieval::want, applied, applicationLane);
+    return new AvailabilityMode(execution, sender, retrieval, retrieval::start);
+  }
+
+  private void send(View view, Payload payload) {
+    node.outbound.sendToKeepers(new DaProposal(view, payload.encoded()));
+    for (int member : custody.shareHolders()) {
+      node.outbound.send(
+          Recipients.only(members.get(member)), custody.share(view, payload, member));
+    }
+    custody.sent(payload);
+  }
+
+  /** Stores a payload first and applies it then: an application that has it never asks again. */
+  private void onRestored(Block block, Payload payload) {
+    Runnable apply = () -> applicationLane.execute(() -> late.apply(block, payload));
+    Optional<BlockRecord> without =
+        log.block(block.commitment()).filter(stored -> !stored.hasPayload());
+    if (without.isPresent() && !payload.encoded().isEmpty()) {
+      late.store(new BlockRecord(block, without.get().justify(), payload.encoded()), apply);
+    } else {
+      apply.run();
+    }
+  }
+
+  private void askForMissing(Retrieval retrieval) {
+    applicationLane.execute(
+        () -> {
+          List<BlockHeight> heights = application.missingPayloads(Retrieval.MAX_WAITING);
+          retrieval.want(heights, heights.size() >= Retrieval.MAX_WAITING);
+        });
+  }
+}
