@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
@@ -18,12 +19,33 @@ public interface HotShotNode extends AutoCloseable {
    */
   CompletionStage<SubmitResult> submit(Transaction transaction);
 
+  /**
+   * Submits a transaction and follows it; never blocks. The stage completes once the block that
+   * holds it is final, durable and applied on this node. It completes at once if the pool does not
+   * take the transaction or has seen it decided.
+   *
+   * <p>It fails as that of {@link #submit} does, also later: if the application objects to the
+   * waiting transaction, or if the node ends first. After the end other nodes may still decide it.
+   * A node that {@linkplain NodeOptions#retrieval never gets payloads} gives no receipts, and fails
+   * with an {@link UnsupportedOperationException}.
+   *
+   * <p>What is chained to the stage may run on the application's thread and must not block.
+   */
+  default CompletionStage<Receipt> submitForReceipt(Transaction transaction) {
+    return CompletableFuture.failedStage(
+        new UnsupportedOperationException(getClass().getName() + " gives no receipts"));
+  }
+
   /** Whether a transaction waits in the pool of this node. Once decided it does not any more. */
   default boolean isPending(Hash transaction) {
     return false;
   }
 
-  /** What happens, as it happens: numbered and lossy, see {@link NodeEvent}. */
+  /**
+   * What happens, as it happens: numbered and lossy, see {@link NodeEvent}. Each subscriber is
+   * called on a thread of its own, one call at a time, and holds up nobody else; {@code onComplete}
+   * comes from the thread that ends the node. There may be 64 subscribers.
+   */
   Flow.Publisher<NodeEvent> events();
 
   /** The node at this moment. */
@@ -50,7 +72,11 @@ public interface HotShotNode extends AutoCloseable {
   /** Completes when the node has ended, normally or not; it never fails. */
   CompletionStage<Termination> termination();
 
-  /** Ends the node: idempotent, from any thread, returns after the last callback has. */
+  /**
+   * Ends the node: idempotent, from any thread. Returns after the last callback has and the threads
+   * of the node have ended; what is chained to {@link #termination} is awaited for a second at
+   * most. Called from a callback it returns at once, and the node ends right after.
+   */
   @Override
   void close();
 }

@@ -12,7 +12,7 @@ public enum SubmitResult {
   DUPLICATE,
   /**
    * Refused, whether it is known or not: the pool holds as many transactions or bytes as it may, in
-   * total or of this sharer. Try again later.
+   * total or of this sender. Try again later.
    */
   POOL_FULL,
   /** Refused: longer than a transaction may be, or too long for any block of this network. */

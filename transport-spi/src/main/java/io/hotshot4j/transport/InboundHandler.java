@@ -17,7 +17,9 @@ public interface InboundHandler {
 
   /**
    * What the transport believes about a peer's reachability; trusted for nothing but speed. Called
-   * once for each peer already there when the transport starts, then at each change.
+   * once for each peer already there when the transport starts, then at each change. Called by
+   * transport threads; calls for one peer are serial, and may overlap with any other call. Returns
+   * without blocking and never throws.
    *
    * @param peer the peer
    * @param present whether frames to it have a chance to arrive

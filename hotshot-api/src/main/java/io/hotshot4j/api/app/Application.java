@@ -31,7 +31,7 @@ public interface Application {
   }
 
   /**
-   * Whose share of this node's pool a submitted transaction counts against, as a number: that of a
+   * Whose quota in this node's pool a submitted transaction counts against, as a number: that of a
    * sender or a namespace, for instance. Those of one number take at most three times the room that
    * is left, so that a flood by one leaves room for the others. 0 stands for nobody in particular,
    * whom only the pool as a whole bounds; so it is for all by default.
@@ -39,6 +39,16 @@ public interface Application {
    * <p>A pure and quick function of the transaction, which nobody has checked yet; called by the
    * threads that submit. What it throws, they get.
    */
+  default long quotaKey(Transaction transaction) {
+    return sharer(transaction);
+  }
+
+  /**
+   * The former name of {@link #quotaKey}, which asks this unless it is overridden.
+   *
+   * @deprecated override {@link #quotaKey}
+   */
+  @Deprecated
   default long sharer(Transaction transaction) {
     return 0;
   }
@@ -63,9 +73,10 @@ public interface Application {
 
   /**
    * The same question about a transaction in the pool that a leader had and did not take. If there
-   * is a reason the pool drops the transaction for good, and its client is not told. If there is
-   * none it stays, and the question comes again after each decided block. By default the answer is
-   * that of {@link #objectionTo}; leave out here what cannot have changed, such as signatures.
+   * is a reason the pool drops the transaction for good, and a client that waits for a receipt gets
+   * the reason. If there is none it stays, and the question comes again after each decided block.
+   * By default the answer is that of {@link #objectionTo}; leave out here what cannot have changed,
+   * such as signatures.
    *
    * <p>Called on the application's thread. Judge by the state after the last decided block, never
    * by that of an undecided one. If it throws, the transaction stays.

@@ -14,6 +14,11 @@ import java.util.concurrent.CompletionStage;
  * therefore not depend on payloads.
  *
  * <p>Where every member keeps every payload it works as any other application.
+ *
+ * <p>Threads: {@link #effective} is called by several at once. The other methods here are called on
+ * the application's thread, one call at a time. One exception: where every member keeps every
+ * payload, {@link #onPayload} runs on the thread that completes the stage of {@link
+ * #onDecideHeader}.
  */
 public interface DispersedApplication extends Application {
   /**

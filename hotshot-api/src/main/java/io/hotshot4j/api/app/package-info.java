@@ -18,8 +18,8 @@
  * <p>{@code onStart}, {@code build}, {@code validate}, {@code onDecide}, {@code
  * objectionToPending}, {@code snapshot} and {@code restore} are called on one thread, one call at a
  * time; a stage they return may complete on any thread. {@code commit}, {@code effective}, {@code
- * sharer} and {@code objectionTo} are called by several threads at once. A pending {@code onDecide}
- * stage holds up the next {@code onDecide} and nothing else.
+ * quotaKey} and {@code objectionTo} are called by several threads at once. A pending {@code
+ * onDecide} stage holds up the next {@code onDecide} and nothing else.
  */
 @NullMarked
 package io.hotshot4j.api.app;

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.zip.Checksum;
 
 /**
  * An immutable run of bytes: a window on an array that nobody writes. Slices share the array, so a
@@ -104,10 +105,9 @@ public final class Bytes implements Comparable<Bytes> {
     return ByteBuffer.wrap(array, offset, length).slice().asReadOnlyBuffer();
   }
 
-  /** A heap buffer that shares the array: for a transport, which does not write to it. */
+  /** A copy in a heap buffer, as a transport takes it. Writing to it changes nothing here. */
   public ByteBuffer toFrame() {
-    // Sliced, so that a receiver that rewinds it does not see what lies before in the array.
-    return ByteBuffer.wrap(array, offset, length).slice();
+    return ByteBuffer.wrap(toByteArray());
   }
 
   /** Copies these bytes into an array. */
@@ -123,6 +123,11 @@ public final class Bytes implements Comparable<Bytes> {
   /** Feeds these bytes to a digest without copying them. */
   public void updateDigest(MessageDigest digest) {
     digest.update(array, offset, length);
+  }
+
+  /** Feeds these bytes to a checksum without copying them. */
+  public void updateChecksum(Checksum checksum) {
+    checksum.update(array, offset, length);
   }
 
   /** Lower-case hex without prefix. */

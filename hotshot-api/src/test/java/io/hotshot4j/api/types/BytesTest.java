@@ -110,4 +110,11 @@ class BytesTest {
         Integer.signum(Arrays.compareUnsigned(left, right)),
         Integer.signum(Bytes.wrap(left).compareTo(Bytes.wrap(right))));
   }
+
+  @Test
+  void writingToAFrameChangesNothing() {
+    Bytes bytes = Bytes.ofUtf8("abc");
+    bytes.toFrame().array()[0] = 0;
+    assertEquals("abc", bytes.utf8());
+  }
 }

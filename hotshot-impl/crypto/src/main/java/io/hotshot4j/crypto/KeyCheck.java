@@ -1,7 +1,6 @@
 package io.hotshot4j.crypto;
 
 import io.hotshot4j.api.types.Bytes;
-import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
@@ -54,14 +53,7 @@ final class KeyCheck implements BiPredicate<Bytes, Bytes> {
   }
 
   private boolean verify(Bytes message, Bytes signature) {
-    ByteBuffer signed = message.toFrame();
-    ByteBuffer evidence = signature.toFrame();
     return Ed25519.verify(
-        evidence.array(),
-        evidence.arrayOffset() + evidence.position(),
-        point,
-        signed.array(),
-        signed.arrayOffset() + signed.position(),
-        signed.remaining());
+        signature.toByteArray(), 0, point, message.toByteArray(), 0, message.length());
   }
 }

@@ -4,7 +4,6 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
-import java.nio.ByteBuffer;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.macs.HMac;
 import org.bouncycastle.crypto.params.KeyParameter;
@@ -39,18 +38,9 @@ public final class KeyPair {
   }
 
   Signature sign(Bytes message) {
-    ByteBuffer bytes = message.toFrame();
+    byte[] bytes = message.toByteArray();
     byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
-    Ed25519.sign(
-        seed,
-        0,
-        encodedPublicKey,
-        0,
-        bytes.array(),
-        bytes.arrayOffset() + bytes.position(),
-        bytes.remaining(),
-        signature,
-        0);
+    Ed25519.sign(seed, 0, encodedPublicKey, 0, bytes, 0, bytes.length, signature, 0);
     return new Signature(Bytes.wrap(signature));
   }
 

@@ -12,6 +12,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
+import io.hotshot4j.runtime.internal.apply.States;
 import io.hotshot4j.runtime.internal.apply.WholeBlocks;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
@@ -52,6 +53,7 @@ class ApplyCursorTest {
             ledger,
             new Snapshots(
                 storage, ledger, NodeOptions.defaults(), 1024, lane, lane, () -> 5, text -> {}),
+            new States(history.block(LENGTH), BlockHeight.GENESIS),
             lane),
         new BlockLog(storage, history.block(LENGTH)),
         (height, again, why) -> {

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** What hosts do wrong, and what their storages do. */
@@ -129,17 +130,31 @@ class MisuseTest {
   void r13_threadsAreWhatTheyWereAfterManyStarts() {
     Set<Thread> before = new HashSet<>(Thread.getAllStackTraces().keySet());
     for (int i = 0; i < 40; i++) {
+      AtomicBoolean checked = new AtomicBoolean();
       try (TestNetwork network = TestNetwork.of(1).startAll()) {
         network.submit(0, "brief ", 1);
         network.awaitTransactions(1);
+        // Holds the last thread until close waits for it, or has returned without.
+        Thread closer = Thread.currentThread();
+        network
+            .node(0)
+            .termination()
+            .thenRun(
+                () -> {
+                  while (closer.getState() != Thread.State.TIMED_WAITING && !checked.get()) {
+                    Thread.yield();
+                  }
+                });
       }
+      List<String> left =
+          Thread.getAllStackTraces().keySet().stream()
+              .filter(thread -> !before.contains(thread))
+              .map(Thread::getName)
+              .filter(name -> name.startsWith("hotshot-"))
+              .toList();
+      checked.set(true);
+      assertEquals(List.of(), left);
     }
-    Await.until(
-        "hotshot threads ended",
-        () ->
-            Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> !before.contains(thread))
-                .noneMatch(thread -> thread.getName().startsWith("hotshot-")));
   }
 
   /** A storage that answers with less than it was given. */

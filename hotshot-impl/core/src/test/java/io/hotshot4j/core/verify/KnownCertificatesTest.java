@@ -1,6 +1,7 @@
 package io.hotshot4j.core.verify;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.crypto.QuorumScheme;
@@ -21,6 +22,7 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Fixture;
 import io.hotshot4j.core.rules.Thresholds;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -105,7 +107,8 @@ class KnownCertificatesTest {
   @Test
   void aVerifiedCertificateHoldsNoFrame() {
     CanonicalWriter frame = new CanonicalWriter(10_000).raw(Bytes.wrap(new byte[9_000]));
-    Bytes bytes = nine.write(frame).toBytes();
+    byte[] array = nine.write(frame).toBytes().toByteArray();
+    Bytes bytes = Bytes.wrap(array);
     TimeoutCertificate read;
     try {
       read =
@@ -114,13 +117,9 @@ class KnownCertificatesTest {
       throw new AssertionError(e);
     }
     TimeoutCertificate verified = verifier.verified(read).orElseThrow();
+    Arrays.fill(array, (byte) 0);
+    assertNotEquals(nine, read);
     assertEquals(nine, verified);
-    assertHoldsNoMore(verified.highQc().proof());
-    verified.groups().forEach(group -> assertHoldsNoMore(group.proof()));
-  }
-
-  private static void assertHoldsNoMore(Bytes proof) {
-    assertEquals(proof.length(), proof.toFrame().array().length);
   }
 
   @Test

@@ -1,13 +1,11 @@
 package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
@@ -30,6 +28,7 @@ import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.net.Answers;
 import io.hotshot4j.runtime.internal.net.Handovers;
 import io.hotshot4j.runtime.internal.net.Serving;
+import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
@@ -48,6 +47,7 @@ import java.util.function.Supplier;
 final class Engine implements DispersedMode.LatePayloads {
   final NodeContext node;
   final TransactionPool pool;
+  final Receipts receipts = new Receipts();
   final BlockLog log;
   final ReplicaLoop loop;
 
@@ -65,6 +65,7 @@ final class Engine implements DispersedMode.LatePayloads {
   private final EffectRunner effects;
   private final SnapshotSync snapshotSync;
   private final Arrivals arrivals;
+
   private final CompletableFuture<Void> replayed = new CompletableFuture<>();
   private volatile BlockHeight applied;
 
@@ -73,6 +74,7 @@ final class Engine implements DispersedMode.LatePayloads {
     this.components = components;
     this.lifecycle = lifecycle;
     node = new NodeContext(components, scheduling, closers, this::fail);
+    closers.add(receipts::close);
     Genesis genesis = components.genesis();
     Application app = components.application();
     Lane io = node.lane("io");
@@ -99,10 +101,12 @@ final class Engine implements DispersedMode.LatePayloads {
     mode =
         components.custody().isDispersed()
             ? new DispersedMode(node, log, lane, this).assemble()
-            : AvailabilityMode.replicated(node.outbound, new WholeBlocks(app, snapshots, lane));
+            : AvailabilityMode.replicated(
+                node.outbound, new WholeBlocks(app, snapshots, states, lane));
     Execution execution = mode.execution();
     var context =
-        new ApplicationContext(app, lane, pool, node.reports::trouble, this::onPoolChanged);
+        new ApplicationContext(
+            app, lane, pool, receipts, node.reports::trouble, this::onPoolChanged);
     application =
         new ApplicationLane(context, execution, genesis, scheduling, memory, states, loop::post);
     repair = new PeerRepair(node, loop);
@@ -268,13 +272,7 @@ final class Engine implements DispersedMode.LatePayloads {
     }
   }
 
-  SubmitResult submit(Transaction transaction) {
-    SubmitResult result = pool.submit(transaction);
-    onPoolChanged();
-    return result;
-  }
-
-  private void onPoolChanged() {
+  void onPoolChanged() {
     if (forwarder.isDue()) {
       loop.wake();
     }

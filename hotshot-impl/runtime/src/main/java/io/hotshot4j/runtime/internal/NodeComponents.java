@@ -81,7 +81,7 @@ public record NodeComponents(
         options.pool(),
         genesis,
         memberPeers(),
-        application::sharer,
+        application::quotaKey,
         application::objectionTo,
         custody.storesPayloads(),
         options.retrieval());

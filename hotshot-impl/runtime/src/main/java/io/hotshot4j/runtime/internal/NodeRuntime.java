@@ -5,6 +5,7 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.PayloadShare;
+import io.hotshot4j.api.Receipt;
 import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Role;
 import io.hotshot4j.api.SubmitResult;
@@ -18,6 +19,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Homecoming;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
+import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.transport.ReportingTransport;
 import java.util.List;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.Function;
 
 /** A node as its host sees it. Any thread. */
 public final class NodeRuntime implements HotShotNode {
@@ -65,6 +68,7 @@ public final class NodeRuntime implements HotShotNode {
       // Failure policy: whatever kept the node from starting, nothing of it may be left behind.
       lifecycle.stop();
       closers.closeAll();
+      scheduling.awaitThreads();
       throw e instanceof HotShotException refusal
           ? refusal
           : new HotShotException("The node could not start: " + e, e);
@@ -73,16 +77,29 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public CompletionStage<SubmitResult> submit(Transaction transaction) {
+    return offer(transaction, each -> CompletableFuture.completedStage(engine.pool.submit(each)));
+  }
+
+  @Override
+  public CompletionStage<Receipt> submitForReceipt(Transaction transaction) {
+    if (!node.components.custody().storesPayloads() && !node.components.options().retrieval()) {
+      return CompletableFuture.failedStage(
+          new UnsupportedOperationException(
+              "This node never gets payloads. Use submit, or NodeOptions.withRetrieval(true)"));
+    }
+    return offer(transaction, each -> engine.receipts.submit(engine.pool, each));
+  }
+
+  private <T> CompletionStage<T> offer(
+      Transaction transaction, Function<Transaction, CompletionStage<T>> submit) {
     Objects.requireNonNull(transaction, "transaction");
     if (!lifecycle.isRunning()) {
       return CompletableFuture.failedStage(
           new IllegalStateException("The node is " + lifecycle.state() + ", not RUNNING"));
     }
-    try {
-      return CompletableFuture.completedStage(engine.submit(transaction));
-    } catch (RuntimeException e) {
-      return CompletableFuture.failedStage(e); // What the application says of the transaction.
-    }
+    CompletionStage<T> answer = Stages.called(() -> submit.apply(transaction));
+    engine.onPoolChanged();
+    return answer;
   }
 
   @Override
@@ -175,6 +192,7 @@ public final class NodeRuntime implements HotShotNode {
     if (!node.scheduling.isOwnThread()) {
       // A callback cannot wait for itself; the node ends right after it.
       node.scheduling.await(lifecycle.ended());
+      node.scheduling.awaitThreads();
     }
   }
 }

@@ -25,6 +25,7 @@ import io.hotshot4j.runtime.internal.apply.States;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.storage.MemoryStorage;
@@ -75,7 +76,12 @@ class WaitingDecisionsTest {
     ApplicationLane application =
         new ApplicationLane(
             new ApplicationContext(
-                none, new Inline(), node.components.newPool(), trouble -> {}, () -> {}),
+                none,
+                new Inline(),
+                node.components.newPool(),
+                new Receipts(),
+                trouble -> {},
+                () -> {}),
             null,
             GENESIS,
             node.scheduling,

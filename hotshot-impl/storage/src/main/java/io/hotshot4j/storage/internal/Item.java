@@ -37,7 +37,7 @@ record Item(byte type, Hash leaf, long number, List<Bytes> parts) {
     CRC32C crc = new CRC32C();
     long length = 0;
     for (Bytes part : parts) {
-      crc.update(part.toFrame());
+      part.updateChecksum(crc);
       length += part.length();
     }
     return new Head(type, leaf, number, Math.toIntExact(length), (int) crc.getValue());

@@ -72,13 +72,13 @@ public final class ErasureCode {
     for (int from = 0; from < planeLength; from += step) {
       int count = Math.min(step, planeLength - from);
       for (int i = 0; i < dataShares; i++) {
-        rows.load(i, codeword.array(i), codeword.offset(i), planeLength, from, count);
+        rows.load(i, codeword.shares(i, 1), planeLength, from, count);
       }
       rows.clear(dataShares, 1 << k);
       transform.inverse(rows, 0, k, dataShares);
       transform.forward(rows, 0, k, dataShares, shares);
       for (int i = dataShares; i < shares; i++) {
-        rows.store(i, codeword.array(i), codeword.offset(i), planeLength, from, count);
+        rows.store(i, codeword.rest(), codeword.offset(i), planeLength, from, count);
       }
     }
   }

@@ -47,28 +47,23 @@ final class Planes {
   }
 
   /** Reads part of a share: its planes lie one behind the other, each of planeLength bytes. */
-  void load(int row, byte[] source, int offset, int planeLength, int from, int count) {
+  void load(int row, Bytes share, int planeLength, int from, int count) {
+    ByteBuffer source = share.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
     zero[row] = false;
     for (int b = 0; b < bits; b++) {
-      load(planes[row * bits + b], source, offset + b * planeLength + from, count);
+      load(planes[row * bits + b], source, b * planeLength + from, count);
     }
   }
 
-  /** As above. */
-  void load(int row, Bytes share, int planeLength, int from, int count) {
-    ByteBuffer view = share.toFrame();
-    load(row, view.array(), view.arrayOffset(), planeLength, from, count);
-  }
-
-  private static void load(long[] plane, byte[] source, int at, int count) {
+  private static void load(long[] plane, ByteBuffer source, int at, int count) {
     int whole = count >> 3;
     for (int i = 0; i < whole; i++) {
-      plane[i] = (long) LONGS.get(source, at + 8 * i);
+      plane[i] = source.getLong(at + 8 * i);
     }
     if ((count & 7) != 0) {
       long last = 0;
       for (int i = count - 1; i >= 8 * whole; i--) {
-        last = last << 8 | source[at + i] & 0xff;
+        last = last << 8 | source.get(at + i) & 0xff;
       }
       plane[whole] = last;
     }

@@ -72,7 +72,7 @@ public class SequencerApplication implements DispersedApplication {
 
   /** Namespaces share the pool; 0 would be nobody's. */
   @Override
-  public long sharer(Transaction transaction) {
+  public long quotaKey(Transaction transaction) {
     long namespace = NamespacedTransaction.namespaceOf(transaction);
     return namespace == 0 ? -1 : namespace;
   }

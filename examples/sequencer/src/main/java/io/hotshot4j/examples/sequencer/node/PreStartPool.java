@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Transactions that came before the network started: as many as the engine's own pool holds. Each
- * is kept until the engine has taken it, because the engine has less room for one sharer than this.
+ * is kept until the engine has taken it, because the engine has less room for one sender than this.
  * Thread-safe.
  */
 final class PreStartPool {

@@ -10,7 +10,6 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
@@ -227,27 +226,33 @@ public final class ApplicationLane {
 
   /** Blocks became final; on the lane they take effect in the order of the calls. Any thread. */
   public void decided(List<FinalBlock> blocks) {
-    View view = blocks.get(blocks.size() - 1).block().view();
-    time.decided(view);
+    time.decided(blocks.get(blocks.size() - 1).block().view());
     lane.execute(
         () -> {
-          blocks.forEach(block -> states.decided(block.block()));
-          pool.onDecided(
-              view,
-              blocks.stream().flatMap(block -> block.payload().stream()).map(effective).toList());
+          for (FinalBlock each : blocks) {
+            states.decided(each.block());
+            settle(each.block(), each.payload().map(effective).orElse(Payload.EMPTY));
+          }
           context.poolChanged().run();
         });
   }
 
-  /** The payload of a decided block has come. On the lane. */
+  /** The application has the payload of a block that it had applied without. On the lane. */
   public void onRetrieved(Block block, Payload payload) {
-    pool.onDecided(block.view(), List.of(effective.apply(payload)));
+    settle(block, effective.apply(payload));
+    context.receipts().onApplied(block.height());
     context.poolChanged().run();
+  }
+
+  private void settle(Block block, Payload counted) {
+    pool.onDecided(block.view(), List.of(counted));
+    context.receipts().onDecided(block.height(), counted);
   }
 
   /** The application has applied blocks up to here. On the lane. */
   public void onApplied(BlockHeight height) {
     states.applied(height);
+    context.receipts().onApplied(height);
     recheck.ask();
   }
 }

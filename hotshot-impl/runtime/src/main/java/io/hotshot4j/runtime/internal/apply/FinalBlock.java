@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.apply;
 
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
@@ -28,8 +29,8 @@ public record FinalBlock(Block block, CommitProof proof, Optional<Payload> paylo
   }
 
   /** As the application sees it. */
-  DecidedBlock withPayload() {
-    return new DecidedBlock(block, payload.orElseThrow(), proof);
+  DecidedBlock withState(Optional<StateRef> state) {
+    return new DecidedBlock(block, payload.orElseThrow(), proof, state);
   }
 
   /** Bytes that it takes, about. */

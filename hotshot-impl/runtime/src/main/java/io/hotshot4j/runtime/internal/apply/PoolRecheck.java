@@ -44,9 +44,9 @@ final class PoolRecheck {
     for (int asked = 0; asked < AT_A_TIME && round.hasNext(); asked++) {
       Transaction transaction = round.next();
       Optional<String> objection = objectionTo(transaction);
-      if (objection.isPresent()) {
+      if (objection.isPresent() && context.pool().onObjection(transaction)) {
         LOG.debug("transaction {} leaves the pool: {}", transaction.hash(), objection.get());
-        context.pool().onObjection(transaction);
+        context.receipts().onObjection(transaction, objection.get());
         changed = true;
       }
     }

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -16,10 +18,16 @@ import java.util.function.Consumer;
  * application lane only.
  */
 public final class States {
+  /** An application that is further behind executes blocks again, so states do not pile up. */
+  static final int MAX_UNAPPLIED = 64;
+
   private final Map<Hash, State> byLeaf = new HashMap<>();
 
   /** Calls that need the last decided block applied, because it was not validated here. */
   private final List<Runnable> waiting = new ArrayList<>();
+
+  /** What validation gave for decided blocks that are not applied yet. */
+  private final TreeMap<BlockHeight, StateRef> unapplied = new TreeMap<>();
 
   private Block decided;
   private BlockHeight applied;
@@ -59,14 +67,24 @@ public final class States {
     byLeaf.values().removeIf(state -> !state.block().view().isAfter(block.view()));
     if (validated != null) {
       byLeaf.put(block.commitment(), validated);
+      unapplied.put(block.height(), validated.reference());
+    }
+    if (unapplied.size() > MAX_UNAPPLIED) {
+      unapplied.pollFirstEntry();
     }
     decided = block;
     waiting.clear();
   }
 
+  /** The state after a decided block that is about to be applied, if it was validated here. */
+  Optional<StateRef> validated(BlockHeight height) {
+    return Optional.ofNullable(unapplied.get(height));
+  }
+
   /** The application has applied blocks up to here. */
   void applied(BlockHeight height) {
     applied = height;
+    unapplied.headMap(height, true).clear();
     while (!waiting.isEmpty() && !decided.height().isAfter(height)) {
       waiting.remove(0).run();
     }

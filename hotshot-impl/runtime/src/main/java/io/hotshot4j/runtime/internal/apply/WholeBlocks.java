@@ -17,12 +17,14 @@ import java.util.concurrent.CompletionStage;
 public final class WholeBlocks implements Execution {
   private final Application application;
   private final Snapshots snapshots;
+  private final States states;
   private final Lane lane;
 
   /** With the lane that it is called on. */
-  public WholeBlocks(Application application, Snapshots snapshots, Lane lane) {
+  public WholeBlocks(Application application, Snapshots snapshots, States states, Lane lane) {
     this.application = application;
     this.snapshots = snapshots;
+    this.states = states;
     this.lane = lane;
   }
 
@@ -33,7 +35,7 @@ public final class WholeBlocks implements Execution {
 
   @Override
   public CompletionStage<Void> apply(FinalBlock block, BlockHeight decided) {
-    DecidedBlock whole = block.withPayload();
+    DecidedBlock whole = block.withState(states.validated(block.height()));
     return Stages.after(
         Stages.called(() -> application.onDecide(whole)),
         lane::execute,

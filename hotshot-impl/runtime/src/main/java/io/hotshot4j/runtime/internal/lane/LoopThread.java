@@ -68,15 +68,17 @@ final class LoopThread implements Loop {
   public void close() {
     closed = true;
     LockSupport.unpark(thread);
-    boolean interrupted = false;
-    while (thread != Thread.currentThread() && thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
+    if (thread != Thread.currentThread()) {
+      join(thread, 0);
     }
-    if (interrupted) {
+  }
+
+  /** As {@link Thread#join(long)}; an interrupt is kept for later. */
+  static void join(Thread thread, long millis) {
+    try {
+      thread.join(millis);
+    } catch (InterruptedException e) {
+      join(thread, millis);
       Thread.currentThread().interrupt();
     }
   }

@@ -48,6 +48,9 @@ public interface Scheduling {
    */
   <T> T await(CompletableFuture<T> future);
 
+  /** Waits until the threads of a node that has ended are gone, but not for a host's callback. */
+  default void awaitThreads() {}
+
   /** Whether the caller runs on a thread that came from here. */
   boolean isOwnThread();
 }

@@ -7,6 +7,9 @@ import java.util.function.Consumer;
 
 /** Real time and real threads, named after the node. */
 public final class SystemScheduling implements Scheduling {
+  /** The last thread runs what the host has chained to the end, which may wait for who waits. */
+  private static final long CALLBACK_MILLIS = 1_000;
+
   private final String node;
 
   /** The JVM's clock may begin anywhere, and overflow while the node runs. */
@@ -49,18 +52,15 @@ public final class SystemScheduling implements Scheduling {
     return threads.contains(Thread.currentThread());
   }
 
+  @Override
+  public void awaitThreads() {
+    threads.forEach(thread -> LoopThread.join(thread, CALLBACK_MILLIS));
+  }
+
   private Thread thread(String name, Runnable body) {
-    Thread thread =
-        new Thread(
-            () -> {
-              threads.add(Thread.currentThread());
-              try {
-                body.run();
-              } finally {
-                threads.remove(Thread.currentThread());
-              }
-            },
-            "hotshot-" + name + "-" + node);
+    Thread thread = new Thread(body, "hotshot-" + name + "-" + node);
+    threads.removeIf(each -> each.getState() == Thread.State.TERMINATED);
+    threads.add(thread);
     // The node ends by close(); a host that forgets it should still be able to end.
     thread.setDaemon(true);
     return thread;

@@ -1,6 +1,5 @@
 package io.hotshot4j.runtime.internal.net;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.ReportRequest;
@@ -10,6 +9,7 @@ import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
+import java.nio.ByteBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,10 +56,8 @@ public final class Outbound {
       pendingRequests.onReportRequest(request);
     }
     if (!(to instanceof Recipients.Only only)) {
-      Bytes frame = codec.encode(message);
-      return fits(message, frame)
-          ? transport.broadcast(TOPIC, frame.toFrame())
-          : SendResult.UNREACHABLE;
+      ByteBuffer frame = codec.frame(message);
+      return fits(message, frame) ? transport.broadcast(TOPIC, frame) : SendResult.UNREACHABLE;
     }
     PeerId peer = only.peer();
     boolean isStranger = strangers.include(peer);
@@ -70,14 +68,14 @@ public final class Outbound {
       return SendResult.BACK_PRESSURED;
     }
     pendingRequests.onRequest(peer, message);
-    Bytes frame = codec.encode(message);
+    ByteBuffer frame = codec.frame(message);
     if (!fits(message, frame)) {
       return SendResult.UNREACHABLE;
     }
     if (isStranger) {
-      strangers.onSpent(frame.length());
+      strangers.onSpent(frame.remaining());
     }
-    return transport.send(peer, frame.toFrame());
+    return transport.send(peer, frame);
   }
 
   /** How much of payloads one message may hold: less than usual in a network of small blocks. */
@@ -85,20 +83,18 @@ public final class Outbound {
     return codec.limits().payloadBytes();
   }
 
-  private boolean fits(Message message, Bytes frame) {
-    if (frame.length() <= codec.limits().frameBytes()) {
+  private boolean fits(Message message, ByteBuffer frame) {
+    if (frame.remaining() <= codec.limits().frameBytes()) {
       return true;
     }
     // Only an answer to a peer can get that long, and the peer has others to ask.
-    LOG.warn("A {} of {} bytes fits no frame", message.getClass(), frame.length());
+    LOG.warn("A {} of {} bytes fits no frame", message.getClass(), frame.remaining());
     return false;
   }
 
   /** Sends a payload to those who keep payloads whole. */
   public SendResult sendToKeepers(Message message) {
-    return closed
-        ? SendResult.CLOSED
-        : transport.broadcast(KEEPERS, codec.encode(message).toFrame());
+    return closed ? SendResult.CLOSED : transport.broadcast(KEEPERS, codec.frame(message));
   }
 
   /** Nothing leaves this node any more. */

@@ -11,7 +11,7 @@ final class Pending {
   Quota quota;
 
   /** Whose it is, among this node's clients; 0 for nobody in particular. */
-  long sharer;
+  long sender;
 
   /** For which view it was last put into an own block or forwarded to the proposer; 0 for none. */
   long givenFor;

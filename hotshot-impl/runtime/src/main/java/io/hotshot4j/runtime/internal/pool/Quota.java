@@ -14,7 +14,7 @@ final class Quota {
   private final ArrayDeque<Hash> arrivals = new ArrayDeque<>();
 
   private final boolean makesRoom;
-  private final SenderQuotas sharers = new SenderQuotas();
+  private final SenderQuotas senders = new SenderQuotas();
 
   Quota(int maxTransactions, long maxBytes, boolean makesRoom) {
     this.maxTransactions = maxTransactions;
@@ -27,9 +27,9 @@ final class Quota {
   }
 
   /** Whether there is room that this one may take. */
-  boolean hasRoomFor(long sharer, int length) {
+  boolean hasRoomFor(long sender, int length) {
     return hasRoom(length)
-        && sharers.mayAdd(sharer, length, maxTransactions - transactions, maxBytes - bytes);
+        && senders.mayAdd(sender, length, maxTransactions - transactions, maxBytes - bytes);
   }
 
   boolean couldEverHold(int length) {
@@ -39,7 +39,7 @@ final class Quota {
   void add(Pending pending) {
     transactions++;
     bytes += pending.length();
-    sharers.add(pending);
+    senders.add(pending);
     if (makesRoom) {
       if (arrivals.size() >= 2 * maxTransactions) {
         arrivals.remove();
@@ -51,7 +51,7 @@ final class Quota {
   void remove(Pending pending) {
     transactions--;
     bytes -= pending.length();
-    sharers.remove(pending);
+    senders.remove(pending);
     if (transactions == 0) {
       arrivals.clear();
     }

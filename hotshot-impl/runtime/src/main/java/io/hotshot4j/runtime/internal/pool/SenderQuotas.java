@@ -20,29 +20,29 @@ final class SenderQuotas {
   private final Map<Long, Held> held = new HashMap<>();
 
   /** Whether one may add a transaction of a length where so much is left. */
-  boolean mayAdd(long sharer, int length, int transactionsLeft, long bytesLeft) {
-    Held has = held.get(sharer);
-    return sharer == 0
+  boolean mayAdd(long sender, int length, int transactionsLeft, long bytesLeft) {
+    Held has = held.get(sender);
+    return sender == 0
         || has == null
         || has.transactions < (long) OF_ROOM_LEFT * transactionsLeft
             && has.bytes + length <= OF_ROOM_LEFT * (bytesLeft - length);
   }
 
   void add(Pending pending) {
-    if (pending.sharer != 0) {
-      Held has = held.computeIfAbsent(pending.sharer, sharer -> new Held());
+    if (pending.sender != 0) {
+      Held has = held.computeIfAbsent(pending.sender, sender -> new Held());
       has.transactions++;
       has.bytes += pending.length();
     }
   }
 
   void remove(Pending pending) {
-    Held has = pending.sharer == 0 ? null : held.get(pending.sharer);
+    Held has = pending.sender == 0 ? null : held.get(pending.sender);
     if (has != null) {
       has.transactions--;
       has.bytes -= pending.length();
       if (has.transactions == 0) {
-        held.remove(pending.sharer);
+        held.remove(pending.sender);
       }
     }
   }

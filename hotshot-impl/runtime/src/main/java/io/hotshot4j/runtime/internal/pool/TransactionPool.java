@@ -48,7 +48,7 @@ public final class TransactionPool {
   private static final int LEAST_FORWARD_COUNT = 64;
 
   private final int maxLength;
-  private final ToLongFunction<Transaction> sharers;
+  private final ToLongFunction<Transaction> senders;
   private final Function<Transaction, Optional<String>> objections;
   private final boolean seesPayloads;
 
@@ -72,16 +72,16 @@ public final class TransactionPool {
   /**
    * With a share for each of these peers and one for all others together.
    *
-   * @param sharers whose transaction one of this node's clients is, 0 for nobody in particular
+   * @param senders whose transaction one of this node's clients is, 0 for nobody in particular
    * @param seesPayloads whether this node has the payloads of undecided blocks
    */
   public TransactionPool(
       PoolLimits limits,
       Genesis genesis,
       Collection<PeerId> memberPeers,
-      ToLongFunction<Transaction> sharers,
+      ToLongFunction<Transaction> senders,
       boolean seesPayloads) {
-    this(limits, genesis, memberPeers, sharers, each -> Optional.empty(), seesPayloads, true);
+    this(limits, genesis, memberPeers, senders, each -> Optional.empty(), seesPayloads, true);
   }
 
   /**
@@ -94,12 +94,12 @@ public final class TransactionPool {
       PoolLimits limits,
       Genesis genesis,
       Collection<PeerId> memberPeers,
-      ToLongFunction<Transaction> sharers,
+      ToLongFunction<Transaction> senders,
       Function<Transaction, Optional<String>> objections,
       boolean seesPayloads,
       boolean learnsPayloads) {
     this.objections = objections;
-    this.sharers = sharers;
+    this.senders = senders;
     this.seesPayloads = seesPayloads;
     maxLength = Math.min(limits.transactionBytes(), genesis.maxBlockBytes() - 8);
     recent = new RecentHashes(RECENT_PER_TRANSACTION * Math.max(limits.transactions(), 10_000));
@@ -126,45 +126,55 @@ public final class TransactionPool {
     if (length > maxLength) {
       return SubmitResult.TOO_LARGE;
     }
-    long sharer = sharers.applyAsLong(transaction);
-    if (!hasRoomFor(sharer, length)) {
+    long sender = senders.applyAsLong(transaction);
+    if (!hasRoomFor(sender, length)) {
       return SubmitResult.POOL_FULL;
     }
     Optional<String> objection = objections.apply(transaction);
     if (objection.isEmpty()) {
-      return submit(transaction, transaction.hash(), sharer);
+      return submit(transaction, transaction.hash(), sender);
     }
-    if (isKnown(transaction.hash())) {
+    if (isOwnOrDecided(transaction.hash())) {
       return SubmitResult.DUPLICATE; // It may be useless because it is decided.
     }
     throw new TransactionRefusedException(objection.get());
+  }
+
+  /** Whether a transaction was decided lately. */
+  synchronized boolean isDecided(Hash hash) {
+    return recent.contains(hash);
+  }
+
+  private synchronized boolean isOwnOrDecided(Hash hash) {
+    Pending known = pending.get(hash);
+    return known != null && known.quota == own || recent.contains(hash);
   }
 
   private synchronized boolean isKnown(Hash hash) {
     return pending.containsKey(hash) || recent.contains(hash);
   }
 
-  private synchronized boolean hasRoomFor(long sharer, int length) {
-    return own.hasRoomFor(sharer, length);
+  private synchronized boolean hasRoomFor(long sender, int length) {
+    return own.hasRoomFor(sender, length);
   }
 
-  private synchronized SubmitResult submit(Transaction transaction, Hash hash, long sharer) {
+  private synchronized SubmitResult submit(Transaction transaction, Hash hash, long sender) {
     Pending known = pending.get(hash);
     if (known != null && known.quota == own || recent.contains(hash)) {
       return SubmitResult.DUPLICATE;
     }
-    if (!own.hasRoomFor(sharer, transaction.bytes().length())) {
+    if (!own.hasRoomFor(sender, transaction.bytes().length())) {
       return SubmitResult.POOL_FULL;
     }
     if (known != null) {
       known.quota.remove(known);
       known.quota = own;
-      known.sharer = sharer;
+      known.sender = sender;
       own.add(known);
       forwards.onOwned(known);
       return SubmitResult.ACCEPTED;
     }
-    forwards.onOwned(add(transaction, own, sharer));
+    forwards.onOwned(add(transaction, own, sender));
     return SubmitResult.ACCEPTED;
   }
 
@@ -214,9 +224,9 @@ public final class TransactionPool {
     return Transaction.of(Bytes.wrap(transaction.bytes().toByteArray()));
   }
 
-  private Pending add(Transaction transaction, Quota quota, long sharer) {
+  private Pending add(Transaction transaction, Quota quota, long sender) {
     Pending added = new Pending(transaction, quota);
-    added.sharer = sharer;
+    added.sender = sender;
     pending.put(transaction.hash(), added);
     quota.add(added);
     bytes += added.length();
@@ -315,12 +325,14 @@ public final class TransactionPool {
     return !passedOver.isEmpty();
   }
 
-  /** The application has an objection to this one: it goes, unless somebody has it in a block. */
-  public synchronized void onObjection(Transaction transaction) {
+  /** Drops what the application objects to, unless it is in a block; says whether it did. */
+  public synchronized boolean onObjection(Transaction transaction) {
     Pending known = pending.get(transaction.hash());
-    if (known != null && known.inBlocks == 0) {
-      remove(known);
+    if (known == null || known.inBlocks > 0) {
+      return false;
     }
+    remove(known);
+    return true;
   }
 
   /** What comes after the last one taken was not passed over, but found no room. */

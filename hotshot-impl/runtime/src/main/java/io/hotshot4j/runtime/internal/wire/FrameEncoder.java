@@ -54,7 +54,7 @@ final class FrameEncoder {
 
   private FrameEncoder() {}
 
-  static Bytes encode(Message message) {
+  static byte[] encode(Message message) {
     if (message instanceof Proposal proposal) {
       return frame(FrameKind.PROPOSAL, envelope(proposal));
     } else if (message instanceof DaProposal da) {
@@ -110,7 +110,7 @@ final class FrameEncoder {
     return encodeAvailability(message);
   }
 
-  private static Bytes encodeAvailability(Message message) {
+  private static byte[] encodeAvailability(Message message) {
     if (message instanceof DaVote vote) {
       return frame(
           FrameKind.DA_VOTE,
@@ -246,7 +246,7 @@ final class FrameEncoder {
     return envelope.build();
   }
 
-  private static Bytes frame(FrameKind kind, MessageLite envelope, Bytes... tail) {
+  private static byte[] frame(FrameKind kind, MessageLite envelope, Bytes... tail) {
     int envelopeLength = envelope.getSerializedSize();
     int length = Math.addExact(WireLimits.PREFIX_BYTES, envelopeLength);
     int at = length;
@@ -271,7 +271,7 @@ final class FrameEncoder {
       part.copyTo(frame, at);
       at += part.length();
     }
-    return Bytes.wrap(frame);
+    return frame;
   }
 
   private static ByteString canonical(UnaryOperator<CanonicalWriter> value) {
@@ -283,6 +283,6 @@ final class FrameEncoder {
   }
 
   private static ByteString bytes(Bytes bytes) {
-    return UnsafeByteOperations.unsafeWrap(bytes.toFrame());
+    return UnsafeByteOperations.unsafeWrap(bytes.toByteArray());
   }
 }

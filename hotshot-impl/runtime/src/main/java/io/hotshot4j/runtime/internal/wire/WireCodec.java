@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.message.Message;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /**
  * Messages to frames and back. Decoding is total: any bytes give a message or a {@link
@@ -32,7 +33,12 @@ public final class WireCodec {
 
   /** The frame of a message. The payload, if it has one, is copied once. */
   public Bytes encode(Message message) {
-    return FrameEncoder.encode(message);
+    return Bytes.wrap(FrameEncoder.encode(message));
+  }
+
+  /** The same for a transport. */
+  public ByteBuffer frame(Message message) {
+    return ByteBuffer.wrap(FrameEncoder.encode(message));
   }
 
   /** Whether a frame says that it is part of a snapshot; costs nothing. */
@@ -52,7 +58,8 @@ public final class WireCodec {
       throw new DecodeException("frame of version " + version + ", this library speaks " + VERSION);
     }
     FrameKind kind = FrameKind.of(reader.u8());
-    Bytes envelope = reader.bytes(limits.envelopeBytes(kind), "length of the envelope");
+    byte[] envelope =
+        reader.bytes(limits.envelopeBytes(kind), "length of the envelope").toByteArray();
     int tailLength = reader.remaining();
     if (tailLength > limits.tailBytes(kind)) {
       throw new DecodeException(
@@ -71,7 +78,7 @@ public final class WireCodec {
   }
 
   /** Walks over the envelope without keeping anything, so that counts cannot cost memory. */
-  private static void checkFieldCount(FrameKind kind, Bytes envelope)
+  private static void checkFieldCount(FrameKind kind, byte[] envelope)
       throws IOException, DecodeException {
     CodedInputStream input = open(envelope);
     int fields = 0;
@@ -84,11 +91,8 @@ public final class WireCodec {
     }
   }
 
-  private static CodedInputStream open(Bytes envelope) {
-    var frame = envelope.toFrame();
-    CodedInputStream input =
-        CodedInputStream.newInstance(
-            frame.array(), frame.arrayOffset() + frame.position(), frame.remaining());
+  private static CodedInputStream open(byte[] envelope) {
+    CodedInputStream input = CodedInputStream.newInstance(envelope);
     input.setRecursionLimit(RECURSION_LIMIT);
     return input;
   }

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.PoolLimits;
@@ -28,6 +29,7 @@ import io.hotshot4j.core.Input;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
+import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.storage.MemoryStorage;
@@ -97,7 +99,7 @@ class ApplicationLaneTest {
   private final States states = new States(genesis.block(), BlockHeight.GENESIS);
   private final ApplicationLane lane =
       new ApplicationLane(
-          new ApplicationContext(application, tasks, pool, troubles::add, () -> {}),
+          new ApplicationContext(application, tasks, pool, new Receipts(), troubles::add, () -> {}),
           new WholeBlocks(
               application,
               new Snapshots(
@@ -109,6 +111,7 @@ class ApplicationLaneTest {
                   tasks,
                   () -> 0,
                   troubles::add),
+              states,
               tasks),
           genesis,
           new SystemScheduling("test"),
@@ -214,5 +217,19 @@ class ApplicationLaneTest {
     lane.validate(new Effect.Validate(block, false), PAYLOAD, failures::incrementAndGet);
     tasks.run();
     assertEquals(List.of(new Input.Validated(block.commitment(), true)), answers);
+  }
+
+  @Test
+  void statesDoNotPileUpForASlowApplication() {
+    Block block = genesis.block();
+    for (int view = 1; view <= States.MAX_UNAPPLIED + 1; view++) {
+      block = child(block, view);
+      states.accepted(block, StateRef.of(block.commitment()));
+      states.decided(block);
+    }
+    assertEquals(Optional.empty(), states.validated(new BlockHeight(1)));
+    assertTrue(states.validated(new BlockHeight(2)).isPresent());
+    states.applied(block.height());
+    assertEquals(Optional.empty(), states.validated(block.height()));
   }
 }

@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,7 +60,8 @@ class PoolRecheckTest {
       };
   private final PoolRecheck recheck =
       new PoolRecheck(
-          new ApplicationContext(application, tasks, pool, troubles::add, () -> changes++));
+          new ApplicationContext(
+              application, tasks, pool, new Receipts(), troubles::add, () -> changes++));
 
   /** In the pool, and a leader has had them. */
   private static List<Transaction> numbered(int from, int to) {

@@ -1,7 +1,6 @@
 package io.hotshot4j.runtime.internal.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +11,7 @@ import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.wire.proto.RangeResponseEnvelope;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,9 +44,10 @@ class WireCodecTest {
 
   @Test
   void aPayloadIsAViewOfItsFrame() throws DecodeException {
-    Bytes frame = codec.encode(new DaProposal(new View(3), Samples.PAYLOAD.encoded()));
-    DaProposal decoded = (DaProposal) codec.decode(frame);
-    assertSame(frame.toFrame().array(), decoded.payload().toFrame().array());
+    byte[] frame = codec.frame(new DaProposal(new View(3), Samples.PAYLOAD.encoded())).array();
+    DaProposal decoded = (DaProposal) codec.decode(Bytes.wrap(frame));
+    Arrays.fill(frame, (byte) 0);
+    assertEquals(Bytes.wrap(new byte[Samples.PAYLOAD.encoded().length()]), decoded.payload());
   }
 
   /** The envelope of a range may be as long as the frame, and is not kept with its payloads. */
@@ -57,9 +58,10 @@ class WireCodecTest {
             Samples.BLOCK.height(),
             List.of(new RangeResponse.Entry(Samples.BLOCK, Samples.PAYLOAD.encoded())),
             Optional.empty());
-    RangeResponse decoded = (RangeResponse) codec.decode(codec.encode(range));
-    Bytes payload = decoded.blocks().get(0).payload();
-    assertEquals(payload.length(), payload.toFrame().array().length);
+    byte[] frame = codec.frame(range).array();
+    RangeResponse decoded = (RangeResponse) codec.decode(Bytes.wrap(frame));
+    Arrays.fill(frame, (byte) 0);
+    assertEquals(Samples.PAYLOAD.encoded(), decoded.blocks().get(0).payload());
   }
 
   /** B-17: random bytes. */

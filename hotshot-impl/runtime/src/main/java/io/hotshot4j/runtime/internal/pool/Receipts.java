@@ -1,0 +1,117 @@
+package io.hotshot4j.runtime.internal.pool;
+
+import io.hotshot4j.api.Receipt;
+import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.TransactionRefusedException;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Those who wait until their transactions are applied. Hears of decisions and objections after the
+ * pool has. Any thread; nobody is told under the lock.
+ */
+public final class Receipts {
+  private record Decided(BlockHeight height, CompletableFuture<BlockHeight> waiter) {}
+
+  // Guarded by this.
+  private final Map<Hash, List<CompletableFuture<BlockHeight>>> undecided = new HashMap<>();
+  private final Queue<Decided> unapplied =
+      new PriorityQueue<>(Comparator.comparing(Decided::height));
+  private boolean closed;
+
+  /** Submits a transaction to a pool, and throws what that throws. */
+  public CompletionStage<Receipt> submit(TransactionPool pool, Transaction transaction) {
+    Hash hash = transaction.hash();
+    CompletableFuture<BlockHeight> waiter = add(hash); // First, or its decision could be missed.
+    boolean waits = false;
+    try {
+      SubmitResult result = pool.submit(transaction);
+      waits =
+          result == SubmitResult.ACCEPTED
+              || result == SubmitResult.DUPLICATE && !pool.isDecided(hash);
+      return waits
+          ? waiter.thenApply(height -> new Receipt(result, Optional.of(height)))
+          : CompletableFuture.completedStage(new Receipt(result, Optional.empty()));
+    } finally {
+      if (!waits) {
+        remove(hash, waiter);
+      }
+    }
+  }
+
+  private synchronized CompletableFuture<BlockHeight> add(Hash hash) {
+    if (closed) {
+      throw ended();
+    }
+    CompletableFuture<BlockHeight> waiter = new CompletableFuture<>();
+    undecided.computeIfAbsent(hash, first -> new ArrayList<>(1)).add(waiter);
+    return waiter;
+  }
+
+  private synchronized void remove(Hash hash, CompletableFuture<BlockHeight> waiter) {
+    undecided.computeIfPresent(
+        hash, (key, all) -> all.remove(waiter) && all.isEmpty() ? null : all);
+  }
+
+  private synchronized List<CompletableFuture<BlockHeight>> take(Transaction transaction) {
+    return Objects.requireNonNullElse(undecided.remove(transaction.hash()), List.of());
+  }
+
+  /** These transactions are final at a height. */
+  public synchronized void onDecided(BlockHeight height, Payload payload) {
+    if (!undecided.isEmpty()) {
+      for (Transaction transaction : payload.transactions()) {
+        take(transaction).forEach(waiter -> unapplied.add(new Decided(height, waiter)));
+      }
+    }
+  }
+
+  /** Blocks up to this height are applied. */
+  public void onApplied(BlockHeight height) {
+    for (Decided next = poll(height); next != null; next = poll(height)) {
+      next.waiter().complete(next.height());
+    }
+  }
+
+  private synchronized @Nullable Decided poll(BlockHeight upTo) {
+    return unapplied.isEmpty() || unapplied.element().height().isAfter(upTo)
+        ? null
+        : unapplied.remove();
+  }
+
+  /** A transaction has left the pool because it can never be valid. */
+  public void onObjection(Transaction transaction, String reason) {
+    take(transaction)
+        .forEach(waiter -> waiter.completeExceptionally(new TransactionRefusedException(reason)));
+  }
+
+  /** Fails all who wait. */
+  public void close() {
+    List<CompletableFuture<BlockHeight>> all = new ArrayList<>();
+    synchronized (this) {
+      closed = true;
+      undecided.values().forEach(all::addAll);
+      unapplied.forEach(each -> all.add(each.waiter()));
+    }
+    RuntimeException ended = ended();
+    all.forEach(waiter -> waiter.completeExceptionally(ended));
+  }
+
+  private static IllegalStateException ended() {
+    return new IllegalStateException("The node has ended; others may still decide the transaction");
+  }
+}
