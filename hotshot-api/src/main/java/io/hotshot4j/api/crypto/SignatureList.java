@@ -6,6 +6,8 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -22,6 +24,16 @@ public final class SignatureList implements QuorumScheme {
   public interface Check {
     /** The signature has the length that was said. */
     boolean verify(PublicKey key, Bytes message, Bytes signature);
+
+    /** Whether each key made the signature at its place. Override it to do many at once. */
+    default boolean verifyAll(List<PublicKey> keys, Bytes message, List<Bytes> signatures) {
+      for (int i = 0; i < keys.size(); i++) {
+        if (!verify(keys.get(i), message, signatures.get(i))) {
+          return false;
+        }
+      }
+      return true;
+    }
   }
 
   /** Lists of signatures of a length in bytes, each of which a check has to pass. */
@@ -60,16 +72,13 @@ public final class SignatureList implements QuorumScheme {
         || proof.length() != maxProofLength(signers.size())) {
       return false;
     }
-    Bytes message = statement.encoded();
-    int position = 0;
+    List<PublicKey> keys = new ArrayList<>(signers.size());
+    List<Bytes> signatures = new ArrayList<>(signers.size());
     for (int index : signers.indices()) {
-      Bytes signature = proof.slice(position, signatureLength);
-      if (!check.verify(committee.member(index).key(), message, signature)) {
-        return false;
-      }
-      position += signatureLength;
+      signatures.add(proof.slice(keys.size() * signatureLength, signatureLength));
+      keys.add(committee.member(index).key());
     }
-    return true;
+    return check.verifyAll(keys, statement.encoded(), signatures);
   }
 
   @Override

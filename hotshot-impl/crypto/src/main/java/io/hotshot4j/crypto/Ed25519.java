@@ -60,6 +60,6 @@ public final class Ed25519 {
   }
 
   private static QuorumScheme quorumScheme(KeyCache keys) {
-    return new SignatureList(Ed25519Verifier.SIGNATURE_LENGTH, new Ed25519Verifier(keys)::verify);
+    return new SignatureList(Ed25519Verifier.SIGNATURE_LENGTH, new Ed25519Verifier(keys));
   }
 }

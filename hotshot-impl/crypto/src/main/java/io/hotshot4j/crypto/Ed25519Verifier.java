@@ -1,14 +1,19 @@
 package io.hotshot4j.crypto;
 
+import io.hotshot4j.api.crypto.Claim;
+import io.hotshot4j.api.crypto.SignatureList;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /** Strict verification: whatever is malformed is false. */
-final class Ed25519Verifier implements Verifier {
+final class Ed25519Verifier implements Verifier, SignatureList.Check {
   static final int SIGNATURE_LENGTH = Ed25519.SIGNATURE_SIZE;
 
   private final KeyCache keys;
@@ -27,11 +32,48 @@ final class Ed25519Verifier implements Verifier {
     return keys.find(key) != null;
   }
 
-  boolean verify(PublicKey key, Bytes message, Bytes signature) {
+  @Override
+  public boolean verify(PublicKey key, Bytes message, Bytes signature) {
     if (signature.length() != SIGNATURE_LENGTH) {
       return false;
     }
     KnownKey known = keys.find(key);
     return known != null && known.verify(message, signature);
+  }
+
+  @Override
+  public BitSet verifyAll(List<Claim> claims) {
+    List<Batch.Signed> all = new ArrayList<>(claims.size());
+    for (Claim each : claims) {
+      all.add(new Batch.Signed(each.key(), each.statement().encoded(), each.signature().encoded()));
+    }
+    return valid(all, false);
+  }
+
+  @Override
+  public boolean verifyAll(List<PublicKey> signers, Bytes message, List<Bytes> signatures) {
+    List<Batch.Signed> all = new ArrayList<>(signers.size());
+    for (int i = 0; i < signers.size(); i++) {
+      all.add(new Batch.Signed(signers.get(i), message, signatures.get(i)));
+    }
+    return valid(all, true).cardinality() == all.size();
+  }
+
+  /** Which are valid; if {@code untilInvalid}, of those before the first that is not. */
+  BitSet valid(List<Batch.Signed> all, boolean untilInvalid) {
+    BitSet valid = new BitSet(all.size());
+    for (int from = 0; from < all.size(); from += Batch.SIZE) {
+      List<Batch.Signed> batch = all.subList(from, Math.min(all.size(), from + Batch.SIZE));
+      BitSet accepted = Batch.accepted(keys, batch);
+      for (int i = 0; i < batch.size(); i++) {
+        Batch.Signed each = batch.get(i);
+        if (accepted.get(i) || verify(each.key(), each.message(), each.signature())) {
+          valid.set(from + i);
+        } else if (untilInvalid) {
+          return valid;
+        }
+      }
+    }
+    return valid;
   }
 }

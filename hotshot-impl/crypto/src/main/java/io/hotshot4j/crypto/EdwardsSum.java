@@ -17,6 +17,9 @@ final class EdwardsSum {
   /** Z, never zero. */
   final FieldElement z = new FieldElement();
 
+  /** Means nothing. Without a place for their result, the compiler drops loads made ahead. */
+  long prefetched;
+
   private final FieldElement t = new FieldElement();
 
   private final FieldElement a = new FieldElement();
@@ -60,13 +63,33 @@ final class EdwardsSum {
 
   /** Its only encoding: y, and above it the lowest bit of x. */
   long[] encoded() {
-    FieldElement inverse = new FieldElement().setInverse(z);
+    return encoded(new FieldElement().setInverse(z));
+  }
+
+  /** The same with the inverse of Z. */
+  long[] encoded(FieldElement inverse) {
     long[] words = new long[4];
     long[] encoded = new long[4];
     new FieldElement().setProduct(x, inverse).write(words);
     new FieldElement().setProduct(y, inverse).write(encoded);
     encoded[3] |= words[0] << 63;
     return encoded;
+  }
+
+  /** The inverse of each Z, by one inversion for all (Montgomery). None of them is zero. */
+  static FieldElement[] inverses(EdwardsSum[] points) {
+    FieldElement[] results = new FieldElement[points.length];
+    FieldElement product = new FieldElement().setSmall(1);
+    for (int i = 0; i < points.length; i++) {
+      results[i] = new FieldElement().set(product);
+      product.setProduct(product, points[i].z);
+    }
+    product.setInverse(product);
+    for (int i = points.length - 1; i >= 0; i--) {
+      results[i].setProduct(results[i], product);
+      product.setProduct(product, points[i].z);
+    }
+    return results;
   }
 
   /** Adds the point whose term stands there. */

@@ -6,8 +6,12 @@ import java.util.Arrays;
  * A number modulo p = 2^255 - 19 in five limbs of 51 bits, for public data only: nothing here takes
  * care to run for the same time whatever the numbers are. Changed in place; one thread at a time.
  *
- * <p>Products leave limbs below 2^51 + 2^17. They take factors whose limbs are below 2^53.5,
- * squares below 2^53, and sums and differences of a few products are: so these need no carry.
+ * <p>Limbs have a sign. Products leave them between -2^17 and 2^51 + 2^17, and take factors that
+ * are sums or differences of up to three products: so these need no carry.
+ *
+ * <p>A limb of a product is a sum of up to 112 bits, which Java has no type for. It is computed
+ * twice: in a {@code long}, which is exact but for multiples of 2^64, and in a {@code double},
+ * which is off by less than 2^62. Together they give it exactly; {@link #reduce} has the bounds.
  */
 final class FieldElement {
   static final int LIMBS = 5;
@@ -15,17 +19,17 @@ final class FieldElement {
   private static final int BITS = 51;
   private static final long MASK = (1L << BITS) - 1;
 
-  /** Twice p, limb by limb: more than any product, so that differences stay positive. */
+  /** Twice p, limb by limb: more than any product, so that adding it leaves no limb negative. */
   private static final long TWO_P_0 = 2 * (MASK - 18);
 
   private static final long TWO_P = 2 * MASK;
 
-  /*
-   * The upper half of a product is wanted from bit 51 on, and Math.multiplyHigh gives it from bit
-   * 64 on: the factors are shifted by these together 13 bits before.
+  /**
+   * Added to a number between -2^112 and 2^112, it leaves that in the mantissa in units of 2^61.
    */
-  private static final int SHIFT_A = 9;
-  private static final int SHIFT_B = 4;
+  private static final double ALIGN = 0x1.8p113;
+
+  private static final long ALIGN_BITS = Double.doubleToRawLongBits(ALIGN);
 
   long l0;
   long l1;
@@ -68,14 +72,9 @@ final class FieldElement {
     return set(a.l0 + b.l0, a.l1 + b.l1, a.l2 + b.l2, a.l3 + b.l3, a.l4 + b.l4);
   }
 
-  /** The difference of any number and a product; without a carry. */
+  /** The difference; without a carry. */
   FieldElement setDifference(FieldElement a, FieldElement b) {
-    return set(
-        a.l0 + TWO_P_0 - b.l0,
-        a.l1 + TWO_P - b.l1,
-        a.l2 + TWO_P - b.l2,
-        a.l3 + TWO_P - b.l3,
-        a.l4 + TWO_P - b.l4);
+    return set(a.l0 - b.l0, a.l1 - b.l1, a.l2 - b.l2, a.l3 - b.l3, a.l4 - b.l4);
   }
 
   /** The product. */
@@ -90,41 +89,28 @@ final class FieldElement {
     long b2 = b.l2;
     long b3 = b.l3;
     long b4 = b.l4;
+    double x0 = a0;
+    double x1 = a1;
+    double x2 = a2;
+    double x3 = a3;
+    double x4 = a4;
+    double y0 = b0;
+    double y1 = b1;
+    double y2 = b2;
+    double y3 = b3;
+    double y4 = b4;
     // What passes 2^255 comes back 19 times at the bottom.
-    long c1 = 19 * b1;
-    long c2 = 19 * b2;
-    long c3 = 19 * b3;
-    long c4 = 19 * b4;
-    long low0 = a0 * b0 + a1 * c4 + a2 * c3 + a3 * c2 + a4 * c1;
-    long low1 = a0 * b1 + a1 * b0 + a2 * c4 + a3 * c3 + a4 * c2;
-    long low2 = a0 * b2 + a1 * b1 + a2 * b0 + a3 * c4 + a4 * c3;
-    long low3 = a0 * b3 + a1 * b2 + a2 * b1 + a3 * b0 + a4 * c4;
-    long low4 = a0 * b4 + a1 * b3 + a2 * b2 + a3 * b1 + a4 * b0;
-    a0 <<= SHIFT_A;
-    a1 <<= SHIFT_A;
-    a2 <<= SHIFT_A;
-    a3 <<= SHIFT_A;
-    a4 <<= SHIFT_A;
-    b0 <<= SHIFT_B;
-    b1 <<= SHIFT_B;
-    b2 <<= SHIFT_B;
-    b3 <<= SHIFT_B;
-    b4 <<= SHIFT_B;
-    c1 <<= SHIFT_B;
-    c2 <<= SHIFT_B;
-    c3 <<= SHIFT_B;
-    c4 <<= SHIFT_B;
     return reduce(
-        low0,
-        high(a0, b0) + high(a1, c4) + high(a2, c3) + high(a3, c2) + high(a4, c1),
-        low1,
-        high(a0, b1) + high(a1, b0) + high(a2, c4) + high(a3, c3) + high(a4, c2),
-        low2,
-        high(a0, b2) + high(a1, b1) + high(a2, b0) + high(a3, c4) + high(a4, c3),
-        low3,
-        high(a0, b3) + high(a1, b2) + high(a2, b1) + high(a3, b0) + high(a4, c4),
-        low4,
-        high(a0, b4) + high(a1, b3) + high(a2, b2) + high(a3, b1) + high(a4, b0));
+        a0 * b0 + 19 * (a1 * b4 + a2 * b3 + a3 * b2 + a4 * b1),
+        high(x0 * y0 + 19 * (x1 * y4 + x2 * y3 + x3 * y2 + x4 * y1)),
+        a0 * b1 + a1 * b0 + 19 * (a2 * b4 + a3 * b3 + a4 * b2),
+        high(x0 * y1 + x1 * y0 + 19 * (x2 * y4 + x3 * y3 + x4 * y2)),
+        a0 * b2 + a1 * b1 + a2 * b0 + 19 * (a3 * b4 + a4 * b3),
+        high(x0 * y2 + x1 * y1 + x2 * y0 + 19 * (x3 * y4 + x4 * y3)),
+        a0 * b3 + a1 * b2 + a2 * b1 + a3 * b0 + 19 * (a4 * b4),
+        high(x0 * y3 + x1 * y2 + x2 * y1 + x3 * y0 + 19 * (x4 * y4)),
+        a0 * b4 + a1 * b3 + a2 * b2 + a3 * b1 + a4 * b0,
+        high(x0 * y4 + x1 * y3 + x2 * y2 + x3 * y1 + x4 * y0));
   }
 
   /** The square. */
@@ -134,47 +120,34 @@ final class FieldElement {
     long a2 = a.l2;
     long a3 = a.l3;
     long a4 = a.l4;
-    long d0 = 2 * a0;
-    long d1 = 2 * a1;
-    long d2 = 2 * a2;
-    long c3 = 19 * a3;
-    long c4 = 19 * a4;
-    long low0 = a0 * a0 + d1 * c4 + d2 * c3;
-    long low1 = d0 * a1 + d2 * c4 + a3 * c3;
-    long low2 = d0 * a2 + a1 * a1 + 2 * a3 * c4;
-    long low3 = d0 * a3 + d1 * a2 + a4 * c4;
-    long low4 = d0 * a4 + d1 * a3 + a2 * a2;
-    long e3 = a3 << SHIFT_A;
-    long e4 = a4 << SHIFT_A;
-    d0 <<= SHIFT_A;
-    d1 <<= SHIFT_A;
-    d2 <<= SHIFT_A;
-    c3 <<= SHIFT_B;
-    c4 <<= SHIFT_B;
-    long s0 = a0 << SHIFT_B;
-    long s1 = a1 << SHIFT_B;
-    long s2 = a2 << SHIFT_B;
+    double x0 = a0;
+    double x1 = a1;
+    double x2 = a2;
+    double x3 = a3;
+    double x4 = a4;
     return reduce(
-        low0,
-        high(a0 << SHIFT_A, s0) + high(d1, c4) + high(d2, c3),
-        low1,
-        high(d0, s1) + high(d2, c4) + high(e3, c3),
-        low2,
-        high(d0, s2) + high(a1 << SHIFT_A, s1) + high(2 * e3, c4),
-        low3,
-        high(d0, a3 << SHIFT_B) + high(d1, s2) + high(e4, c4),
-        low4,
-        high(d0, a4 << SHIFT_B) + high(d1, a3 << SHIFT_B) + high(a2 << SHIFT_A, s2));
+        a0 * a0 + 38 * (a1 * a4 + a2 * a3),
+        high(x0 * x0 + 38 * (x1 * x4 + x2 * x3)),
+        2 * (a0 * a1) + 19 * (2 * (a2 * a4) + a3 * a3),
+        high(2 * (x0 * x1) + 19 * (2 * (x2 * x4) + x3 * x3)),
+        2 * (a0 * a2) + a1 * a1 + 38 * (a3 * a4),
+        high(2 * (x0 * x2) + x1 * x1 + 38 * (x3 * x4)),
+        2 * (a0 * a3 + a1 * a2) + 19 * (a4 * a4),
+        high(2 * (x0 * x3 + x1 * x2) + 19 * (x4 * x4)),
+        2 * (a0 * a4 + a1 * a3) + a2 * a2,
+        high(2 * (x0 * x4 + x1 * x3) + x2 * x2));
   }
 
-  private static long high(long a, long b) {
-    return Math.multiplyHigh(a, b);
+  /** About what a sum has from bit 51 on. */
+  private static long high(double sum) {
+    return (Double.doubleToRawLongBits(sum + ALIGN) - ALIGN_BITS) << (61 - BITS);
   }
 
   /**
-   * Carries. Of each limb the sum of products is known twice: without what is above bit 64, and
-   * without what is below bit 51 of each product. The difference is what the products have below
-   * bit 51, and it is exact, as it fits.
+   * Carries. Each sum is {@code high * 2^51 + rest}, and {@code low} gives the rest modulo 2^64, so
+   * exactly if it fits a {@code long}. It does: the terms of a sum are together below 77 * 10 *
+   * 2^102, and each is rounded at most eight times by a part in 2^53: that makes 2^61.7. {@link
+   * #high} rounds by 2^60 more. What is added to the rest here is below 2^61.
    */
   private FieldElement reduce(
       long low0,
@@ -188,15 +161,15 @@ final class FieldElement {
       long low4,
       long high4) {
     long r0 = low0 - (high0 << BITS) + 19 * high4;
-    long r1 = low1 - (high1 << BITS) + high0 + (r0 >>> BITS);
-    long r2 = low2 - (high2 << BITS) + high1 + (r1 >>> BITS);
-    long r3 = low3 - (high3 << BITS) + high2 + (r2 >>> BITS);
-    long r4 = low4 - (high4 << BITS) + high3 + (r3 >>> BITS);
-    l0 = (r0 & MASK) + 19 * (r4 >>> BITS);
-    l1 = r1 & MASK;
-    l2 = r2 & MASK;
-    l3 = r3 & MASK;
-    l4 = r4 & MASK;
+    long r1 = low1 - (high1 << BITS) + high0;
+    long r2 = low2 - (high2 << BITS) + high1;
+    long r3 = low3 - (high3 << BITS) + high2;
+    long r4 = low4 - (high4 << BITS) + high3;
+    l0 = (r0 & MASK) + 19 * (r4 >> BITS);
+    l1 = (r1 & MASK) + (r0 >> BITS);
+    l2 = (r2 & MASK) + (r1 >> BITS);
+    l3 = (r3 & MASK) + (r2 >> BITS);
+    l4 = (r4 & MASK) + (r3 >> BITS);
     return this;
   }
 
@@ -252,11 +225,11 @@ final class FieldElement {
 
   /** The only form below p, of a product: 255 bits in four words, the lowest first. */
   void write(long[] words) {
-    long t0 = l0;
-    long t1 = l1 + (t0 >>> BITS);
-    long t2 = l2 + (t1 >>> BITS);
-    long t3 = l3 + (t2 >>> BITS);
-    long t4 = l4 + (t3 >>> BITS);
+    long t0 = l0 + TWO_P_0;
+    long t1 = l1 + TWO_P + (t0 >>> BITS);
+    long t2 = l2 + TWO_P + (t1 >>> BITS);
+    long t3 = l3 + TWO_P + (t2 >>> BITS);
+    long t4 = l4 + TWO_P + (t3 >>> BITS);
     t0 = (t0 & MASK) + 19 * (t4 >>> BITS);
     t1 = (t1 & MASK) + (t0 >>> BITS);
     t2 = (t2 & MASK) + (t1 >>> BITS);

@@ -1,6 +1,8 @@
 package io.hotshot4j.crypto;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.PublicKey;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
@@ -11,14 +13,17 @@ import org.jspecify.annotations.Nullable;
  * Decoded public keys, each with its last signatures: decoding and checking a key costs more than
  * verifying a signature. Holds valid keys only and at most {@link #CAPACITY}, twice the largest
  * committee. One takes 2.5 KB with the protocol's votes and 3.5 KB at most, so all of them take up
- * to 28 MB, and tables for quick verification less than half as much. When full it starts over, so
- * keys that strangers make up cost time but no more memory.
+ * to 28 MB, and tables for quick verification as much again. When full it starts over, so keys that
+ * strangers make up cost time but no more memory.
  */
 final class KeyCache {
   static final int CAPACITY = 8192;
 
-  /** A larger committee verifies the signatures of the others more slowly. They take 13 MB. */
+  /** A larger committee verifies the signatures of the others more slowly. */
   static final int MOST_TABLES = 512;
+
+  /** The first so many are large and take 19 MB; the small ones take 10 MB. */
+  static final int LARGE_TABLES = 128;
 
   private final AtomicInteger tables = new AtomicInteger();
   private final ConcurrentHashMap<PublicKey, KnownKey> keys = new ConcurrentHashMap<>();
@@ -39,12 +44,21 @@ final class KeyCache {
       keys.clear();
     }
     return keys.computeIfAbsent(
-        key, first -> new KnownKey(new KeyCheck(first.encoded(), point, this::hasRoom)));
+        key, first -> new KnownKey(new KeyCheck(first.encoded(), point, this::newTable)));
   }
 
-  /** Whether one more table may be made; it counts then. */
-  boolean hasRoom() {
-    return tables.incrementAndGet() <= MOST_TABLES;
+  /** The key, if it was found before. */
+  @Nullable KnownKey known(PublicKey key) {
+    return keys.get(key);
+  }
+
+  /** One more table, as far as there is room. */
+  Optional<KeyTable> newTable(Bytes key) {
+    int count = tables.incrementAndGet();
+    if (count > MOST_TABLES) {
+      return Optional.empty();
+    }
+    return Optional.of(count <= LARGE_TABLES ? KeyTable.large(key) : KeyTable.small(key));
   }
 
   int size() {

@@ -1,9 +1,9 @@
 package io.hotshot4j.crypto;
 
 import io.hotshot4j.api.types.Bytes;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.bouncycastle.math.ec.rfc8032.Ed25519.PublicPoint;
 import org.jspecify.annotations.Nullable;
@@ -13,25 +13,25 @@ import org.jspecify.annotations.Nullable;
  * what that does not accept BouncyCastle judges, so the table makes it fast and decides nothing.
  * Any thread.
  */
-final class KeyCheck implements BiPredicate<Bytes, Bytes> {
-  /** Making a table takes as long as it saves with so many signatures. */
+final class KeyCheck implements KnownKey.Check {
+  /** Making a table takes about as long as it saves with so many signatures. */
   static final int TABLE_AFTER = 8;
 
   private final Bytes key;
   private final PublicPoint point;
-  private final BooleanSupplier hasRoom;
+  private final Function<Bytes, Optional<KeyTable>> tables;
   private final AtomicInteger valid = new AtomicInteger();
   private volatile @Nullable KeyTable table;
 
   /**
    * Of a key and the point that it stands for.
    *
-   * @param hasRoom asked once, whether a table may be made
+   * @param tables asked once, for the table of the key if there is room
    */
-  KeyCheck(Bytes key, PublicPoint point, BooleanSupplier hasRoom) {
+  KeyCheck(Bytes key, PublicPoint point, Function<Bytes, Optional<KeyTable>> tables) {
     this.key = key;
     this.point = point;
-    this.hasRoom = hasRoom;
+    this.tables = tables;
   }
 
   /** A message, and a signature of 64 bytes. */
@@ -43,13 +43,16 @@ final class KeyCheck implements BiPredicate<Bytes, Bytes> {
     }
     boolean isValid = verify(message, signature);
     // Only the key's holder makes valid ones, so nobody else can have tables made.
-    if (isValid
-        && quick == null
-        && valid.incrementAndGet() == TABLE_AFTER
-        && hasRoom.getAsBoolean()) {
-      table = new KeyTable(key);
+    if (isValid && quick == null && valid.incrementAndGet() == TABLE_AFTER) {
+      table = tables.apply(key).orElse(null);
     }
     return isValid;
+  }
+
+  @Override
+  public @Nullable EdwardsSum expected(Bytes message, Bytes signature) {
+    KeyTable quick = table;
+    return quick == null ? null : quick.expected(message, signature);
   }
 
   private boolean verify(Bytes message, Bytes signature) {

@@ -4,28 +4,35 @@ import io.hotshot4j.api.types.Bytes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A valid public key A with its {@link Multiples}, which make verifying three times as fast:
- * members sign again and again. It takes 25 KB: 13 places with 16 multiples of 120 bytes each. For
- * public data only. Any thread.
+ * A valid public key A with its {@link Multiples}, which make verifying four to five times as fast:
+ * members sign again and again. For public data only. Any thread.
  *
  * <p>It answers yes to a signature (R, S) if R is the encoding of [S]B - [k]A. Each of these
  * fulfils the rule of {@code doc/spec/ed25519.md}; a signer can make others that do, too, with a
  * part of small order. So "no" decides nothing: the whole rule has to be asked then.
  */
 final class KeyTable {
-  private static final int WIDTH = 5;
-  private static final int SPACING = 4;
 
   private final Bytes key;
   private final Multiples ofNegative;
 
-  /** Of a valid key. */
-  KeyTable(Bytes key) {
+  /** Of a valid key, in 146 KB: 19 places with 64 multiples of 120 bytes each. */
+  static KeyTable large(Bytes key) {
+    return new KeyTable(key, 7, 2);
+  }
+
+  /** Of a valid key, in 25 KB: 13 places with 16 multiples. A quarter slower. */
+  static KeyTable small(Bytes key) {
+    return new KeyTable(key, 5, 4);
+  }
+
+  private KeyTable(Bytes key, int width, int spacing) {
     this.key = key;
     EdwardsSum point = Edwards25519.decode(Scalars.read(key.toByteArray(), 0));
-    this.ofNegative = new Multiples(point.negate(), WIDTH, SPACING);
+    this.ofNegative = new Multiples(point.negate(), width, spacing);
   }
 
   /**
@@ -34,15 +41,26 @@ final class KeyTable {
    * @param signature 64 bytes
    */
   boolean accepts(Bytes message, Bytes signature) {
+    EdwardsSum expected = expected(message, signature);
+    return expected != null && begins(signature, expected.encoded());
+  }
+
+  /** Whether the R of a signature is this encoding. */
+  static boolean begins(Bytes signature, long[] encoded) {
+    return Arrays.equals(encoded, Scalars.read(signature.toByteArray(), 0));
+  }
+
+  /** [S]B - [k]A, or null if S is out of range. */
+  @Nullable EdwardsSum expected(Bytes message, Bytes signature) {
     byte[] both = signature.toByteArray();
     long[] scalar = Scalars.read(both, 32);
     if (!Scalars.isReduced(scalar)) {
-      return false;
+      return null;
     }
     EdwardsSum sum = new EdwardsSum().setNeutral();
     ofNegative.addTo(sum, Scalars.reduce(challenge(both, message)));
     Base.MULTIPLES.addTo(sum, scalar);
-    return Arrays.equals(sum.encoded(), Scalars.read(both, 0));
+    return sum;
   }
 
   private byte[] challenge(byte[] signature, Bytes message) {
@@ -57,8 +75,8 @@ final class KeyTable {
     }
   }
 
-  /** Made when the first key needs it. */
+  /** Made when the first key needs it; 492 KB. */
   private static final class Base {
-    static final Multiples MULTIPLES = new Multiples(Edwards25519.base(), 6, 1);
+    static final Multiples MULTIPLES = new Multiples(Edwards25519.base(), 8, 1);
   }
 }

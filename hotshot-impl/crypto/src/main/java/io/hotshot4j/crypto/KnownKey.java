@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import java.util.ArrayDeque;
 import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A valid public key with the signatures by it that were found valid last, so that each is verified
@@ -22,13 +23,20 @@ final class KnownKey {
 
   private static final int SIGNATURE_LENGTH = 64;
 
-  private final BiPredicate<Bytes, Bytes> check;
+  /** Verifies a message and a signature of 64 bytes. */
+  interface Check extends BiPredicate<Bytes, Bytes> {
+    /** A point such that the signature is valid if R is its encoding; null if none is at hand. */
+    default @Nullable EdwardsSum expected(Bytes message, Bytes signature) {
+      return null;
+    }
+  }
+
+  final Check check;
 
   /** Each a signature with its message behind it, the latest first. Guarded by itself. */
   private final ArrayDeque<Bytes> valid = new ArrayDeque<>(REMEMBERED);
 
-  /** With what verifies a message and a signature of 64 bytes. */
-  KnownKey(BiPredicate<Bytes, Bytes> check) {
+  KnownKey(Check check) {
     this.check = check;
   }
 
@@ -44,13 +52,11 @@ final class KnownKey {
     if (!check.test(message, signature)) {
       return false;
     }
-    if (message.length() <= LONGEST_MESSAGE) {
-      remember(message, signature);
-    }
+    remember(message, signature);
     return true;
   }
 
-  private boolean isRemembered(Bytes message, Bytes signature) {
+  boolean isRemembered(Bytes message, Bytes signature) {
     int length = SIGNATURE_LENGTH + message.length();
     synchronized (valid) {
       for (Bytes known : valid) {
@@ -64,8 +70,11 @@ final class KnownKey {
     return false;
   }
 
-  /** Copies, since the signature may be part of a large frame. */
-  private void remember(Bytes message, Bytes signature) {
+  /** Takes a valid signature. Copies, since it may be part of a large frame. */
+  void remember(Bytes message, Bytes signature) {
+    if (message.length() > LONGEST_MESSAGE) {
+      return;
+    }
     Bytes both =
         new CanonicalWriter(SIGNATURE_LENGTH + message.length())
             .raw(signature)

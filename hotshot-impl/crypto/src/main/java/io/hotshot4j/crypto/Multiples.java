@@ -56,28 +56,12 @@ final class Multiples {
   }
 
   private static long[] terms(EdwardsSum[] points) {
-    FieldElement[] inverses = inverses(points);
+    FieldElement[] inverses = EdwardsSum.inverses(points);
     long[] terms = new long[points.length * EdwardsSum.TERM_LIMBS];
     for (int i = 0; i < points.length; i++) {
       putTerm(points[i], inverses[i], terms, i * EdwardsSum.TERM_LIMBS);
     }
     return terms;
-  }
-
-  /** Of each Z, by one inversion for all (Montgomery). None of them is zero. */
-  private static FieldElement[] inverses(EdwardsSum[] points) {
-    FieldElement[] results = new FieldElement[points.length];
-    FieldElement product = new FieldElement().setSmall(1);
-    for (int i = 0; i < points.length; i++) {
-      results[i] = new FieldElement().set(product);
-      product.setProduct(product, points[i].z);
-    }
-    product.setInverse(product);
-    for (int i = points.length - 1; i >= 0; i--) {
-      results[i].setProduct(results[i], product);
-      product.setProduct(product, points[i].z);
-    }
-    return results;
   }
 
   private static void putTerm(EdwardsSum point, FieldElement inverse, long[] terms, int at) {
@@ -97,19 +81,34 @@ final class Multiples {
    */
   void addTo(EdwardsSum sum, long[] scalar) {
     byte[] written = write(scalar);
+    sum.prefetched = prefetch(written);
     for (int place = spacing - 1; place >= 0; place--) {
       for (int at = place, column = 0; at < digits; at += spacing, column++) {
         int digit = written[at];
         if (digit > 0) {
-          sum.add(terms, (column * perColumn + digit - 1) * EdwardsSum.TERM_LIMBS);
+          sum.add(terms, term(column, digit));
         } else if (digit < 0) {
-          sum.subtract(terms, (column * perColumn - digit - 1) * EdwardsSum.TERM_LIMBS);
+          sum.subtract(terms, term(column, -digit));
         }
       }
       for (int i = 0; place > 0 && i < width; i++) {
         sum.twice();
       }
     }
+  }
+
+  /** Touches the terms of these digits, so that the processor waits for all of them at once. */
+  private long prefetch(byte[] written) {
+    long any = 0;
+    for (int at = 0; at < digits; at++) {
+      int term = term(at / spacing, Math.max(1, Math.abs(written[at])));
+      any ^= terms[term] ^ terms[term + 7] ^ terms[term + 14];
+    }
+    return any;
+  }
+
+  private int term(int column, int multiple) {
+    return (column * perColumn + multiple - 1) * EdwardsSum.TERM_LIMBS;
   }
 
   /** The digits, the lowest first. */

@@ -4,13 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.PublicKey;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -120,6 +123,51 @@ class DifferentialTest {
           verifier.verify(claim.key(), claim.message(), claim.signature()),
           () -> "seed " + seed + ": " + claim);
     }
+  }
+
+  /** With {@code -Ded25519.batches=N} for each of ten seeds, of 12 signatures on average. */
+  @Property(tries = 10)
+  void aBatchSaysOfEachWhatBouncyCastleSays(@ForAll long seed) {
+    Random random = new Random(seed);
+    Ed25519Verifier verifier = new Ed25519Verifier(new KeyCache());
+    for (int round = Integer.getInteger("ed25519.batches", 15); round > 0; round--) {
+      List<Batch.Signed> batch = new ArrayList<>();
+      BitSet expected = new BitSet();
+      for (int left = random.nextInt(25); left > 0; left--) {
+        Claim claim =
+            altered(
+                random.nextBoolean() ? fresh(random) : CLAIMS.get(random.nextInt(CLAIMS.size())),
+                random);
+        expected.set(batch.size(), claim.isTrue());
+        batch.add(new Batch.Signed(claim.key(), claim.message(), claim.signature()));
+      }
+      boolean untilInvalid = random.nextInt(20) == 0;
+      if (untilInvalid) {
+        expected.clear(expected.nextClearBit(0), batch.size());
+      }
+      assertEquals(
+          expected, verifier.valid(batch, untilInvalid), () -> "seed " + seed + ": " + batch);
+    }
+  }
+
+  /** Otherwise a defect would hide behind BouncyCastle, and only cost time. */
+  @Property(tries = 5)
+  void aBatchOfUsualSignaturesNeedsNoSecondOpinion(@ForAll long seed) {
+    Random random = new Random(seed);
+    KeyCache keys = new KeyCache();
+    List<Batch.Signed> all =
+        Stream.generate(() -> fresh(random))
+            .limit(150)
+            .map(each -> new Batch.Signed(each.key(), each.message(), each.signature()))
+            .toList();
+    new Ed25519Verifier(keys).valid(all.subList(Batch.SIZE, all.size()), false);
+    assertEquals(Batch.SIZE, Batch.accepted(keys, all.subList(0, Batch.SIZE)).cardinality());
+  }
+
+  private static Claim fresh(Random random) {
+    KeyPair pair = PAIRS.get(random.nextInt(PAIRS.size()));
+    Bytes message = new CanonicalWriter(8).i64(random.nextLong()).toBytes();
+    return new Claim(pair.publicKey(), message, pair.sign(message).encoded());
   }
 
   /** Half of them are left as they are. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bouncycastle.math.ec.rfc8032.Ed25519.PublicPoint;
 import org.junit.jupiter.api.Test;
@@ -24,11 +25,14 @@ class KeyTableTest {
   void signaturesOfManyKeysAreAccepted() {
     for (int i = 0; i < 50; i++) {
       KeyPair each = Ed25519.insecureKeyPair(i);
-      KeyTable table = new KeyTable(each.publicKey().encoded());
+      KeyTable table =
+          i % 2 == 0
+              ? KeyTable.large(each.publicKey().encoded())
+              : KeyTable.small(each.publicKey().encoded());
       Bytes signature = each.sign(message(i)).encoded();
       assertTrue(table.accepts(message(i), signature), "key " + i);
       assertFalse(table.accepts(message(i + 1), signature), "key " + i);
-      assertFalse(new KeyTable(key).accepts(message(i), signature) && i != 1, "key " + i);
+      assertFalse(KeyTable.small(key).accepts(message(i), signature) && i != 1, "key " + i);
     }
   }
 
@@ -36,7 +40,14 @@ class KeyTableTest {
   void aTableIsMadeOnceForWhoSignsOften() {
     PublicPoint point =
         org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyFullExport(key.toByteArray(), 0);
-    KeyCheck check = new KeyCheck(key, point, () -> asked.incrementAndGet() > 0);
+    KeyCheck check =
+        new KeyCheck(
+            key,
+            point,
+            of -> {
+              asked.incrementAndGet();
+              return Optional.of(KeyTable.large(of));
+            });
     Bytes forged = pair.sign(message(0)).encoded();
     for (int i = 1; i < 3 * KeyCheck.TABLE_AFTER; i++) {
       assertEquals(i <= KeyCheck.TABLE_AFTER ? 0 : 1, asked.get(), "after " + (i - 1));

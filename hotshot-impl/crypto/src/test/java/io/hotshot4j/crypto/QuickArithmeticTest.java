@@ -20,8 +20,7 @@ class QuickArithmeticTest {
   /** Limbs are below: as {@link FieldElement} says. */
   private static final long MOST_OF_PRODUCT = (1L << 51) + (1L << 17);
 
-  private static final long MOST_OF_SQUARED = 1L << 53;
-  private static final long MOST_OF_FACTOR = (long) (Math.sqrt(2) * (1L << 53));
+  private static final long MOST_OF_FACTOR = 3 * MOST_OF_PRODUCT;
 
   /** Around 0, p and the limits of limbs. */
   private static final List<BigInteger> EDGES =
@@ -85,10 +84,15 @@ class QuickArithmeticTest {
 
   /** Each at an end of what is allowed, or anywhere in between. */
   private static FieldElement limbs(Random random, long limit) {
+    int signs = random.nextInt(3);
     long[] limbs = new long[FieldElement.LIMBS];
     for (int i = 0; i < limbs.length; i++) {
       int kind = random.nextInt(8);
-      limbs[i] = kind < 4 ? limit - 1 : kind < 6 ? kind - 4 : random.nextLong(limit);
+      limbs[i] =
+          kind < 4
+              ? limit - 1 - random.nextInt(1 << 10 * kind)
+              : kind < 6 ? kind - 4 : random.nextLong(limit);
+      limbs[i] *= signs == 0 || signs == 1 && random.nextBoolean() ? -1 : 1;
     }
     return new FieldElement().set(limbs, 0);
   }
@@ -108,7 +112,7 @@ class QuickArithmeticTest {
     long[] limbs = new long[FieldElement.LIMBS];
     product.copyTo(limbs, 0);
     for (long limb : limbs) {
-      assertTrue(limb >= 0 && limb < MOST_OF_PRODUCT, "a limb of " + limb);
+      assertTrue(limb > -(1 << 17) && limb < MOST_OF_PRODUCT, "a limb of " + limb);
     }
   }
 
@@ -118,7 +122,7 @@ class QuickArithmeticTest {
     FieldElement a = limbs(random, MOST_OF_FACTOR);
     FieldElement b = limbs(random, MOST_OF_FACTOR);
     assertProduct(valueOfLimbs(a).multiply(valueOfLimbs(b)), new FieldElement().setProduct(a, b));
-    FieldElement root = limbs(random, MOST_OF_SQUARED);
+    FieldElement root = limbs(random, MOST_OF_FACTOR);
     assertProduct(valueOfLimbs(root).pow(2), new FieldElement().setSquare(root));
     FieldElement product = limbs(random, MOST_OF_PRODUCT);
     assertEquals(valueOfLimbs(product), value(product));
@@ -147,7 +151,7 @@ class QuickArithmeticTest {
   void multiples(@ForAll long seed) {
     Random random = new Random(seed);
     EdwardsPoint point = EdwardsPoint.BASE.times(new BigInteger(250, random));
-    int width = 4 + random.nextInt(3);
+    int width = 4 + random.nextInt(5);
     int spacing = 1 + random.nextInt(4);
     Multiples multiples =
         new Multiples(Edwards25519.decode(words(point.encoded())), width, spacing);

@@ -97,15 +97,15 @@ class SignatureListTest {
     }
     assertEquals(100, cache.size());
     for (int i = 0; i < KeyCache.MOST_TABLES; i++) {
-      assertTrue(cache.hasRoom(), i + " tables");
+      assertTrue(hasRoom(cache), i + " tables");
     }
-    assertFalse(cache.hasRoom());
+    assertFalse(hasRoom(cache));
     assertTrue(new Ed25519Verifier(cache).isValidKey(pair.publicKey()));
     for (int i = 100; i <= KeyCache.CAPACITY; i++) {
       cache.find(Ed25519.insecureKeyPair(i).publicKey());
     }
     assertEquals(1, cache.size());
-    assertTrue(cache.hasRoom(), "the tables are gone with their keys");
+    assertTrue(hasRoom(cache), "the tables are gone with their keys");
     assertTrue(new Ed25519Verifier(cache).isValidKey(pair.publicKey()));
   }
 
@@ -125,5 +125,9 @@ class SignatureListTest {
       position += part.length();
     }
     return Bytes.wrap(all);
+  }
+
+  private static boolean hasRoom(KeyCache cache) {
+    return cache.newTable(Ed25519.insecureKeyPair(0).publicKey().encoded()).isPresent();
   }
 }

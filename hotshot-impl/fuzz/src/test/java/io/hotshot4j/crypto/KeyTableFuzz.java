@@ -8,8 +8,11 @@ import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import org.bouncycastle.math.ec.rfc8032.Ed25519.PublicPoint;
 
@@ -40,7 +43,7 @@ public final class KeyTableFuzz {
   private static final BigInteger SECRET = secret();
   private static final PublicPoint POINT =
       org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyFullExport(KEY.toByteArray(), 0);
-  private static final KeyTable TABLE = new KeyTable(KEY);
+  private static final KeyTable TABLE = KeyTable.large(KEY);
   private static final KeyCheck CHECK = withTable();
 
   private static final Multiples OF_BASE = new Multiples(Edwards25519.base(), 4, 1);
@@ -54,11 +57,25 @@ public final class KeyTableFuzz {
           4,
           1);
 
+  private static final Ed25519Verifier VERIFIER = new Ed25519Verifier(new KeyCache());
+
   private KeyTableFuzz() {}
+
+  /** Behind a valid signature that is not remembered, whose answer it must not change. */
+  private static boolean inABatch(Bytes message, Bytes signature) {
+    Batch.Signed good =
+        new Batch.Signed(PAIR.publicKey(), signature, PAIR.sign(signature).encoded());
+    BitSet valid =
+        VERIFIER.valid(
+            List.of(good, new Batch.Signed(PAIR.publicKey(), message, signature)), false);
+    require(valid.get(0), "a neighbour is blamed");
+    return valid.get(1);
+  }
 
   /** One execution. */
   public static void fuzzerTestOneInput(byte[] data) {
     judge(data, CHECK);
+    judge(data, KeyTableFuzz::inABatch);
     if (data.length >= HEAD && data[0] == 0 && (data[1] & 7) == 0) {
       require(TABLE.accepts(message(data), signature(data)), "a usual signature takes long");
     }
@@ -114,7 +131,7 @@ public final class KeyTableFuzz {
   }
 
   private static KeyCheck withTable() {
-    KeyCheck check = new KeyCheck(KEY, POINT, () -> true);
+    KeyCheck check = new KeyCheck(KEY, POINT, key -> Optional.of(KeyTable.small(key)));
     for (int i = 0; i < KeyCheck.TABLE_AFTER; i++) {
       require(check.test(KEY, PAIR.sign(KEY).encoded()), "a signature is not valid");
     }

@@ -40,7 +40,7 @@ class KeyTableFuzzTest {
   /** The equation without the cofactor. */
   @Test
   void aTableThatDecidesAloneIsFound() {
-    KeyTable table = new KeyTable(Ed25519.insecureKeyPair(1).publicKey().encoded());
+    KeyTable table = KeyTable.large(Ed25519.insecureKeyPair(1).publicKey().encoded());
     assertEquals(List.of("small-order", "small-part"), findings(table::accepts));
   }
 
