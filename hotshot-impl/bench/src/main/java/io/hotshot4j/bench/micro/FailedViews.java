@@ -151,7 +151,8 @@ final class FailedViews {
                   new PendingRequests(),
                   new Rejections(() -> 0),
                   () -> new ReplicaProgress(view, CERTIFIED, View.GENESIS, BlockHeight.GENESIS),
-                  new NoRequests()));
+                  new NoRequests()),
+              most -> List.of());
     }
 
     /** Takes the timeouts of the second view; says how many there were. */

@@ -191,13 +191,12 @@ final class Engine implements DispersedMode.LatePayloads {
             newRequests(members.size()));
     InboxLimits limits = InboxLimits.of(members.size() + 1, node.codec.limits().frameBytes());
     Supplier<MessageInbox> inboxes = () -> new MessageInbox(members, limits);
-    Supplier<FrameReader> readers = () -> new FrameReader(shared);
+
     int threads = components.options().verifyThreads();
     if (threads == 0) {
-      return new InlineArrivals(inboxes.get(), readers.get(), loop::wake);
+      return new InlineArrivals(inboxes.get(), shared, loop::wake);
     }
-    var lanes =
-        new LaneArrivals(node.scheduling, threads, inboxes, readers, loop::wake, this::fail);
+    var lanes = new LaneArrivals(node.scheduling, threads, inboxes, shared, loop::wake, this::fail);
     node.closers.add(lanes::close);
     return lanes;
   }

@@ -5,6 +5,7 @@ import io.hotshot4j.transport.PeerId;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,13 @@ public final class MessageInbox {
       ring.add(queue);
     }
     return frame;
+  }
+
+  /** Up to so many of the frames whose turn is next, one of each peer; they stay here. */
+  public synchronized List<Bytes> peek(int most) {
+    return most <= 0 || ring.isEmpty()
+        ? List.of()
+        : ring.stream().limit(most).map(PeerQueue::first).toList();
   }
 
   /** The frame has been dealt with and its room is free. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.inbox;
 
+import io.hotshot4j.api.types.Bytes;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,10 @@ public final class PeerQueue {
 
   @Nullable Frame poll() {
     return frames.poll();
+  }
+
+  Bytes first() {
+    return frames.element().bytes();
   }
 
   boolean isEmpty() {

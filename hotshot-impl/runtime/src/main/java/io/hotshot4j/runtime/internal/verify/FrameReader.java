@@ -23,6 +23,7 @@ import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.message.ViewMessage;
+import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.MessageVerifier;
@@ -40,6 +41,7 @@ import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** Makes an input of a frame, or finds out that there is none in it. One for each lane. */
@@ -49,6 +51,7 @@ public final class FrameReader {
   private final LeaderSchedule leaders;
   private final Commitments commitments;
   private final CommitmentCheck payloadCheck;
+  private final VoteBursts bursts;
   private final MessageVerifier verifier;
   private final OldCertificates old = new OldCertificates();
 
@@ -80,8 +83,8 @@ public final class FrameReader {
       Supplier<ReplicaProgress> progress,
       RequestSink requests) {}
 
-  /** A reader with its own scratch memory. */
-  public FrameReader(Shared shared) {
+  /** A reader with its own scratch memory; {@code behind} shows up to so many waiting frames. */
+  public FrameReader(Shared shared, IntFunction<List<Bytes>> behind) {
     this.shared = shared;
     this.leaders = LeaderSchedule.of(shared.genesis());
     this.custody = shared.memory().custody();
@@ -89,9 +92,9 @@ public final class FrameReader {
     this.payloadCheck =
         new CommitmentCheck(
             commitments, shared.genesis(), shared.memory().emptyCommitment(), custody);
+    this.bursts = new VoteBursts(shared.genesis(), shared.codec(), shared.signatures(), behind);
     this.verifier =
-        new MessageVerifier(
-            shared.genesis(), shared.signatures(), shared.certificates(), payloadCheck);
+        new MessageVerifier(shared.genesis(), bursts, shared.certificates(), payloadCheck);
   }
 
   /** What a frame brought, if the replica has to know of it. */
@@ -146,6 +149,9 @@ public final class FrameReader {
   private Optional<Arrival> verify(PeerId from, Message message) {
     if (!shared.pendingRequests().admits(from, message)) {
       return Optional.empty();
+    }
+    if (message instanceof Vote vote) {
+      bursts.before(vote);
     }
     payloadCheck.reset();
     Verification verification = verifier.check(from, message);

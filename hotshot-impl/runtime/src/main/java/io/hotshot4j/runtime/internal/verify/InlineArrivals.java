@@ -13,9 +13,9 @@ public final class InlineArrivals implements Arrivals {
   private final Runnable wake;
 
   /** With what wakes the replica's loop. */
-  public InlineArrivals(MessageInbox inbox, FrameReader reader, Runnable wake) {
+  public InlineArrivals(MessageInbox inbox, FrameReader.Shared shared, Runnable wake) {
     this.inbox = inbox;
-    this.reader = reader;
+    this.reader = new FrameReader(shared, inbox::peek);
     this.wake = wake;
   }
 

@@ -29,12 +29,12 @@ public final class LaneArrivals implements Arrivals {
       Scheduling scheduling,
       int count,
       Supplier<MessageInbox> inboxes,
-      Supplier<FrameReader> readers,
+      FrameReader.Shared shared,
       Runnable wake,
       Consumer<Throwable> onFailure) {
     this.wake = wake;
     for (int i = 0; i < count; i++) {
-      lanes.add(new VerifyLane(scheduling, "verify" + i, inboxes.get(), readers.get(), onFailure));
+      lanes.add(new VerifyLane(scheduling, "verify" + i, inboxes.get(), shared, onFailure));
     }
     lanes.forEach(lane -> lane.loop.start());
   }
@@ -48,10 +48,10 @@ public final class LaneArrivals implements Arrivals {
         Scheduling scheduling,
         String name,
         MessageInbox inbox,
-        FrameReader reader,
+        FrameReader.Shared shared,
         Consumer<Throwable> onFailure) {
       this.inbox = inbox;
-      this.reader = reader;
+      this.reader = new FrameReader(shared, inbox::peek);
       this.loop = scheduling.loop(name, this::turn, onFailure);
     }
 

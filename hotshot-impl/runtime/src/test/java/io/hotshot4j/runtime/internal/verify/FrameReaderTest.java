@@ -82,7 +82,8 @@ class FrameReaderTest {
               new PendingRequests(),
               new Rejections(() -> 0),
               () -> new ReplicaProgress(FIRST, View.GENESIS, View.GENESIS, BlockHeight.GENESIS),
-              NOBODY));
+              NOBODY),
+          most -> List.of());
 
   private static PeerId leader(View view) {
     return KEYS.get(LeaderSchedule.of(GENESIS).leader(view)).toPeerId();

@@ -1,0 +1,95 @@
+package io.hotshot4j.runtime.internal.verify;
+
+import io.hotshot4j.api.crypto.Claim;
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/**
+ * Verifies a vote together with those that wait right behind it, and keeps the answers until their
+ * turn comes. So each frame is read and blamed as if it had come alone. One thread.
+ */
+final class VoteBursts implements Verifier {
+  private static final int MOST = 8;
+
+  private final Genesis genesis;
+  private final WireCodec codec;
+  private final Verifier signatures;
+  private final IntFunction<List<Bytes>> behind;
+  private final Map<Claim, Boolean> answers = new HashMap<>();
+  private View view = View.GENESIS;
+  private int seen;
+
+  VoteBursts(
+      Genesis genesis, WireCodec codec, Verifier signatures, IntFunction<List<Bytes>> behind) {
+    this.genesis = genesis;
+    this.codec = codec;
+    this.signatures = signatures;
+    this.behind = behind;
+  }
+
+  /** This vote is verified next. */
+  void before(Vote first) {
+    seen = first.view().equals(view) ? seen + 1 : 1;
+    view = first.view();
+    // Votes beyond a quorum are never verified. With unequal stakes this is a guess.
+    List<Bytes> frames =
+        behind.apply(Math.min(MOST - 1, genesis.committee().size() * 2 / 3 - seen));
+    if (frames.isEmpty() || claim(first).map(answers::containsKey).orElse(true)) {
+      return;
+    }
+    List<Claim> claims =
+        Stream.concat(Stream.of(claim(first)), frames.stream().map(this::claim))
+            .takeWhile(Optional::isPresent)
+            .map(Optional::get)
+            .toList();
+    BitSet valid = signatures.verifyAll(claims);
+    answers.clear();
+    for (int i = 0; i < claims.size(); i++) {
+      answers.put(claims.get(i), valid.get(i));
+    }
+  }
+
+  private Optional<Claim> claim(Bytes frame) {
+    try {
+      return WireCodec.isVote(frame) ? claim((Vote) codec.decode(frame)) : Optional.empty();
+    } catch (DecodeException e) {
+      return Optional.empty(); // It is blamed in its turn.
+    }
+  }
+
+  private Optional<Claim> claim(Vote vote) {
+    Committee committee = genesis.committee();
+    if (!vote.view().equals(view) || vote.signer() < 0 || vote.signer() >= committee.size()) {
+      return Optional.empty();
+    }
+    PublicKey key = committee.member(vote.signer()).key();
+    return Optional.of(new Claim(key, vote.statement(genesis.domain()), vote.signature()));
+  }
+
+  @Override
+  public boolean verify(PublicKey key, Statement statement, Signature signature) {
+    Boolean known = answers.isEmpty() ? null : answers.remove(new Claim(key, statement, signature));
+    return known != null ? known : signatures.verify(key, statement, signature);
+  }
+
+  @Override
+  public boolean isValidKey(PublicKey key) {
+    return signatures.isValidKey(key);
+  }
+}
