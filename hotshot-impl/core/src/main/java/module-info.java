@@ -1,6 +1,6 @@
 /**
  * The replica: a pure state machine without threads, clocks or I/O. For the runtime and the
- * simulator; it changes without notice.
+ * simulator; a program that embeds a node needs none of it.
  */
 module io.hotshot4j.core {
   requires static transitive org.jspecify;

@@ -3,8 +3,11 @@ package io.hotshot4j.checks;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.cmp.JarArchiveComparatorOptions.OverrideCompatibilityChange;
 import japicmp.config.Options;
 import japicmp.model.JApiClass;
+import japicmp.model.JApiCompatibilityChangeType;
+import japicmp.model.JApiSemanticVersionLevel;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -25,11 +28,18 @@ import javassist.bytecode.MethodInfo;
 
 /**
  * What a program may call: the exported classes of the library without their code. The record of a
- * release is a jar in the test resources. What core exports, and the simulator that shows it, may
- * change.
+ * release is a jar in the test resources.
  */
 final class ReleasedApi {
-  private static final String HIDDEN = "io/hotshot4j/(core|sim|.*internal)/.*";
+  private static final String HIDDEN = ".*/internal/.*";
+
+  /** A program that implements the type still links, and fails when the new method is called. */
+  private static final List<JApiCompatibilityChangeType> NEW_DUTIES =
+      List.of(
+          JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE,
+          JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_TO_CLASS,
+          JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_SUPERCLASS,
+          JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE);
 
   private ReleasedApi() {}
 
@@ -60,8 +70,13 @@ final class ReleasedApi {
     options.setIgnoreMissingClasses(true);
     options.setOutputOnlyModifications(true);
     options.setOutputOnlyBinaryIncompatibleModifications(true);
+    JarArchiveComparatorOptions rules = JarArchiveComparatorOptions.of(options);
+    for (JApiCompatibilityChangeType change : NEW_DUTIES) {
+      rules.addOverrideCompatibilityChange(
+          new OverrideCompatibilityChange(change, false, false, JApiSemanticVersionLevel.MAJOR));
+    }
     List<JApiClass> classes =
-        new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
+        new JarArchiveComparator(rules)
             .compare(
                 new JApiCmpArchive(old, "released", "old"), new JApiCmpArchive(now, "now", "new"));
     return classes.stream().allMatch(JApiClass::isBinaryCompatible)

@@ -3,6 +3,9 @@ package io.hotshot4j.checks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Footprint;
+import io.hotshot4j.core.Homecoming;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +14,9 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +33,17 @@ class ReleasedApiTest {
     library.remove("io/hotshot4j/api/HotShotNode.class");
     String complaint = ReleasedApi.broken(released(), ReleasedApi.jar(library));
     assertTrue(complaint.contains("REMOVED INTERFACE"), complaint);
+  }
+
+  @Test
+  @SuppressWarnings("deprecation")
+  void constructorsOfThenLeaveWhatIsNewEmpty() {
+    assertEquals(
+        new Footprint(1, 2, 3, 4, 5, 6, 7, 8, 9, 0), new Footprint(1, 2, 3, 4, 5, 6, 7, 8, 9));
+    Optional<View> floor = Optional.of(View.GENESIS);
+    assertEquals(
+        new Homecoming(List.of(7), List.of(), 1, 2, 3, floor),
+        new Homecoming(List.of(7), 1, 2, 3, floor));
   }
 
   /** The release's example of four nodes, as it was compiled then. */

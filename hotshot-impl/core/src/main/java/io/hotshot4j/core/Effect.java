@@ -46,11 +46,11 @@ public sealed interface Effect {
     /** See {@link Decide}. */
     void onDecide(Decide effect);
 
-    /** See {@link SeekSnapshot}. */
-    void onSeekSnapshot(SeekSnapshot effect);
+    /** See {@link SeekSnapshot}. By default no snapshot is found. */
+    default void onSeekSnapshot(SeekSnapshot effect) {}
 
-    /** See {@link Redeliver}. */
-    void onRedeliver(Redeliver effect);
+    /** See {@link Redeliver}. By default the input is lost, which only slows catch-up. */
+    default void onRedeliver(Redeliver effect) {}
 
     /** See {@link SetTimer}. */
     void onSetTimer(SetTimer effect);

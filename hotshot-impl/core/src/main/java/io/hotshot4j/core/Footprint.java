@@ -28,4 +28,29 @@ public record Footprint(
     int daCertificates,
     int fetches,
     int laggards,
-    long earlyBytes) {}
+    long earlyBytes) {
+  /** Without early ranges; for programs that do not know of them. */
+  @Deprecated
+  public Footprint(
+      int blocks,
+      int proposals,
+      int payloads,
+      int votes,
+      int timeouts,
+      int daVotes,
+      int daCertificates,
+      int fetches,
+      int laggards) {
+    this(
+        blocks,
+        proposals,
+        payloads,
+        votes,
+        timeouts,
+        daVotes,
+        daCertificates,
+        fetches,
+        laggards,
+        0);
+  }
+}

@@ -27,4 +27,11 @@ public record Homecoming(
     reported = List.copyOf(reported);
     unaware = List.copyOf(unaware);
   }
+
+  /** Without unaware members; for programs that do not know of them. */
+  @Deprecated
+  public Homecoming(
+      List<Integer> reported, long weight, long quorum, long reachable, Optional<View> floor) {
+    this(reported, List.of(), weight, quorum, reachable, floor);
+  }
 }

@@ -23,8 +23,8 @@ public sealed interface Input {
     /** See {@link Received}. */
     void onReceived(Received input);
 
-    /** See {@link SnapshotRestored}. */
-    void onSnapshotRestored(SnapshotRestored input);
+    /** See {@link SnapshotRestored}. Only a caller that seeks snapshots makes this input. */
+    default void onSnapshotRestored(SnapshotRestored input) {}
 
     /** See {@link Stale}. */
     void onStale(Stale input);

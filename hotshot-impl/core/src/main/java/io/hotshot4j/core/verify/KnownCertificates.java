@@ -13,7 +13,7 @@ import java.util.Optional;
  * is that of {@link #QUORUM_VIEWS} quorum certificates and a few of the others; proofs are the
  * whole of it, 64 bytes for each signer.
  */
-final class KnownCertificates {
+public final class KnownCertificates {
   /** As many as the fork detector remembers, which holds the same ones. */
   static final int QUORUM_VIEWS = 256;
 
@@ -25,7 +25,7 @@ final class KnownCertificates {
   private final LatestViews<DaCertificate> available = new LatestViews<>(OTHER_VIEWS);
 
   /** Remembers a certificate known to be valid. */
-  void remember(QuorumCertificate qc) {
+  public void remember(QuorumCertificate qc) {
     quorums.add(qc.view(), qc, qc::certifiesSameAs);
   }
 
@@ -43,7 +43,7 @@ final class KnownCertificates {
    * A valid certificate that says the same, if there is one, whoever signed it. It takes the place
    * of the other one, whose proof is neither looked at nor passed on.
    */
-  Optional<QuorumCertificate> sameAs(QuorumCertificate qc) {
+  public Optional<QuorumCertificate> sameAs(QuorumCertificate qc) {
     return quorums.find(qc.view(), qc::certifiesSameAs);
   }
 
