@@ -11,6 +11,7 @@
 
   <artifactId>hotshot-impl</artifactId>
   <packaging>pom</packaging>
+  <name>hotshot-impl</name>
   <description>Everything with behaviour, one jar per part a user may leave out or replace.</description>
 
   <modules>

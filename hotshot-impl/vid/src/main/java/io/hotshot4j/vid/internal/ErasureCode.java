@@ -32,7 +32,7 @@ public final class ErasureCode {
   /**
    * A code.
    *
-   * @throws IllegalArgumentException unless 1 <= dataShares <= shares <= {@link #MAX_SHARES}
+   * @throws IllegalArgumentException unless {@code 1 <= dataShares <= shares <= MAX_SHARES}
    */
   public ErasureCode(int dataShares, int shares) {
     if (dataShares < 1 || dataShares > shares || shares > MAX_SHARES) {
