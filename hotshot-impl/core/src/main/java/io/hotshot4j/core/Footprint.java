@@ -33,8 +33,8 @@ public record Footprint(
   @Deprecated
   public Footprint(
       int blocks,
-      int proposals,
       int payloads,
+      int proposals,
       int votes,
       int timeouts,
       int daVotes,
@@ -43,8 +43,8 @@ public record Footprint(
       int laggards) {
     this(
         blocks,
-        proposals,
         payloads,
+        proposals,
         votes,
         timeouts,
         daVotes,
