@@ -144,9 +144,9 @@
 
   <dependencies>
     <dependency>
+      <!-- Not optional: a module that requires one of ours does not compile without it. -->
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

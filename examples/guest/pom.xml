@@ -33,6 +33,10 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot4j</artifactId>
+      <exclusions>
+        <!-- Guava brings JSpecify, and would hide it if the library did not. -->
+        <exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
