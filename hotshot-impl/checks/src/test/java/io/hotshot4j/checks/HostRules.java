@@ -100,9 +100,7 @@ final class HostRules {
         // The spy in front of a simulated node's key, called by the attest lane.
         || name.startsWith(root + ".runtimesim.node.SimSigner")
         || name.startsWith(root + ".testkit.")
-        || name.startsWith(root + ".transport.")
-            && name.contains(".internal.")
-            && name.contains("Handshake");
+        || name.equals(root + ".transport.cdn.ClientHandshake");
   }
 
   private static boolean canChange(JavaField field) {

@@ -21,23 +21,19 @@ import org.jspecify.annotations.Nullable;
 
 /** HTTP to all nodes, bounded in bytes and time, until it is closed. Any thread. */
 final class Connections implements AutoCloseable {
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "hotshot-client");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final ClientThreads own = new ClientThreads();
+  private final ExecutorService threads = Executors.newCachedThreadPool(own);
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
 
-  /** Let go of when closed: before JDK 21 its last thread ends when nobody refers to it. */
+  /** Null once closed. */
   private volatile @Nullable HttpClient http =
-      HttpClient.newBuilder()
-          .executor(threads)
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(5))
-          .build();
+      own.adopt(
+          HttpClient.newBuilder()
+              .executor(threads)
+              .version(HttpClient.Version.HTTP_1_1)
+              .connectTimeout(Duration.ofSeconds(5))
+              .build());
 
   /** Where answers are checked. */
   ExecutorService threads() {
@@ -127,6 +123,6 @@ final class Connections implements AutoCloseable {
     closed.countDown();
     http = null;
     underWay.forEach(request -> request.cancel(true));
-    threads.shutdown();
+    own.end(threads);
   }
 }

@@ -231,7 +231,7 @@ public final class HotShotClient implements AutoCloseable {
     }
   }
 
-  /** Ends all requests and streams of this client. */
+  /** Ends all requests and streams of this client, and returns when its threads have ended. */
   @Override
   public void close() {
     connections.close();

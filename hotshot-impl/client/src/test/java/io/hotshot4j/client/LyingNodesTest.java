@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -257,5 +258,20 @@ class LyingNodesTest {
     assertTrue(told.get(1).startsWith("good: "), told::toString);
     List<String> pauses = told.stream().filter(each -> each.startsWith("all")).toList();
     assertEquals(List.of("all: 1", "all: 2", "all: 4", "all: 8", "all: 16"), pauses.subList(0, 5));
+  }
+
+  @Test
+  void closingLeavesNoThread() throws InterruptedException {
+    Set<Thread> before = Thread.getAllStackTraces().keySet();
+    try (HotShotClient client = client(pace(10_000, 10_000))) {
+      requireTruth(client, 1);
+    }
+    assertEquals(
+        List.of(),
+        Thread.getAllStackTraces().keySet().stream()
+            .filter(thread -> !before.contains(thread))
+            .map(Thread::getName)
+            .filter(name -> name.startsWith("hotshot-") || name.startsWith("HttpClient-"))
+            .toList());
   }
 }

@@ -39,7 +39,7 @@ class RejoinTest {
     }
     network.submit(0, "before ", 5);
     network.awaitTransactions(5);
-    network.with(TestNetwork.OPTIONS.withStartMode(StartMode.JOINING));
+    // No start mode is named: the default one has to be safe after a lost disk.
     return network;
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.transport.ReportingTransport;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** What happens to connections that die, hang, fill up or are made twice. */
@@ -62,13 +64,17 @@ class LinkTest extends CdnTestBase {
                         .withTimeouts(Node.QUICK)));
     near.start();
     hanging.start().awaitPeers(near);
+    AtomicReference<String> problem = new AtomicReference<>("");
+    ((ReportingTransport) hanging.client.transport()).reportTo(why -> problem.set(why.orElse("")));
     proxy.stall();
     Node second = node(1, server);
     second.start().awaitPeers(near);
     proxy.recover();
     hanging.awaitHeardPart("this key is in use");
+    assertTrue(String.valueOf(problem.get()).contains("this key is in use"), problem::get);
     second.close();
     hanging.awaitPeers(near);
+    assertEquals("", problem.get());
   }
 
   @Test
