@@ -25,8 +25,9 @@ public final class MerkleTree {
   }
 
   private static void foldLevel(byte[] level, int count) {
+    MessageDigest digest = Sha256.digest();
     for (int i = 0; i + 1 < count; i += 2) {
-      MessageDigest digest = Sha256.digest();
+
       digest.update((byte) 1);
       digest.update(level, i * Hash.LENGTH, 2 * Hash.LENGTH);
       Sha256.finishInto(digest, level, i / 2 * Hash.LENGTH);

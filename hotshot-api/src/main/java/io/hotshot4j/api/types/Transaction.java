@@ -49,6 +49,13 @@ public final class Transaction {
     return known;
   }
 
+  /** The same in an array of its own, so that keeping it keeps no frame. It is not hashed again. */
+  public Transaction detached() {
+    Transaction copy = new Transaction(Bytes.wrap(bytes.toByteArray()));
+    copy.hash = hash;
+    return copy;
+  }
+
   /** The bytes read as UTF-8. */
   public String utf8() {
     return bytes.utf8();

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -54,6 +55,8 @@ public class PoolBenchmark {
             members.genesis,
             members.keys.stream().map(key -> key.publicKey().toPeerId()).toList(),
             transaction -> 0,
+            any -> Optional.empty(),
+            true,
             true);
     batches =
         IntStream.range(0, BATCHES)

@@ -18,6 +18,7 @@ import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ForwarderTest {
@@ -33,6 +34,8 @@ class ForwarderTest {
           GENESIS,
           List.of(NEXT, OTHER),
           transaction -> 0,
+          any -> Optional.empty(),
+          true,
           true);
   private final Timers timers = new Timers();
   private final List<String> sent = new ArrayList<>();

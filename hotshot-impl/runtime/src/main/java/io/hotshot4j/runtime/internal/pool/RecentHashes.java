@@ -1,7 +1,9 @@
 package io.hotshot4j.runtime.internal.pool;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -33,14 +35,41 @@ final class RecentHashes {
   private int size;
   private int next;
 
+  /** Means nothing. Without a place for their result, the compiler drops loads made ahead. */
+  long prefetched;
+
   RecentHashes(int capacity) {
+    this(capacity, Math.min(capacity, FIRST_CAPACITY));
+  }
+
+  /** Exactly these. */
+  static RecentHashes of(List<Transaction> all) {
+    RecentHashes hashes = new RecentHashes(all.size(), all.size());
+    all.forEach(each -> hashes.add(each.hash()));
+    return hashes;
+  }
+
+  private RecentHashes(int capacity, int slots) {
     this.capacity = capacity;
-    this.ring = new long[2 * Math.min(capacity, FIRST_CAPACITY)];
-    this.table = emptyTable(ring.length / 2);
+    this.ring = new long[2 * slots];
+    this.table = emptyTable(slots);
   }
 
   int capacity() {
     return capacity;
+  }
+
+  /** Touches their places and those of the oldest first: the processor waits for many at once. */
+  void addAll(List<Transaction> all) {
+    long any = 0;
+    for (int i = 0; i < all.size(); i++) {
+      any ^= table[home(mixed(all.get(i).hash().prefix()))];
+    }
+    for (int slot = next; slot < Math.min(size, next + all.size()); slot++) {
+      any ^= table[home(mixed(ring[2 * slot]))];
+    }
+    prefetched = any;
+    all.forEach(each -> add(each.hash()));
   }
 
   void add(Hash hash) {

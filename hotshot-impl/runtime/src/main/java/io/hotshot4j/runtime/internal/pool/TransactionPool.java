@@ -4,7 +4,6 @@ import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.TransactionRefusedException;
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
@@ -18,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -56,7 +56,7 @@ public final class TransactionPool {
   private final LinkedHashMap<Hash, Pending> pending = new LinkedHashMap<>();
 
   /** What leaders had and did not take: a part of those above. */
-  private final Map<Hash, Transaction> passedOver = new LinkedHashMap<>();
+  private final Map<Hash, Pending> passedOver = new LinkedHashMap<>();
 
   private final UndecidedChain undecided = new UndecidedChain();
   private final RecentHashes recent;
@@ -70,24 +70,11 @@ public final class TransactionPool {
   private volatile int proposable;
 
   /**
-   * With a share for each of these peers and one for all others together.
+   * With a quota for each of these peers and one for all others together.
    *
    * @param senders whose transaction one of this node's clients is, 0 for nobody in particular
-   * @param seesPayloads whether this node has the payloads of undecided blocks
-   */
-  public TransactionPool(
-      PoolLimits limits,
-      Genesis genesis,
-      Collection<PeerId> memberPeers,
-      ToLongFunction<Transaction> senders,
-      boolean seesPayloads) {
-    this(limits, genesis, memberPeers, senders, each -> Optional.empty(), seesPayloads, true);
-  }
-
-  /**
-   * The same.
-   *
    * @param objections why the application does not want a transaction, if so
+   * @param seesPayloads whether this node has the payloads of undecided blocks
    * @param learnsPayloads whether this node gets the payloads of decided blocks, late perhaps
    */
   public TransactionPool(
@@ -214,14 +201,9 @@ public final class TransactionPool {
             remove(oldest);
           }
         }
-        add(detached(transaction), quota, 0);
+        add(transaction.detached(), quota, 0); // Its frame may be far longer than is counted.
       }
     }
-  }
-
-  /** Without the frame it came in, which may be far longer than what is kept and counted. */
-  private static Transaction detached(Transaction transaction) {
-    return Transaction.of(Bytes.wrap(transaction.bytes().toByteArray()));
   }
 
   private Pending add(Transaction transaction, Quota quota, long sender) {
@@ -231,7 +213,7 @@ public final class TransactionPool {
     quota.add(added);
     bytes += added.length();
     // It may come after the block that holds it: then it is nothing that a leader would wait for.
-    added.inBlocks = undecided.countOf(transaction.hash());
+    added.inBlocks = undecided.link(added);
     inBlocks += added.inBlocks > 0 ? 1 : 0;
     publishCount();
     return added;
@@ -267,7 +249,7 @@ public final class TransactionPool {
       int length = Payload.encodedLength(each.transaction);
       if (length <= room
           && (seesPayloads || !each.forwarded || !forwards.isOnItsWay(each, view))
-          && !isIn(ancestors, each.transaction.hash())) {
+          && !isIn(ancestors, each)) {
         each.givenFor = view.value();
         each.forwarded = false;
         selected.add(each.transaction);
@@ -301,7 +283,7 @@ public final class TransactionPool {
   }
 
   private void doubt(Pending known) {
-    passedOver.put(known.transaction.hash(), known.transaction);
+    passedOver.put(known.transaction.hash(), known);
   }
 
   /**
@@ -309,15 +291,10 @@ public final class TransactionPool {
    * the application may have an objection to.
    */
   public synchronized List<Transaction> passedOver() {
-    List<Transaction> doubtful = new ArrayList<>();
-    passedOver.forEach(
-        (hash, transaction) -> {
-          Pending known = pending.get(hash);
-          if (known != null && known.inBlocks == 0) {
-            doubtful.add(transaction);
-          }
-        });
-    return doubtful;
+    return passedOver.values().stream()
+        .filter(known -> known.inBlocks == 0)
+        .map(known -> known.transaction)
+        .toList();
   }
 
   /** Whether there may be any. */
@@ -371,9 +348,9 @@ public final class TransactionPool {
     }
   }
 
-  private static boolean isIn(List<UndecidedChain.Node> blocks, Hash transaction) {
+  private static boolean isIn(List<UndecidedChain.Node> blocks, Pending each) {
     for (UndecidedChain.Node block : blocks) {
-      if (block.contains(transaction)) {
+      if ((each.inBlocks > 0 || !block.counted) && block.contains(each.transaction.hash())) {
         return true;
       }
     }
@@ -382,11 +359,13 @@ public final class TransactionPool {
 
   /** An undecided block is known that may be extended. */
   public synchronized void onAccepted(Block block, Payload payload) {
-    if (undecided.add(block, payload.transactions())) {
+    UndecidedChain.Node node = undecided.add(block, payload.transactions());
+    if (node != null) {
       for (Transaction transaction : payload.transactions()) {
         Pending known = pending.get(transaction.hash());
-        if (known != null && known.inBlocks++ == 0) {
-          inBlocks++;
+        if (known != null) {
+          node.pooled.add(known);
+          inBlocks += known.inBlocks++ == 0 ? 1 : 0;
           forgive(known);
         }
       }
@@ -396,35 +375,39 @@ public final class TransactionPool {
 
   /** Blocks up to this view are decided or abandoned; these transactions are final. */
   public synchronized void onDecided(View view, List<Payload> decided) {
-    undecided.removeUpTo(view).forEach(this::release);
+    List<UndecidedChain.Node> over = undecided.removeUpTo(view);
     for (Payload payload : decided) {
-      if (offeredInVain > 0 && !payload.transactions().isEmpty()) {
-        offerAgain();
+      if (offeredInVain > 0
+          && !payload
+              .transactions()
+              .isEmpty()) { // On another state a transaction may be valid that was not before.
+        passedOver.values().forEach(this::forgive);
       }
-      for (Transaction transaction : payload.transactions()) {
-        recent.add(transaction.hash());
-        Pending known = pending.get(transaction.hash());
-        if (known != null) {
+      recent.addAll(payload.transactions());
+      for (Pending known : pooled(payload.transactions(), over)) {
+        if (!known.removed) {
           remove(known);
         }
       }
     }
+    over.forEach(this::release);
     publishCount();
   }
 
-  /** On another state a transaction may be valid that was not before. */
-  private void offerAgain() {
-    for (Hash each : passedOver.keySet()) {
-      Pending known = pending.get(each);
-      if (known != null) {
-        forgive(known);
+  /** Those of a payload that are here. The block it was accepted with knows them already. */
+  @SuppressWarnings("ReferenceEquality")
+  private List<Pending> pooled(List<Transaction> payload, List<UndecidedChain.Node> blocks) {
+    for (UndecidedChain.Node block : blocks) {
+      if (block.counted && block.transactions == payload) {
+        return block.pooled;
       }
     }
+    return payload.stream().map(each -> pending.get(each.hash())).filter(Objects::nonNull).toList();
   }
 
   /** These transactions were decided before this pool was made; later ones come later. */
   public synchronized void remember(Payload decided) {
-    decided.transactions().forEach(transaction -> recent.add(transaction.hash()));
+    recent.addAll(decided.transactions());
   }
 
   /** How many decided transactions it can tell from new ones. */
@@ -444,9 +427,8 @@ public final class TransactionPool {
       return;
     }
     node.counted = false;
-    for (Transaction transaction : node.transactions) {
-      Pending known = pending.get(transaction.hash());
-      if (known != null && known.inBlocks > 0 && --known.inBlocks == 0) {
+    for (Pending known : node.pooled) {
+      if (!known.removed && --known.inBlocks == 0) {
         inBlocks--;
       }
     }

@@ -22,6 +22,9 @@ final class UndecidedChain {
     final List<Transaction> transactions;
     private @Nullable RecentHashes hashes;
 
+    /** Those of them that were in the pool while it was counted; some may have left since. */
+    final List<Pending> pooled = new ArrayList<>();
+
     /** Whether its transactions are taken for dealt with. */
     boolean counted = true;
 
@@ -30,26 +33,24 @@ final class UndecidedChain {
       this.transactions = transactions;
     }
 
-    /** Made when first asked for. */
+    /** By a table that is made when it is first needed. */
     boolean contains(Hash transaction) {
       RecentHashes made = hashes;
       if (made == null) {
-        made = new RecentHashes(transactions.size());
-        for (Transaction each : transactions) {
-          made.add(each.hash());
-        }
+        made = RecentHashes.of(transactions);
         hashes = made;
       }
       return made.contains(transaction);
     }
   }
 
-  /** Adds a block; false if it is known or there is no room. */
-  boolean add(Block block, List<Transaction> transactions) {
+  /** Adds a block; null if it is known or there is no room. */
+  @Nullable Node add(Block block, List<Transaction> transactions) {
     if (nodes.size() >= MAX_BLOCKS) {
-      return false;
+      return null;
     }
-    return nodes.putIfAbsent(block.commitment(), new Node(block, transactions)) == null;
+    Node node = new Node(block, transactions);
+    return nodes.putIfAbsent(block.commitment(), node) == null ? node : null;
   }
 
   /** The blocks with transactions from a leaf downwards. */
@@ -63,11 +64,16 @@ final class UndecidedChain {
     return path;
   }
 
-  /** How many blocks whose transactions are taken for dealt with hold this one. */
-  int countOf(Hash transaction) {
+  /** Tells the counted blocks that hold a transaction that it is in the pool; says how many. */
+  int link(Pending added) {
     int count = 0;
     for (Node node : nodes.values()) {
-      if (node.counted && node.contains(transaction)) {
+      if (node.counted && node.contains(added.transaction.hash())) {
+        // One that is driven out and forwarded again and again must not pile up.
+        if (node.pooled.size() >= 2 * node.transactions.size()) {
+          node.pooled.removeIf(each -> each.removed);
+        }
+        node.pooled.add(added);
         count++;
       }
     }
@@ -81,17 +87,9 @@ final class UndecidedChain {
 
   /** Removes and returns the blocks up to a decided view, on the decided chain or abandoned. */
   List<Node> removeUpTo(View decided) {
-    List<Node> removed = new ArrayList<>();
-    nodes
-        .values()
-        .removeIf(
-            node -> {
-              boolean over = !node.block.view().isAfter(decided);
-              if (over) {
-                removed.add(node);
-              }
-              return over;
-            });
-    return removed;
+    List<Node> over =
+        nodes.values().stream().filter(node -> !node.block.view().isAfter(decided)).toList();
+    over.forEach(node -> nodes.remove(node.block.commitment()));
+    return over;
   }
 }

@@ -95,7 +95,14 @@ class ApplicationLaneTest {
       new PayloadMemory(
           application, Custody.of(genesis, genesis.committee().member(0).key()), 1000);
   private final TransactionPool pool =
-      new TransactionPool(PoolLimits.defaults(), genesis, List.of(), transaction -> 0, true);
+      new TransactionPool(
+          PoolLimits.defaults(),
+          genesis,
+          List.of(),
+          transaction -> 0,
+          any -> Optional.empty(),
+          true,
+          true);
   private final States states = new States(genesis.block(), BlockHeight.GENESIS);
   private final ApplicationLane lane =
       new ApplicationLane(

@@ -28,7 +28,14 @@ class PoolRecheckTest {
   private final Genesis genesis =
       Genesis.of(Committee.ofEqualStake(List.of(new PublicKey(Bytes.ofUtf8("only")))));
   private final TransactionPool pool =
-      new TransactionPool(PoolLimits.defaults(), genesis, List.of(), transaction -> 0, true);
+      new TransactionPool(
+          PoolLimits.defaults(),
+          genesis,
+          List.of(),
+          transaction -> 0,
+          any -> Optional.empty(),
+          true,
+          true);
   private final List<String> troubles = new ArrayList<>();
   private final List<String> asked = new ArrayList<>();
   private final Set<String> useless = new HashSet<>();

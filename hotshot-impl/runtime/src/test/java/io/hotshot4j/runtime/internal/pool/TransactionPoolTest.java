@@ -19,6 +19,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,8 @@ class TransactionPoolTest {
   private final TransactionPool pool = pool(new PoolLimits(100, 1_000_000, 150_000));
 
   private static TransactionPool pool(PoolLimits limits) {
-    return new TransactionPool(limits, GENESIS, List.of(PEER), transaction -> 0, true);
+    return new TransactionPool(
+        limits, GENESIS, List.of(PEER), transaction -> 0, any -> Optional.empty(), true, true);
   }
 
   private static Transaction tx(int number) {
@@ -129,6 +131,8 @@ class TransactionPoolTest {
         GENESIS,
         List.of(PEER),
         transaction -> transaction.utf8().startsWith("nobody") ? 0 : transaction.utf8().charAt(0),
+        any -> Optional.empty(),
+        true,
         true);
   }
 
@@ -334,7 +338,14 @@ class TransactionPoolTest {
 
   private static TransactionPool blindAfterForwarding(Transaction transaction) {
     TransactionPool blind =
-        new TransactionPool(PoolLimits.defaults(), GENESIS, List.of(PEER), each -> 0, false);
+        new TransactionPool(
+            PoolLimits.defaults(),
+            GENESIS,
+            List.of(PEER),
+            each -> 0,
+            any -> Optional.empty(),
+            false,
+            true);
     blind.submit(transaction);
     blind.onNextProposer(new View(1), true);
     assertEquals(List.of(transaction), blind.takeForwards());
