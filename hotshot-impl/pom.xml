@@ -22,6 +22,7 @@
     <module>light</module>
     <module>micrometer</module>
     <module>runtime</module>
+    <module>runtime-sim</module>
     <module>sim</module>
     <module>starter</module>
     <module>storage</module>
@@ -40,7 +41,6 @@
         <module>checks</module>
         <module>explore</module>
         <module>fuzz</module>
-        <module>runtime-sim</module>
       </modules>
     </profile>
   </profiles>

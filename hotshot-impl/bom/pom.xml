@@ -57,6 +57,11 @@
       </dependency>
       <dependency>
         <groupId>io.hotshot4j</groupId>
+        <artifactId>hotshot-runtime-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotshot4j</groupId>
         <artifactId>hotshot-crypto</artifactId>
         <version>${project.version}</version>
       </dependency>

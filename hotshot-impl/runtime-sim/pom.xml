@@ -9,12 +9,11 @@
   </parent>
 
   <artifactId>hotshot-runtime-sim</artifactId>
-  <description>Seeded simulation of whole nodes: the real runtime and storage on a simulated network, disk and clock. Not published.</description>
+  <name>hotshot-runtime-sim</name>
+  <description>Seeded simulation of whole nodes: the real runtime and storage on a simulated network, disk and clock.</description>
 
   <properties>
     <argLine>${test.jvm}</argLine>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencies>
@@ -38,6 +37,23 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>--add-exports=io.hotshot4j.storage/io.hotshot4j.storage.internal=io.hotshot4j.runtimesim</arg>
+                <!-- For the checkers of the runtime itself, which run on the class path only. -->
+                <arg>--add-exports=io.hotshot4j.runtime/io.hotshot4j.runtime.internal.record=io.hotshot4j.runtimesim</arg>
+                <arg>--add-exports=io.hotshot4j.runtime/io.hotshot4j.runtime.internal.wire=io.hotshot4j.runtimesim</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

@@ -1,4 +1,5 @@
 /** The node: lanes, wire format, transaction pool, builder. */
+@SuppressWarnings("module") // The simulator is compiled later.
 module io.hotshot4j.runtime {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
@@ -12,4 +13,10 @@ module io.hotshot4j.runtime {
   requires jdk.unsupported;
 
   exports io.hotshot4j.runtime;
+
+  // The simulator runs nodes in virtual time.
+  exports io.hotshot4j.runtime.internal to
+      io.hotshot4j.runtimesim;
+  exports io.hotshot4j.runtime.internal.lane to
+      io.hotshot4j.runtimesim;
 }

@@ -35,7 +35,7 @@ class BomTest {
     }
     Set<String> published = new TreeSet<>(Set.of("hotshot4j"));
     for (Part part : Part.values()) {
-      if (part.isPresent() && part != Part.RUNTIME_SIM) {
+      if (part.isPresent()) {
         String directory = part.directory();
         published.add(
             directory.startsWith("hotshot-impl/")

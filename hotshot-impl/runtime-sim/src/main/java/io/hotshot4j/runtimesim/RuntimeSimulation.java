@@ -16,6 +16,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.runtimesim.check.Watch;
+import io.hotshot4j.runtimesim.kit.FakeSigner;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.net.SimNet;

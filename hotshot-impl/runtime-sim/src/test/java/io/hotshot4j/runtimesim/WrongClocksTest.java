@@ -19,6 +19,7 @@ import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
+import io.hotshot4j.runtimesim.kit.FakeSigner;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.SimScheduling;
 import io.hotshot4j.runtimesim.kit.Universe;

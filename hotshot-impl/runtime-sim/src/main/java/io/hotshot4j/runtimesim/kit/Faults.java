@@ -26,6 +26,11 @@ public final class Faults {
     kinds.forEach(kind -> intensities.put(kind, 1.0));
   }
 
+  /** These are on, mildly enough for blocks to be decided meanwhile, and all others are off. */
+  public void only(Collection<Fault> kinds, Dice dice) {
+    intensities.replaceAll((kind, before) -> kinds.contains(kind) ? 0.1 + 0.4 * dice.unit() : 0);
+  }
+
   /** From now on nothing goes wrong. */
   public void heal() {
     healed = true;

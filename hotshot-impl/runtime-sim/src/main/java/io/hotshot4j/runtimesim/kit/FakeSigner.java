@@ -1,4 +1,4 @@
-package io.hotshot4j.runtimesim;
+package io.hotshot4j.runtimesim.kit;
 
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.PublicKey;
@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Signs with a key that only the kit holds. */
-record FakeSigner(FakeCrypto crypto, PublicKey publicKey) implements Signer {
+public record FakeSigner(FakeCrypto crypto, PublicKey publicKey) implements Signer {
   @Override
   public CompletionStage<Signature> sign(Statement statement) {
     return CompletableFuture.completedStage(crypto.sign(publicKey, statement));

@@ -1,0 +1,214 @@
+package io.hotshot4j.runtimesim.app;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtimesim.app.History.Objection;
+import io.hotshot4j.runtimesim.app.History.Seen;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Passes a node's calls on to the embedder's application and checks the answers. Stages are awaited
+ * while virtual time stands still, so the application's own threads cannot change a run.
+ */
+class CheckedApplication implements Application {
+  private static final long PATIENCE_SECONDS = 20;
+
+  final Member<?> member;
+  final History history;
+  private final Application application;
+
+  /** What another state after the next block is attributed to. */
+  Rule nextBlock = Rule.SAME_STATE;
+
+  CheckedApplication(Application application, Member<?> member, History history) {
+    this.application = application;
+    this.member = member;
+    this.history = history;
+  }
+
+  @Override
+  public BlockHeight onStart(BlockHeight lastDecided) {
+    long stored = lastDecided.value();
+    long kept = call("onStart", stored, () -> application.onStart(lastDecided).value());
+    member.note("onStart(" + stored + ") answers " + kept);
+    if (kept > stored) {
+      member.broke(Rule.A4, kept, "onStart answers more than the " + stored + " decided blocks");
+    }
+    nextBlock = member.hasRestarted() ? Rule.A4 : Rule.SAME_STATE;
+    // The state may be one block ahead of the answer: A4 lets that block come again.
+    Seen<Object> ahead = history.states.get(kept + 1);
+    if (ahead == null || !ahead.value().equals(call("state", kept, member::state))) {
+      compareState(nextBlock, "onStart", kept);
+    }
+    member.reached(kept);
+    return new BlockHeight(kept);
+  }
+
+  @Override
+  public Hash commit(Payload payload) {
+    return call("commit", member.height(), () -> application.commit(payload));
+  }
+
+  @Override
+  public long sharer(Transaction transaction) {
+    return call("sharer", member.height(), () -> application.sharer(transaction));
+  }
+
+  @Override
+  public Optional<String> objectionTo(Transaction transaction) {
+    return objection("objectionTo", transaction, application::objectionTo);
+  }
+
+  @Override
+  public Optional<String> objectionToPending(Transaction transaction) {
+    return objection("objectionToPending", transaction, application::objectionToPending);
+  }
+
+  private Optional<String> objection(
+      String method, Transaction transaction, Function<Transaction, Optional<String>> question) {
+    Optional<String> answer = call(method, member.height(), () -> question.apply(transaction));
+    answer.ifPresent(
+        reason ->
+            history.objections.putIfAbsent(
+                transaction, new Seen<>(member.index(), new Objection(member.highest(), reason))));
+    return answer;
+  }
+
+  @Override
+  public CompletionStage<BlockDraft> build(BuildContext context) {
+    long height = context.parent().height().value() + 1;
+    BlockDraft draft = result("build", height, () -> application.build(context));
+    history.drafts.put(context.view(), new Seen<>(member.index(), draft));
+    return CompletableFuture.completedStage(draft);
+  }
+
+  @Override
+  public CompletionStage<Verdict> validate(ProposedBlock proposed) {
+    // Asking twice tells a verdict that varies from one that is always wrong.
+    compareVerdict(proposed);
+    Verdict verdict = compareVerdict(proposed);
+    Block block = proposed.block();
+    Hash claimed = block.header().stateCommitment();
+    Seen<BlockDraft> built = history.drafts.get(block.view());
+    // A block other than the draft is the empty one of a late leader, which may be rejected.
+    BlockDraft content = new BlockDraft(proposed.payload(), claimed, block.header().application());
+    if (built != null
+        && built.value().equals(content)
+        && !stateOf(verdict).equals(Optional.of(claimed))) {
+      member.broke(
+          built.node() == member.index() ? Rule.A3 : Rule.A1,
+          block.height().value(),
+          "node %d built the block with state %s\nnode %d %s"
+              .formatted(built.node(), claimed, member.index(), describe(verdict)));
+    }
+    return CompletableFuture.completedStage(verdict);
+  }
+
+  private Verdict compareVerdict(ProposedBlock proposed) {
+    long height = proposed.block().height().value();
+    Verdict verdict = result("validate", height, () -> application.validate(proposed));
+    Seen<Verdict> first =
+        history.verdicts.putIfAbsent(
+            proposed.block().commitment(), new Seen<>(member.index(), verdict));
+    if (first != null && !stateOf(first.value()).equals(stateOf(verdict))) {
+      member.broke(
+          Rule.A1,
+          height,
+          "node %d %s\nnode %d then %s"
+              .formatted(first.node(), describe(first.value()), member.index(), describe(verdict)));
+    }
+    return verdict;
+  }
+
+  private static Optional<Hash> stateOf(Verdict verdict) {
+    return verdict instanceof Verdict.Accepted accepted
+        ? Optional.of(accepted.state().commitment())
+        : Optional.empty();
+  }
+
+  private static String describe(Verdict verdict) {
+    return verdict instanceof Verdict.Rejected rejected
+        ? "rejected the block: " + rejected.reason()
+        : "accepted the block with state " + stateOf(verdict).orElseThrow();
+  }
+
+  @Override
+  public CompletionStage<Void> onDecide(DecidedBlock block) {
+    long height = block.height().value();
+    result("onDecide", height, () -> application.onDecide(block).thenApply(done -> true));
+    compareState(nextBlock, "onDecide", height);
+    nextBlock = Rule.SAME_STATE;
+    for (Transaction transaction : block.transactions()) {
+      Seen<Objection> objection = history.objections.get(transaction);
+      if (objection != null && objection.value().height() < height) {
+        member.broke(
+            Rule.A6,
+            height,
+            "the block has %s\nnode %d objected to it at height %d: %s"
+                .formatted(
+                    transaction,
+                    objection.node(),
+                    objection.value().height(),
+                    objection.value().reason()));
+      }
+      history.decided.add(transaction);
+    }
+    member.applied(block);
+    return CompletableFuture.completedStage(null);
+  }
+
+  final void compareState(Rule rule, String method, long height) {
+    Object state = call("state", height, member::state);
+    Seen<Object> first = history.states.putIfAbsent(height, new Seen<>(member.index(), state));
+    if (first != null && !first.value().equals(state)) {
+      member.broke(
+          rule,
+          height,
+          "after %s its state is %s\nthe first state seen at this height, on node %d, was %s"
+              .formatted(method, state, first.node(), first.value()));
+    }
+  }
+
+  final <T> T result(String method, long height, Supplier<CompletionStage<T>> stage) {
+    return call(
+        method,
+        height,
+        () -> stage.get().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS));
+  }
+
+  private <T> T call(String method, long height, Callable<T> call) {
+    try {
+      return Objects.requireNonNull(call.call(), "the answer is null");
+    } catch (Exception | AssertionError e) {
+      // Failure policy: recorded here, because a node only logs most failures of its application.
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      Throwable cause = e instanceof ExecutionException ? e.getCause() : e;
+      String what =
+          e instanceof TimeoutException
+              ? " did not complete within " + PATIENCE_SECONDS + " s"
+              : " failed: " + cause;
+      member.broke(Rule.NO_FAILURE, height, method + what, cause);
+      throw new IllegalStateException(method + what, cause);
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.hotshot4j.runtimesim.app;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The same checks for an application with snapshots. All members are honest, so all are genuine.
+ */
+final class CheckedSnapshotApplication extends CheckedApplication implements SnapshotApplication {
+  private final SnapshotApplication application;
+
+  CheckedSnapshotApplication(SnapshotApplication application, Member<?> member, History history) {
+    super(application, member, history);
+    this.application = application;
+  }
+
+  @Override
+  public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+    return CompletableFuture.completedStage(
+        result("snapshot", at.height().value(), () -> application.snapshot(at)));
+  }
+
+  @Override
+  public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+    long height = at.height().value();
+    member.note("restores the snapshot of height " + height);
+    Hash answer = result("restore", height, () -> application.restore(at, snapshot));
+    Hash expected = at.header().stateCommitment();
+    if (!answer.equals(expected)) {
+      member.broke(Rule.A5, height, "restore answers " + answer + "\nthe header has " + expected);
+    }
+    compareState(Rule.A5, "restore", height);
+    nextBlock = Rule.A5;
+    history.restores++;
+    member.reached(height);
+    return CompletableFuture.completedStage(answer);
+  }
+}

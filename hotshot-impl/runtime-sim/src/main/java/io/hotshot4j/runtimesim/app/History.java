@@ -1,0 +1,30 @@
+package io.hotshot4j.runtimesim.app;
+
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** What the applications of one run have answered so far, for comparison with later answers. */
+final class History {
+  /** A value and the node that gave it first. */
+  record Seen<T>(int node, T value) {}
+
+  /** A reason against a transaction, given on the state at a height or below. */
+  record Objection(long height, String reason) {}
+
+  final Map<Long, Seen<Object>> states = new HashMap<>();
+  final Map<View, Seen<BlockDraft>> drafts = new HashMap<>();
+  final Map<Hash, Seen<Verdict>> verdicts = new HashMap<>();
+  final Map<Transaction, Seen<Objection>> objections = new LinkedHashMap<>();
+  final Set<Transaction> decided = new HashSet<>();
+  long height;
+  long restarts;
+  long restores;
+}

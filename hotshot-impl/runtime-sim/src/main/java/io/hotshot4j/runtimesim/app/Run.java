@@ -1,0 +1,204 @@
+package io.hotshot4j.runtimesim.app;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtimesim.kit.FakeSigner;
+import io.hotshot4j.runtimesim.kit.Fault;
+import io.hotshot4j.runtimesim.kit.Universe;
+import io.hotshot4j.runtimesim.net.SimNet;
+import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.FakeCrypto;
+import io.hotshot4j.sim.kit.VirtualTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** One seed: the network begins, suffers faults, recovers, and takes a wiped member back. */
+final class Run<A extends Application> {
+  private static final long SECOND = 1_000 * VirtualTime.MILLI;
+  private static final long CATCH_UP_SECONDS = 300;
+  private static final int CRASHES = 6;
+  private static final int MOST_OPEN_TRANSACTIONS = 50;
+  private static final List<Fault> FAULTS =
+      List.of(Fault.LOSS, Fault.DELAY, Fault.DUPLICATION, Fault.PARTITION, Fault.SLOW_DISK);
+
+  final ApplicationSimulation<A> settings;
+  final long seed;
+  final Universe universe;
+  final Genesis genesis;
+  final SimNet net;
+  final History history = new History();
+  private final Dice dice;
+  private final List<Member<A>> members = new ArrayList<>();
+  private final List<Transaction> open = new ArrayList<>();
+  private int submitted;
+  private @Nullable AssertionError failure;
+
+  Run(ApplicationSimulation<A> settings, long seed) {
+    this.settings = settings;
+    this.seed = seed;
+    dice = Dice.of(seed);
+    universe = new Universe(dice.split(), settings.log);
+    universe.faults.only(List.of(), dice);
+    FakeCrypto crypto = new FakeCrypto();
+    List<PublicKey> keys =
+        IntStream.range(0, settings.nodes).mapToObj(i -> crypto.createKey(i, dice)).toList();
+    genesis = Genesis.of(Committee.ofEqualStake(keys)).withInitialState(settings.initialState);
+    net = new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());
+    for (PublicKey key : keys) {
+      CryptoSuite suite = new CryptoSuite(new FakeSigner(crypto, key), crypto, crypto);
+      members.add(new Member<>(this, members.size(), suite, dice.split()));
+    }
+  }
+
+  ApplicationSimulation.Result play() {
+    try {
+      members.forEach(Member::start);
+      submit();
+      catchUp("the start");
+      injectFaults();
+      catchUp("the last fault");
+      wipeOne();
+      catchUp("a disk was lost");
+      requireTransactions();
+    } catch (RuntimeException e) {
+      // Failure policy: whatever ends a run is reported with its seed.
+      fail("The run of seed " + seed + " ended with " + e + "\n", e);
+    } finally {
+      members.forEach(Member::wipe);
+    }
+    throwFailure();
+    return new ApplicationSimulation.Result(
+        seed,
+        history.height,
+        history.decided.size(),
+        history.restarts,
+        history.restores,
+        universe.faults.injected().getOrDefault(Fault.LOSS, 0L),
+        universe.trace.toString());
+  }
+
+  private void injectFaults() {
+    universe.faults.only(FAULTS, dice);
+    for (int i = 0; i < CRASHES; i++) {
+      boolean power = dice.chance(0.5);
+      for (Member<A> member : dice.chance(0.15) ? members : List.of(dice.pick(members))) {
+        member.crash(power);
+        universe.time.after(
+            dice.between(0, dice.chance(0.7) ? SECOND / 5 : 6 * SECOND), member::start);
+      }
+      runUntil(() -> false, dice.between(0, 4 * SECOND));
+    }
+    universe.faults.heal();
+    net.heal();
+    members.forEach(Member::start);
+  }
+
+  private void wipeOne() {
+    Member<A> member = dice.pick(members);
+    member.note("loses its disk at height " + member.height());
+    member.wipe();
+    member.start();
+  }
+
+  /** Submits a new transaction, and an open one again, because pools do not survive a crash. */
+  private void submit() {
+    open.removeIf(history.decided::contains);
+    if (!open.isEmpty()) {
+      submit(dice.chance(0.5) ? open.get(0) : dice.pick(open));
+    }
+    if (open.size() < MOST_OPEN_TRANSACTIONS) {
+      Transaction next = settings.transactions.apply(submitted++);
+      open.add(next);
+      submit(next);
+    }
+    universe.time.after(dice.between(0, SECOND / 3), this::submit);
+  }
+
+  private void submit(Transaction transaction) {
+    dice.pick(members).node().ifPresent(node -> node.submit(transaction));
+    // What was refused is mostly tried again: if it is decided after all, A6 is broken.
+    if (history.objections.containsKey(transaction) && dice.chance(0.2)) {
+      open.remove(transaction);
+    }
+  }
+
+  private void catchUp(String since) {
+    long target = history.height + 10;
+    runUntil(
+        () -> members.stream().allMatch(member -> member.isReadyAt(target)),
+        CATCH_UP_SECONDS * SECOND);
+    for (Member<A> member : members) {
+      if (!member.isReadyAt(target)) {
+        member.broke(
+            Rule.PROGRESS,
+            member.height(),
+            "it is not voting at height %d, %d s after %s\nthe nodes are at heights %s\n%s"
+                .formatted(
+                    target,
+                    CATCH_UP_SECONDS,
+                    since,
+                    members.stream().map(Member::height).toList(),
+                    member
+                        .node()
+                        .flatMap(node -> node.status().lastRejection())
+                        .map(rejection -> "the last message it rejected: " + rejection)
+                        .orElse("")));
+      }
+    }
+    throwFailure();
+  }
+
+  /** A chain of empty blocks would pass every other check and test nothing. */
+  private void requireTransactions() {
+    if (history.decided.isEmpty()) {
+      String objection =
+          history.objections.values().stream()
+              .findFirst()
+              .map(first -> "the first objection: " + first.value().reason())
+              .orElse("");
+      members
+          .get(0)
+          .broke(
+              Rule.PROGRESS,
+              history.height,
+              "none of %d transactions was decided; give valid ones with transactions(...)\n%s"
+                  .formatted(submitted, objection));
+    }
+  }
+
+  private void runUntil(BooleanSupplier done, long mostNanos) {
+    long deadline = universe.time.nowNanos() + mostNanos;
+    while (!done.getAsBoolean() && universe.time.nowNanos() < deadline && universe.time.runNext()) {
+      throwFailure();
+    }
+  }
+
+  /** Records the first failure. It is thrown between two events, where no node can catch it. */
+  void fail(String report, @Nullable Throwable cause) {
+    if (failure == null) {
+      String hint =
+          settings.state.isEmpty() && history.restarts > 0
+              ? "Add .state(...) to see whether a restart changed the state before this.\n"
+              : "";
+      failure =
+          new AssertionError(
+              "%s%sReplay it with .seed(%dL) or -D%s=%d; .log(System.out::println) shows each step."
+                  .formatted(report, hint, seed, ApplicationSimulation.SEED_PROPERTY, seed),
+              cause);
+    }
+  }
+
+  private void throwFailure() {
+    universe.violation().ifPresent(found -> fail("A node is at fault: " + found + "\n", found));
+    if (failure != null) {
+      throw failure;
+    }
+  }
+}

@@ -1,0 +1,11 @@
+/** Seeded simulation of whole nodes, for an embedder's own application. */
+module io.hotshot4j.runtimesim {
+  requires static transitive org.jspecify;
+  requires transitive io.hotshot4j.api;
+  requires io.hotshot4j.crypto;
+  requires io.hotshot4j.runtime;
+  requires io.hotshot4j.sim;
+  requires io.hotshot4j.storage;
+
+  exports io.hotshot4j.runtimesim.app;
+}
