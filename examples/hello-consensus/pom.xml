@@ -9,17 +9,61 @@
   </parent>
 
   <artifactId>hotshot-hello-consensus</artifactId>
-  <description>Four nodes in one JVM agree on a greeting: the smallest complete use of the library. Beside it, accounts with balances.</description>
+  <description>Four nodes in one JVM agree on a greeting: the smallest complete use of the library. Beside it, accounts with balances and the code of the guides.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot4j</artifactId>
     </dependency>
+    <!-- The greeting needs none of the following; the guides show them. -->
+    <!-- snippet:cdn -->
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-cdn</artifactId>
+    </dependency>
+    <!-- end:cdn -->
+    <!-- snippet:micrometer -->
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-micrometer</artifactId>
+    </dependency>
+    <!-- end:micrometer -->
+    <!-- snippet:pkcs11 -->
+    <dependency>
+      <groupId>org.xipki</groupId>
+      <artifactId>ipkcs11wrapper</artifactId>
+      <version>1.0.9</version>
+    </dependency>
+    <!-- end:pkcs11 -->
+    <!-- snippet:testkit -->
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- end:testkit -->
+    <!-- snippet:simulator -->
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-runtime-sim</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- end:simulator -->
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <!-- Keeps the tests away from the tokens of this machine. -->
+            <SOFTHSM2_CONF>${project.build.directory}/softhsm2.conf</SOFTHSM2_CONF>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

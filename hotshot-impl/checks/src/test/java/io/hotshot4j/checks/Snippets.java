@@ -13,18 +13,19 @@ import java.util.regex.Pattern;
  */
 final class Snippets {
   private static final Pattern BLOCK =
-      Pattern.compile("<!-- snippet: (\\S+) (\\S+) -->\\n```java\\n(.*?)```", Pattern.DOTALL);
+      Pattern.compile(
+          "<!-- snippet: (\\S+) (\\S+) -->\\n```(?:java|xml)\\n(.*?)```", Pattern.DOTALL);
   private static final Pattern JAVA = Pattern.compile("(?m)^```java$");
 
   private Snippets() {}
 
-  /** Java blocks of a Markdown file that differ from their source, or have none. */
+  /** Java and XML blocks that differ from their source, and Java blocks that have none. */
   static List<String> unlike(Path root, String markdown) {
     List<String> complaints = new ArrayList<>();
     Matcher matcher = BLOCK.matcher(markdown);
     int found = 0;
     while (matcher.find()) {
-      found++;
+      found += JAVA.matcher(matcher.group()).find() ? 1 : 0;
       Path source = root.resolve(matcher.group(1));
       String name = matcher.group(2);
       if (!Files.exists(source)) {
@@ -43,8 +44,8 @@ final class Snippets {
   /** The lines between the markers, moved to the left margin. */
   static String cut(String source, String name) {
     List<String> lines = source.lines().toList();
-    int from = index(lines, "// snippet:" + name);
-    int to = index(lines, "// end:" + name);
+    int from = index(lines, "snippet:" + name);
+    int to = index(lines, "end:" + name);
     if (from < 0 || to < from) {
       return "";
     }
@@ -53,7 +54,7 @@ final class Snippets {
 
   private static int index(List<String> lines, String marker) {
     for (int i = 0; i < lines.size(); i++) {
-      if (lines.get(i).strip().equals(marker)) {
+      if (List.of("// " + marker, "<!-- " + marker + " -->").contains(lines.get(i).strip())) {
         return i;
       }
     }

@@ -22,6 +22,14 @@ class SnippetsTest {
   }
 
   @Test
+  void xmlIsComparedToo() throws IOException {
+    Files.writeString(tree.resolve("pom.xml"), "<!-- snippet:one -->\n  <a/>\n<!-- end:one -->\n");
+    String shown = "<!-- snippet: pom.xml one -->\n```xml\n<a/>\n```\n";
+    assertEquals(List.of(), Snippets.unlike(tree, shown));
+    assertEquals(1, Snippets.unlike(tree, shown.replace("<a/>", "<b/>")).size());
+  }
+
+  @Test
   void aDifferenceIsFound() throws IOException {
     Files.writeString(
         tree.resolve("A.java"),

@@ -1,14 +1,16 @@
 package io.hotshot4j.examples.accounts;
 
-import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
@@ -20,9 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Accounts that give each other money. They are kept in memory: a restart plays all blocks again.
+ * Accounts that give each other money. They are kept in memory: a restart restores the last
+ * snapshot, if there is one, and applies the blocks above it again.
  */
-public final class Accounts implements Application {
+public final class Accounts implements SnapshotApplication {
   /** After the last decided block. Read by any thread, which an immutable value allows. */
   private volatile Book decided;
 
@@ -110,6 +113,35 @@ public final class Accounts implements Application {
       height = block.height().value();
     }
     return CompletableFuture.completedStage(null);
+  }
+
+  // snippet:snapshots
+  @Override
+  public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+    return CompletableFuture.completedStage(decided.encoded());
+  }
+
+  /** The bytes may come from a faulty peer: decode them, compare, and only then replace. */
+  @Override
+  public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+    try {
+      Book offered = Book.decode(snapshot);
+      Hash commitment = offered.commitment();
+      if (commitment.equals(at.header().stateCommitment())) {
+        decided = offered;
+        height = at.height().value();
+      }
+      return CompletableFuture.completedStage(commitment);
+    } catch (DecodeException e) {
+      return CompletableFuture.failedStage(e);
+    }
+  }
+
+  // end:snapshots
+
+  @Override
+  public String toString() {
+    return decided.toString();
   }
 
   /** After a restart the engine knows the decided state by its commitment only. */

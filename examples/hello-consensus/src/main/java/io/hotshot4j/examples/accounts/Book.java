@@ -1,7 +1,9 @@
 package io.hotshot4j.examples.accounts;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import java.util.Collections;
 import java.util.Map;
@@ -75,12 +77,32 @@ final class Book {
     return account == null ? 0 : account.balance();
   }
 
+  /** Reads what {@link #encoded} wrote. */
+  static Book decode(Bytes encoded) throws DecodeException {
+    CanonicalReader reader = new CanonicalReader(encoded);
+    SortedMap<String, Account> accounts = new TreeMap<>();
+    while (reader.remaining() > 0) {
+      String name = reader.bytes(reader.remaining(), "name of an account").utf8();
+      accounts.put(name, new Account(reader.i64(), reader.i64()));
+    }
+    return new Book(accounts);
+  }
+
+  Bytes encoded() {
+    return written().toBytes();
+  }
+
+  /** The hash of the encoding, so it covers everything that a snapshot holds. */
   Hash commitment() {
+    return written().sha256();
+  }
+
+  private CanonicalWriter written() {
     CanonicalWriter writer = new CanonicalWriter(64);
     accounts.forEach(
         (name, account) ->
             writer.bytes(Bytes.ofUtf8(name)).i64(account.balance()).i64(account.transfers()));
-    return writer.sha256();
+    return writer;
   }
 
   @Override

@@ -16,12 +16,14 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.HotShot;
+import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -45,10 +47,11 @@ class AccountsTest {
         Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)))
             .withInitialState(Accounts.initialState(BALANCES));
     MemoryNetwork network = MemoryNetwork.create();
+    List<CompletableFuture<HotShotNode>> starts = new ArrayList<>();
     for (KeyPair key : keys) {
       Accounts application = new Accounts(BALANCES);
       accounts.add(application);
-      nodes.add(
+      NodeBuilder builder =
           HotShot.node(genesis)
               .crypto(Ed25519.suite(key))
               .transport(network.endpoint(key.publicKey().toPeerId()))
@@ -57,9 +60,11 @@ class AccountsTest {
               .options(
                   NodeOptions.defaults()
                       .withViewTimeout(Duration.ofSeconds(2))
-                      .withPool(new PoolLimits(ROOM, 1 << 20, 1_000)))
-              .start());
+                      .withPool(new PoolLimits(ROOM, 1 << 20, 1_000)));
+      // All at once, because each asks the others for a snapshot before it starts.
+      starts.add(CompletableFuture.supplyAsync(builder::start, task -> new Thread(task).start()));
     }
+    starts.forEach(start -> nodes.add(start.join()));
   }
 
   @AfterEach

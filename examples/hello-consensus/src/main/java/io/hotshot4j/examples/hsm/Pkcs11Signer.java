@@ -1,0 +1,106 @@
+package io.hotshot4j.examples.hsm;
+
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKA_EC_POINT;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKK_EC_EDWARDS;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKM_EC_EDWARDS_KEY_PAIR_GEN;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKM_EDDSA;
+
+import io.hotshot4j.api.crypto.Signer;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.Statement;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.xipki.pkcs11.wrapper.AttributeVector;
+import org.xipki.pkcs11.wrapper.KeyPairTemplate;
+import org.xipki.pkcs11.wrapper.Mechanism;
+import org.xipki.pkcs11.wrapper.PKCS11Module;
+import org.xipki.pkcs11.wrapper.PKCS11Token;
+import org.xipki.pkcs11.wrapper.Slot;
+import org.xipki.pkcs11.wrapper.TokenException;
+
+/** Signs with an Ed25519 key that never leaves its PKCS#11 token. */
+public final class Pkcs11Signer implements Signer {
+  private static final int KEY_BYTES = 32;
+
+  /** The object identifier 1.3.101.112 in DER. */
+  private static final Bytes ED25519 = Bytes.ofHex("06032b6570");
+
+  private final PKCS11Token token;
+  private final Executor executor;
+  private final long privateKey;
+  private final PublicKey publicKey;
+
+  /**
+   * Finds the key pair with a label.
+   *
+   * @param executor waits for the token, so that no thread of the node has to
+   */
+  public Pkcs11Signer(PKCS11Token token, String label, Executor executor) throws TokenException {
+    this.token = token;
+    this.executor = executor;
+    privateKey = find(token, AttributeVector.newPrivateKey(CKK_EC_EDWARDS).label(label));
+    long handle = find(token, AttributeVector.newPublicKey(CKK_EC_EDWARDS).label(label));
+    byte[] point = token.getAttrValues(handle, CKA_EC_POINT).ecPoint();
+    // Some tokens put the two bytes of a DER header in front.
+    if (point.length != KEY_BYTES && point.length != KEY_BYTES + 2) {
+      throw new TokenException("the key '" + label + "' is not an Ed25519 key");
+    }
+    publicKey = new PublicKey(Bytes.wrap(point, point.length - KEY_BYTES, KEY_BYTES));
+  }
+
+  /** Logs in to the token with a label. */
+  public static PKCS11Token login(PKCS11Module module, String label, char[] pin)
+      throws TokenException {
+    for (Slot slot : module.getSlotList(true)) {
+      if (slot.getToken().getTokenInfo().getLabel().strip().equals(label)) {
+        return new PKCS11Token(slot.getToken(), false, pin);
+      }
+    }
+    throw new TokenException("no token has the label '" + label + "'");
+  }
+
+  /** Makes a key pair in the token, whose private half cannot be read. */
+  public static void generate(PKCS11Token token, String label) throws TokenException {
+    // snippet:generate
+    KeyPairTemplate pair =
+        new KeyPairTemplate(CKK_EC_EDWARDS).labels(label).token(true).signVerify(true);
+    pair.publicKey().ecParams(ED25519.toByteArray());
+    pair.privateKey().private_(true).sensitive(true).extractable(false);
+    token.generateKeyPair(new Mechanism(CKM_EC_EDWARDS_KEY_PAIR_GEN), pair);
+    // end:generate
+  }
+
+  private static long find(PKCS11Token token, AttributeVector key) throws TokenException {
+    long[] found = token.findAllObjects(key);
+    if (found.length != 1) {
+      throw new TokenException(found.length + " keys have the label '" + key.label() + "', not 1");
+    }
+    return found[0];
+  }
+
+  @Override
+  public PublicKey publicKey() {
+    return publicKey;
+  }
+
+  // snippet:sign
+  @Override
+  public CompletionStage<Signature> sign(Statement statement) {
+    byte[] message = statement.encoded().toByteArray();
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            byte[] signature = token.sign(new Mechanism(CKM_EDDSA), privateKey, message);
+            return new Signature(Bytes.wrap(signature));
+          } catch (TokenException e) {
+            throw new CompletionException(e);
+          }
+        },
+        executor);
+  }
+  // end:sign
+}

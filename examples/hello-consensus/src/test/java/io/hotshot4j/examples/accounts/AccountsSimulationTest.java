@@ -1,0 +1,21 @@
+package io.hotshot4j.examples.accounts;
+
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtimesim.app.ApplicationSimulation;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AccountsSimulationTest {
+  private static final Map<String, Long> BALANCES = Map.of("alice", 1_000L, "bob", 0L);
+
+  // snippet:simulation
+  @Test
+  void survivesCrashesAndLostMessages() {
+    ApplicationSimulation.of(() -> new Accounts(BALANCES))
+        .initialState(Accounts.initialState(BALANCES))
+        .transactions(number -> Transaction.ofUtf8("alice " + (number + 1) + " bob 1"))
+        .state(Accounts::toString)
+        .run();
+  }
+  // end:simulation
+}
