@@ -1,0 +1,138 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.examples.sequencer.Guides;
+import io.hotshot4j.examples.sequencer.PostgresServer;
+import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Commands and files in the README and the guides, given to the programs that they are for. */
+class GuideCommandsTest {
+  private static final Path ROOT = Path.of("../..");
+
+  @TempDir Path directory;
+
+  private static CommandLine parse(CommandLine program, List<String> arguments) {
+    assertDoesNotThrow(
+        () -> program.parseArgs(arguments.toArray(String[]::new)), arguments::toString);
+    return program;
+  }
+
+  @Test
+  void sequencerTakesItsOptions() throws Exception {
+    for (List<String> call : Guides.calls("sequencer")) {
+      StatePrograms.commandLine(
+              call.get(0), Map.of(), InputStream.nullInputStream(), OutputStream.nullOutputStream())
+          .ifPresentOrElse(
+              program -> parse(program, call.subList(1, call.size())),
+              () -> parse(SequencerProgram.commandLine(Map.of()), call));
+    }
+  }
+
+  @Test
+  void theOtherProgramsTakeTheirOptions() throws Exception {
+    Guides.calls("cdn-server").forEach(call -> parse(CdnServerProgram.commandLine(Map.of()), call));
+    Guides.calls("keygen").forEach(call -> parse(KeygenProgram.commandLine(Map.of()), call));
+    Guides.calls("verify")
+        .forEach(
+            call ->
+                parse(VerifyProgram.commandLine(Map.of(), InputStream.nullInputStream()), call));
+    // With --rollup the demo is a program of the adaptor, and is tested there.
+    Guides.calls("demo").stream()
+        .filter(call -> !call.contains("--rollup"))
+        .forEach(call -> parse(new CommandLine(DemoProgram.class), call));
+  }
+
+  @Test
+  void theSettingsAreRead() throws IOException {
+    Path file = Files.writeString(directory.resolve("conf"), Guides.block("operator.md", "ini"));
+    SequencerProgram program =
+        parse(SequencerProgram.commandLine(Map.of()), List.of("--config", file.toString()))
+            .getCommand();
+    assertEquals(20001, program.settings().port());
+  }
+
+  @Test
+  void theGenesisIsRead() throws IOException {
+    assertEquals(7, GenesisFile.parse(Guides.block("operator.md", "json")).chainId());
+  }
+
+  @Test
+  void prometheusTakesItsConfiguration() throws Exception {
+    Files.copy(ROOT.resolve("examples/monitoring/alerts.yml"), directory.resolve("alerts.yml"));
+    Files.writeString(directory.resolve("prometheus.yml"), Guides.block("operator.md", "yaml"));
+    Guides.run(directory, "promtool", List.of("check", "config", "prometheus.yml"));
+  }
+
+  /** Under another name, because the server of the tests has a role of the guide's name. */
+  @Test
+  void postgresqlMakesRoleAndDatabase() throws IOException {
+    PostgresServer server = PostgresServer.shared();
+    Guides.block("postgresql.md", "sql")
+        .replace("hotshot", "of_the_guide")
+        .lines()
+        .forEach(server::execute);
+    server.execute("DROP DATABASE of_the_guide");
+    server.execute("DROP ROLE of_the_guide");
+  }
+
+  /** In a temporary directory, to which absolute paths are moved. */
+  @Test
+  void toolsForFilesAndKeysRun() throws Exception {
+    String authority =
+        "req -x509 -newkey rsa:2048 -nodes -subj /CN=test -keyout ca.key -out ca.pem";
+    Guides.run(directory, "openssl", List.of(authority.split(" ")));
+    for (String tool : List.of("mkdir", "openssl", "keytool")) {
+      for (List<String> call : new LinkedHashSet<>(Guides.calls(tool))) {
+        Guides.run(
+            directory, tool, call.stream().map(word -> word.replaceFirst("^/+", "")).toList());
+      }
+    }
+  }
+
+  /** With --version Maven parses its options and builds nothing. */
+  @Test
+  void mavenTakesItsOptionsAndWhatTheyNameExists() throws Exception {
+    for (List<String> call : Guides.calls("mvn")) {
+      Path project = Files.createDirectories(directory.resolve("hotshot4j"));
+      Guides.run(project, "mvn", Stream.concat(Stream.of("--version"), call.stream()).toList());
+      Path module = ROOT.resolve(call.contains("-pl") ? call.get(call.indexOf("-pl") + 1) : "");
+      assertTrue(Files.exists(module.resolve("pom.xml")), call::toString);
+      for (String word : call) {
+        if (word.startsWith("-Dtest=")) {
+          try (Stream<Path> files = Files.walk(module.resolve("src/test"))) {
+            assertTrue(files.anyMatch(file -> file.endsWith(word.split("=")[1] + ".java")), word);
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void javaIsCalledAsTheTestOfThePublishedJarsCallsIt() throws Exception {
+    List<String> executed =
+        Files.readString(ROOT.resolve("examples/guest/run"))
+            .replace("\"", "")
+            .replace("$root", "../hotshot4j")
+            .replace("$here/", "")
+            .lines()
+            .toList();
+    for (List<String> call : Guides.calls("java")) {
+      assertTrue(executed.contains("java " + String.join(" ", call)), call::toString);
+    }
+  }
+}

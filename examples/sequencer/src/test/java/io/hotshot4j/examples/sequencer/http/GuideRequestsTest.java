@@ -1,0 +1,78 @@
+package io.hotshot4j.examples.sequencer.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotshot4j.examples.sequencer.Guides;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The requests in the README and the guides, sent to a real server on this machine. */
+class GuideRequestsTest {
+  private static final String ORIGIN = "^(https?://)?[\\w.]+(:\\d+)?(?=/v0/)";
+
+  private final ApiFixture api = new ApiFixture();
+  private final String address = "127.0.0.1:" + api.port();
+
+  @TempDir Path directory;
+
+  @BeforeEach
+  void decide() {
+    for (int height = 1; height <= 7; height++) {
+      api.decide(api.chain.next());
+    }
+  }
+
+  @AfterEach
+  void close() {
+    api.close();
+  }
+
+  @Test
+  void curlGetsItsAnswers() throws Exception {
+    for (List<String> call : Guides.calls("curl")) {
+      // Whatever host a guide names, the connection goes to the server of this test.
+      List<String> arguments =
+          new ArrayList<>(
+              List.of("-q", "--fail", "--noproxy", "*", "--connect-to", "::" + address));
+      call.forEach(word -> arguments.add(word.replaceFirst(ORIGIN, "http://" + address)));
+      Guides.run(directory, "curl", arguments);
+    }
+  }
+
+  @Test
+  void theErrorIsARealOne() throws Exception {
+    JsonNode shown = new ObjectMapper().readTree(Guides.block("api.md", "json"));
+    String message =
+        api.error(
+            shown.path("status").asInt(),
+            shown.path("code").asText(),
+            api.send(api.request("/v0/availability/leaf/9")));
+    assertTrue(message.startsWith(shown.required("message").asText().replace("...", "")), message);
+  }
+
+  @Test
+  void theScriptPrintsHeights() throws Exception {
+    Files.writeString(
+        directory.resolve("stream.js"),
+        Guides.block("api.md", "js").replaceAll("wss?://[^/]+", "ws://" + address)
+            + "let seen = 0; stream.addEventListener('message', () => ++seen < 3 || process.exit());");
+    Guides.run(directory, "node", List.of("--check", "stream.js"));
+    assumeTrue(
+        Guides.run(directory, "node", List.of("--help")).contains("experimental-websocket"),
+        "only the syntax was checked: this Node.js has no WebSocket");
+    assertEquals(
+        "0\n1\n2\n",
+        Guides.run(
+            directory, "node", List.of("--experimental-websocket", "--no-warnings", "stream.js")));
+  }
+}
