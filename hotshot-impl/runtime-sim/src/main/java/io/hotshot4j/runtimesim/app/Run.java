@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** One seed: the network begins, suffers faults, recovers, and takes a wiped member back. */
 final class Run<A extends Application> {
   private static final long SECOND = 1_000 * VirtualTime.MILLI;
-  private static final long CATCH_UP_SECONDS = 300;
+  private static final long CATCH_UP_SECONDS = 70;
   private static final int CRASHES = 6;
   private static final int MOST_OPEN_TRANSACTIONS = 50;
   private static final List<Fault> FAULTS =
@@ -38,6 +38,7 @@ final class Run<A extends Application> {
   private final List<Member<A>> members = new ArrayList<>();
   private final List<Transaction> open = new ArrayList<>();
   private int submitted;
+  private boolean paused;
   private @Nullable AssertionError failure;
 
   Run(ApplicationSimulation<A> settings, long seed) {
@@ -113,7 +114,7 @@ final class Run<A extends Application> {
     if (!open.isEmpty()) {
       submit(dice.chance(0.5) ? open.get(0) : dice.pick(open));
     }
-    if (open.size() < MOST_OPEN_TRANSACTIONS) {
+    if (!paused && open.size() < MOST_OPEN_TRANSACTIONS) {
       Transaction next = settings.transactions.apply(submitted++);
       open.add(next);
       submit(next);
@@ -131,9 +132,12 @@ final class Run<A extends Application> {
 
   private void catchUp(String since) {
     long target = history.height + 10;
-    runUntil(
-        () -> members.stream().allMatch(member -> member.isReadyAt(target)),
-        CATCH_UP_SECONDS * SECOND);
+    BooleanSupplier ready = () -> members.stream().allMatch(member -> member.isReadyAt(target));
+    runUntil(ready, 10 * SECOND);
+    // Clients pause from here on, because a node that is stuck gets slower with every new block.
+    paused = true;
+    runUntil(ready, (CATCH_UP_SECONDS - 10) * SECOND);
+    paused = false;
     for (Member<A> member : members) {
       if (!member.isReadyAt(target)) {
         member.broke(

@@ -67,7 +67,7 @@ class ApplicationSimulationTest {
     "SNAPSHOT_IS_STALE, A5, restore answers",
     "OBJECTS_FOR_A_WHILE, A6, not now",
     "OBJECTS_TO_ALL, PROGRESS, the first objection: not now",
-    "COMMITMENT_VARIES, PROGRESS, 300 s after the start",
+    "COMMITMENT_VARIES, PROGRESS, 70 s after the start",
     "APPLIES_A_LOCAL_VALUE, SAME_STATE, after onDecide its state is",
     "DECIDE_THROWS, NO_FAILURE, onDecide failed: java.lang.ArithmeticException: overflow"
   })
