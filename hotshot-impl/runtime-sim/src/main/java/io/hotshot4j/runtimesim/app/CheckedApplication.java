@@ -68,8 +68,8 @@ class CheckedApplication implements Application {
   }
 
   @Override
-  public long sharer(Transaction transaction) {
-    return call("sharer", member.height(), () -> application.sharer(transaction));
+  public long quotaKey(Transaction transaction) {
+    return call("quotaKey", member.height(), () -> application.quotaKey(transaction));
   }
 
   @Override
