@@ -66,7 +66,7 @@ public final class Accounts implements SnapshotApplication {
 
   /** Whoever pays: one account's transfers that wait do not fill the pool. */
   @Override
-  public long sharer(Transaction transaction) {
+  public long quotaKey(Transaction transaction) {
     return Transfer.of(transaction)
         .map(transfer -> 1 + Integer.toUnsignedLong(transfer.from().hashCode()))
         .orElse(0L);
