@@ -78,8 +78,8 @@ public abstract class ApplicationTck {
     return Duration.ofSeconds(20);
   }
 
-  private JvmWarmup warmup() throws Exception {
-    return new JvmWarmup(application(), initialState(), new Waiting(patience()));
+  private ApplicationDriver driver() throws Exception {
+    return new ApplicationDriver(application(), initialState(), new Waiting(patience()));
   }
 
   private List<Transaction> transactions(int from, int count) {
@@ -136,10 +136,10 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("A3: a block that was built is valid, here and on every other node")
   void builtBlocksAreValid() throws Exception {
-    JvmWarmup leader = warmup();
-    JvmWarmup follower = warmup();
+    ApplicationDriver leader = driver();
+    ApplicationDriver follower = driver();
     for (int block = 0; block < BLOCKS; block++) {
-      JvmWarmup.Step step = leader.build(ofBlock(block));
+      ApplicationDriver.Step step = leader.build(ofBlock(block));
       StateRef own = leader.accept(step);
       StateRef others = follower.accept(step);
       assertEquals(own.commitment(), others.commitment(), "block " + block);
@@ -153,11 +153,11 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("A1: the same block gets the same verdict again, whatever was judged in between")
   void validationIsDeterministic() throws Exception {
-    JvmWarmup one = warmup();
-    JvmWarmup other = warmup();
+    ApplicationDriver one = driver();
+    ApplicationDriver other = driver();
     for (int block = 0; block < BLOCKS; block++) {
-      JvmWarmup.Step step = one.build(ofBlock(block));
-      JvmWarmup.Step sibling = one.build(transactions(1000 + block * PER_BLOCK, 2));
+      ApplicationDriver.Step step = one.build(ofBlock(block));
+      ApplicationDriver.Step sibling = one.build(transactions(1000 + block * PER_BLOCK, 2));
       StateRef first = one.accept(step);
       one.accept(sibling);
       assertEquals(first.commitment(), one.accept(step).commitment(), "judged again");
@@ -173,13 +173,13 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("judging changes nothing: only decided blocks count")
   void judgingHasNoEffect() throws Exception {
-    JvmWarmup busy = warmup();
-    JvmWarmup quiet = warmup();
+    ApplicationDriver busy = driver();
+    ApplicationDriver quiet = driver();
     for (int block = 0; block < BLOCKS; block++) {
       for (int i = 0; i < 3; i++) {
         busy.accept(busy.build(transactions(2000 + 10 * block + i, 1)));
       }
-      JvmWarmup.Step step = quiet.build(ofBlock(block));
+      ApplicationDriver.Step step = quiet.build(ofBlock(block));
       quiet.decide(step, quiet.accept(step));
       busy.decide(step, busy.accept(step));
     }
@@ -189,14 +189,16 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("B-33, A-05: every payload gets a verdict, the same on every node")
   void garbageGetsAVerdict() throws Exception {
-    JvmWarmup one = warmup();
-    JvmWarmup other = warmup();
+    ApplicationDriver one = driver();
+    ApplicationDriver other = driver();
     Random random = new Random(2);
     for (int i = 0; i < 200; i++) {
       Payload garbage = garbage(random);
       Bytes header = random.nextInt(4) > 0 ? Bytes.EMPTY : Bytes.ofUtf8("header");
-      JvmWarmup.Step step = one.step(new BlockDraft(garbage, one.state().commitment(), header));
-      assertEquals(JvmWarmup.outcome(one.judge(step)), JvmWarmup.outcome(other.judge(step)));
+      ApplicationDriver.Step step =
+          one.step(new BlockDraft(garbage, one.state().commitment(), header));
+      assertEquals(
+          ApplicationDriver.outcome(one.judge(step)), ApplicationDriver.outcome(other.judge(step)));
     }
   }
 
@@ -214,7 +216,7 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("what was built counts, and of any payload the same counts on every node")
   void payloadsCountTheSameEverywhere() throws Exception {
-    JvmWarmup leader = warmup();
+    ApplicationDriver leader = driver();
     if (leader.application() instanceof DispersedApplication one
         && application() instanceof DispersedApplication other) {
       Payload built = leader.build(ofBlock(0)).payload();
@@ -230,24 +232,25 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("the empty block of a leader whose build failed gets a verdict")
   void emptyBlockGetsAVerdict() throws Exception {
-    JvmWarmup one = warmup();
-    JvmWarmup other = warmup();
-    JvmWarmup.Step empty = one.unchanged();
-    assertEquals(JvmWarmup.outcome(one.judge(empty)), JvmWarmup.outcome(other.judge(empty)));
+    ApplicationDriver one = driver();
+    ApplicationDriver other = driver();
+    ApplicationDriver.Step empty = one.unchanged();
+    assertEquals(
+        ApplicationDriver.outcome(one.judge(empty)), ApplicationDriver.outcome(other.judge(empty)));
   }
 
   @Test
   @DisplayName("the empty block of a leader whose build is late is valid on genesis, too")
   void emptyBlockIsValidOnGenesis() throws Exception {
-    JvmWarmup one = warmup();
+    ApplicationDriver one = driver();
     Verdict first = one.judge(one.unchanged());
-    JvmWarmup.Step step = one.build(ofBlock(0));
+    ApplicationDriver.Step step = one.build(ofBlock(0));
     one.decide(step, one.accept(step));
     // An application may do without such blocks, but then everywhere.
     if (one.judge(one.unchanged()) instanceof Verdict.Accepted) {
       assertEquals(
           "accepted, state " + initialState(),
-          JvmWarmup.outcome(first),
+          ApplicationDriver.outcome(first),
           "The state before the first block is not the one that the genesis names:"
               + " Genesis.withInitialState, and initialState() here");
     }
@@ -256,11 +259,11 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("B-33: a header that lies about the state is not confirmed")
   void stateIsNotTakenFromTheHeader() throws Exception {
-    JvmWarmup leader = warmup();
-    JvmWarmup follower = warmup();
-    JvmWarmup.Step honest = leader.build(ofBlock(0));
+    ApplicationDriver leader = driver();
+    ApplicationDriver follower = driver();
+    ApplicationDriver.Step honest = leader.build(ofBlock(0));
     Hash lie = Statements.hash(0x5a);
-    JvmWarmup.Step lying =
+    ApplicationDriver.Step lying =
         leader.step(new BlockDraft(honest.payload(), lie, honest.block().header().application()));
     Verdict verdict = follower.judge(lying);
     assertTrue(
@@ -272,7 +275,7 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("a build keeps to its limits and needs nothing pending")
   void buildKeepsItsLimits() throws Exception {
-    JvmWarmup leader = warmup();
+    ApplicationDriver leader = driver();
     for (int count : new int[] {0, 1, PER_BLOCK}) {
       for (int most : new int[] {PER_BLOCK, 100}) {
         int bytes = 4 + transactions(0, count).stream().mapToInt(Payload::encodedLength).sum();
@@ -289,7 +292,7 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("A6: an objection is for ever")
   void objectionsAreForEver() throws Exception {
-    JvmWarmup leader = warmup();
+    ApplicationDriver leader = driver();
     List<Transaction> all = new ArrayList<>(transactions(0, BLOCKS * PER_BLOCK));
     all.addAll(List.of(Transaction.of(Bytes.EMPTY), Transaction.ofUtf8("of no application")));
     Map<Transaction, String> refused = new LinkedHashMap<>();
@@ -305,7 +308,7 @@ public abstract class ApplicationTck {
       }
       List<Transaction> pending = new ArrayList<>(refused.keySet());
       pending.addAll(ofBlock(block));
-      JvmWarmup.Step step = leader.build(pending);
+      ApplicationDriver.Step step = leader.build(pending);
       for (Transaction each : step.payload().transactions()) {
         assertNull(refused.get(each), () -> each.utf8() + " is in a block built" + when);
       }
@@ -316,10 +319,10 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("A4: the last block may come again after a crash")
   void lastBlockMayComeAgain() throws Exception {
-    JvmWarmup plain = warmup();
-    JvmWarmup crashed = warmup();
+    ApplicationDriver plain = driver();
+    ApplicationDriver crashed = driver();
     for (int block = 0; block < BLOCKS; block++) {
-      JvmWarmup.Step step = plain.build(ofBlock(block));
+      ApplicationDriver.Step step = plain.build(ofBlock(block));
       StateRef state = plain.accept(step);
       plain.decide(step, state);
       StateRef own = crashed.accept(step);
@@ -333,10 +336,10 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("A4, C-24: a restarted application says where it is and goes on from there")
   void restartedApplicationGoesOn() throws Exception {
-    JvmWarmup plain = warmup();
+    ApplicationDriver plain = driver();
     List<DecidedBlock> chain = new ArrayList<>();
     for (int block = 0; block < BLOCKS; block++) {
-      JvmWarmup.Step step = plain.build(ofBlock(block));
+      ApplicationDriver.Step step = plain.build(ofBlock(block));
       chain.add(plain.decide(step, plain.accept(step)));
     }
     for (int crash = 0; crash <= BLOCKS; crash++) {
@@ -361,11 +364,11 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("after a restart a block is judged without the references of before")
   void judgesWithoutReferences() throws Exception {
-    JvmWarmup plain = warmup();
+    ApplicationDriver plain = driver();
     for (int block = 0; block < BLOCKS; block++) {
-      JvmWarmup.Step step = plain.build(ofBlock(block));
+      ApplicationDriver.Step step = plain.build(ofBlock(block));
       StateRef state = plain.accept(step);
-      JvmWarmup.Step forgotten = step.on(StateRef.of(step.parentState().commitment()));
+      ApplicationDriver.Step forgotten = step.on(StateRef.of(step.parentState().commitment()));
       Verdict verdict = plain.judge(forgotten);
       assertInstanceOf(Verdict.Accepted.class, verdict, () -> "judged " + verdict);
       assertEquals(

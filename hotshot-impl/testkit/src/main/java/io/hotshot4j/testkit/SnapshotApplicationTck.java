@@ -238,10 +238,11 @@ public abstract class SnapshotApplicationTck {
 
   private List<Checkpoint> chain(int perBlock) throws Exception {
     SnapshotApplication application = application();
-    JvmWarmup leader = new JvmWarmup(application, initialState(), new Waiting(patience()));
+    ApplicationDriver leader =
+        new ApplicationDriver(application, initialState(), new Waiting(patience()));
     List<Checkpoint> chain = new ArrayList<>();
     for (int first = 0; chain.size() < BLOCKS; first += perBlock) {
-      JvmWarmup.Step step =
+      ApplicationDriver.Step step =
           leader.build(
               IntStream.range(first, first + perBlock).mapToObj(this::transaction).toList());
       DecidedBlock decided = leader.decide(step, leader.accept(step));
@@ -265,8 +266,8 @@ public abstract class SnapshotApplicationTck {
       Payload payload = each.decided().payload();
       ProposedBlock proposed = new ProposedBlock(each.block(), payload, StateRef.of(each.parent()));
       assertEquals(
-          JvmWarmup.outcome(Verdict.accept(StateRef.of(each.commitment()))),
-          JvmWarmup.outcome(result("validate", application.validate(proposed))),
+          ApplicationDriver.outcome(Verdict.accept(StateRef.of(each.commitment()))),
+          ApplicationDriver.outcome(result("validate", application.validate(proposed))),
           "the verdict at " + each);
       result(
           "onDecide",

@@ -102,17 +102,24 @@ public final class Accounts implements SnapshotApplication {
     return CompletableFuture.completedStage(Verdict.accept(new StateRef(book.commitment(), book)));
   }
 
+  // snippet:decide
   @Override
   public CompletionStage<Void> onDecide(DecidedBlock block) {
     if (block.height().value() > height) { // After a crash the last one may come again.
-      Book book = decided;
-      for (Transaction transaction : block.transactions()) {
-        book = Transfer.of(transaction).flatMap(book::after).orElseThrow();
-      }
-      decided = book;
+      decided = block.state().map(this::book).orElseGet(() -> execute(block));
       height = block.height().value();
     }
     return CompletableFuture.completedStage(null);
+  }
+
+  // end:decide
+
+  private Book execute(DecidedBlock block) {
+    Book book = decided;
+    for (Transaction transaction : block.transactions()) {
+      book = Transfer.of(transaction).flatMap(book::after).orElseThrow();
+    }
+    return book;
   }
 
   // snippet:snapshots

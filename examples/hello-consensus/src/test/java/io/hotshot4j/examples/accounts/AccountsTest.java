@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.accounts;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.Receipt;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.TransactionRefusedException;
 import io.hotshot4j.api.types.Committee;
@@ -127,5 +129,16 @@ class AccountsTest {
     assertEquals(SubmitResult.ACCEPTED, submit(0, "alice 1 bob 70"));
     await("carol has her money", () -> accounts.get(0).balance("carol") == 50);
     awaitEmptyPools();
+  }
+
+  @Test
+  void afterAReceiptTheTransferCounts() throws Exception {
+    HotShotNode node = nodes.get(0);
+    // snippet:receipt
+    Transaction transfer = Transaction.ofUtf8("alice 1 bob 70");
+    Receipt receipt = node.submitForReceipt(transfer).toCompletableFuture().get(30, SECONDS);
+    // end:receipt
+    assertTrue(receipt.isDecided());
+    assertEquals(70, accounts.get(0).balance("bob"));
   }
 }

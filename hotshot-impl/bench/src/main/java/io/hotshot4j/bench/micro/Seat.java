@@ -29,14 +29,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One replica of a {@link JvmWarmup}, everything it wants carried out at once, and its tape. */
+/**
+ * One replica of a {@link RecordedNetwork}, everything it wants carried out at once, and its tape.
+ */
 final class Seat implements Effect.Visitor {
   private static final int BLOCKS_PER_RANGE = 16;
 
   final ReplicaConfig config;
   final Recovered recovered;
   final List<Moment> tape = new ArrayList<>();
-  private final JvmWarmup warmup;
+  private final RecordedNetwork network;
   private final int index;
   private final KeyPair key;
   private final Replica replica;
@@ -46,8 +48,8 @@ final class Seat implements Effect.Visitor {
   private long now;
   private boolean busy;
 
-  Seat(JvmWarmup warmup, int index, KeyPair key, ReplicaConfig config, Recovered recovered) {
-    this.warmup = warmup;
+  Seat(RecordedNetwork network, int index, KeyPair key, ReplicaConfig config, Recovered recovered) {
+    this.network = network;
     this.index = index;
     this.key = key;
     this.config = config;
@@ -73,11 +75,11 @@ final class Seat implements Effect.Visitor {
     } else if (message instanceof BlockRequest request) {
       BlockResponse block = stored.get(request.leaf());
       if (block != null) {
-        warmup.send(index, from, block);
+        network.send(index, from, block);
       }
     } else if (message instanceof RangeRequest request) {
-      warmup.send(index, from, range((int) request.from().value()));
-    } else if (warmup.verifier.check(from, message) instanceof Verification.Passed passed) {
+      network.send(index, from, range((int) request.from().value()));
+    } else if (network.verifier.check(from, message) instanceof Verification.Passed passed) {
       take(new Input.Received(passed.message()));
     } else {
       throw new IllegalStateException("A replica sends what does not verify: " + message);
@@ -132,16 +134,16 @@ final class Seat implements Effect.Visitor {
 
   private void transmit(Recipients to, Message message) {
     if (to instanceof Recipients.Only only) {
-      warmup.send(index, only.peer(), message);
+      network.send(index, only.peer(), message);
     } else {
-      warmup.broadcast(index, message);
+      network.broadcast(index, message);
     }
   }
 
   /** What a payload holds is nothing the core ever sees. */
   @Override
   public void onDisseminate(Effect.Disseminate effect) {
-    warmup.broadcast(
+    network.broadcast(
         index, new DaProposal(effect.view(), Bytes.wrap(effect.payload().toByteArray())));
   }
 
@@ -158,7 +160,7 @@ final class Seat implements Effect.Visitor {
         new Input.Built(
             effect.view(),
             effect.parent().commitment(),
-            Members.header(effect.view(), warmup.transactions)));
+            Members.header(effect.view(), network.transactions)));
   }
 
   @Override

@@ -62,19 +62,19 @@ public enum StepKind {
   /** Before that, a replica is not what it is later. */
   private static final long SETTLED_VIEW = 5;
 
-  private final Consumer<JvmWarmup> scene;
+  private final Consumer<RecordedNetwork> scene;
   private final Predicate<Moment> moment;
 
-  StepKind(Consumer<JvmWarmup> scene, Predicate<Moment> moment) {
+  StepKind(Consumer<RecordedNetwork> scene, Predicate<Moment> moment) {
     this.scene = scene;
     this.moment = moment;
   }
 
   /** A replica right before such an input. */
   Cue cue(int size, int transactions) {
-    JvmWarmup warmup = new JvmWarmup(size, transactions);
-    scene.accept(warmup);
-    for (Seat seat : warmup.seats()) {
+    RecordedNetwork network = new RecordedNetwork(size, transactions);
+    scene.accept(network);
+    for (Seat seat : network.seats()) {
       for (int i = 0; i < seat.tape.size(); i++) {
         Moment next = seat.tape.get(i);
         boolean settled = next.view() >= SETTLED_VIEW || scene != Scene.FINE;
@@ -88,10 +88,11 @@ public enum StepKind {
 
   /** What happens in a rehearsal. */
   private static final class Scene {
-    static final Consumer<JvmWarmup> FINE = warmup -> warmup.playTo(9);
-    static final Consumer<JvmWarmup> FAILED_VIEW = warmup -> warmup.playTo(6).timeOut();
-    static final Consumer<JvmWarmup> MISSING_BLOCK = warmup -> warmup.missing(7).playTo(9).fetch();
-    static final Consumer<JvmWarmup> LATE = warmup -> warmup.playTo(24).join();
-    static final Consumer<JvmWarmup> RECORD_LOST = warmup -> warmup.playTo(6).rejoin(2);
+    static final Consumer<RecordedNetwork> FINE = network -> network.playTo(9);
+    static final Consumer<RecordedNetwork> FAILED_VIEW = network -> network.playTo(6).timeOut();
+    static final Consumer<RecordedNetwork> MISSING_BLOCK =
+        network -> network.missing(7).playTo(9).fetch();
+    static final Consumer<RecordedNetwork> LATE = network -> network.playTo(24).join();
+    static final Consumer<RecordedNetwork> RECORD_LOST = network -> network.playTo(6).rejoin(2);
   }
 }

@@ -74,7 +74,8 @@ class VoteBurstsTest implements Verifier {
       view++;
       waiting.clear();
       waiting.addAll(List.of(vote(view, 1, 1), vote(view, 2, 2), odd, vote(view, 4, 4)));
-      assertTrue(readNext() && readNext());
+      assertTrue(readNext());
+      assertTrue(readNext());
     }
     assertEquals(List.of(2, 2, 2, 2), batches);
   }

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Drives an application through a chain, as an engine would. */
-final class JvmWarmup {
+final class ApplicationDriver {
   private static final Genesis GENESIS =
       Genesis.of(Committee.ofEqualStake(List.of(new PublicKey(Bytes.ofUtf8("tck")))));
 
@@ -45,7 +45,7 @@ final class JvmWarmup {
   private StateRef state;
 
   /** From a genesis that names the application's initial state. */
-  JvmWarmup(Application application, Hash initialState, Waiting waiting) {
+  ApplicationDriver(Application application, Hash initialState, Waiting waiting) {
     this.application = application;
     this.waiting = waiting;
     this.parent = GENESIS.withInitialState(initialState).block();
@@ -132,7 +132,12 @@ final class JvmWarmup {
     parent = step.block();
     state = after;
     DecidedBlock decided = decided(step);
-    waiting.result("onDecide", application.onDecide(decided));
+    // Every other block comes with its state, as a node gives some with and some without.
+    Optional<StateRef> given = Optional.of(after).filter(any -> decided.height().value() % 2 == 0);
+    waiting.result(
+        "onDecide",
+        application.onDecide(
+            new DecidedBlock(decided.block(), decided.payload(), decided.proof(), given)));
     return decided;
   }
 

@@ -31,7 +31,7 @@ import java.util.Optional;
  * brought to where the recorded one was. Proposals above a view are lost: that is how a scene comes
  * to an end.
  */
-final class JvmWarmup {
+final class RecordedNetwork {
   private static final long PATIENCE_NANOS = Duration.ofSeconds(5).toNanos();
   private static final long FOREVER_NANOS = Duration.ofHours(2).toNanos();
 
@@ -52,7 +52,7 @@ final class JvmWarmup {
    *
    * @param transactions that each header tells of
    */
-  JvmWarmup(int size, int transactions) {
+  RecordedNetwork(int size, int transactions) {
     this.members = new Members(size);
     this.transactions = transactions;
     this.rules = Ruleset.of(members.genesis.committee());
@@ -90,13 +90,13 @@ final class JvmWarmup {
   // ---------------------------------------------------------------- what happens
 
   /** The observer will not get the proposal of a view. */
-  JvmWarmup missing(long view) {
+  RecordedNetwork missing(long view) {
     missedView = view;
     return this;
   }
 
   /** Starts everybody and decides blocks until the proposal of the view after this one is due. */
-  JvmWarmup playTo(long view) {
+  RecordedNetwork playTo(long view) {
     lastView = view;
     seats.forEach(seat -> seat.take(new Input.Started()));
     seats.get(members.leaders.leader(new View(1))).take(new Input.PoolChanged(1));
@@ -105,32 +105,32 @@ final class JvmWarmup {
   }
 
   /** Nobody proposes any more, and everybody gives up. */
-  JvmWarmup timeOut() {
+  RecordedNetwork timeOut() {
     seats.subList(0, members.keys.size()).forEach(seat -> seat.fire(TimerKind.VIEW, FOREVER_NANOS));
     deliver();
     return this;
   }
 
   /** Whoever misses something asks for it. */
-  JvmWarmup fetch() {
+  RecordedNetwork fetch() {
     seats.forEach(seat -> seat.fire(TimerKind.FETCH, PATIENCE_NANOS));
     deliver();
     return this;
   }
 
   /** A member comes back without its record. */
-  JvmWarmup rejoin(int member) {
+  RecordedNetwork rejoin(int member) {
     return begin(
         seat(member, members.keys.get(member), false, Optional.of(members.genesis.hash())), member);
   }
 
   /** An observer comes that knows nothing. */
-  JvmWarmup join() {
+  RecordedNetwork join() {
     int index = members.keys.size();
     return begin(seat(index, Ed25519.insecureKeyPair(index), false, Optional.empty()), index);
   }
 
-  private JvmWarmup begin(Seat fresh, int index) {
+  private RecordedNetwork begin(Seat fresh, int index) {
     seats.set(index, fresh);
     fresh.take(new Input.Started());
     deliver();
