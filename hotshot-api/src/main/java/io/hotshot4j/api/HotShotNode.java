@@ -26,10 +26,14 @@ public interface HotShotNode extends AutoCloseable {
    *
    * <p>It fails as that of {@link #submit} does, also later: if the application objects to the
    * waiting transaction, or if the node ends first. After the end other nodes may still decide it.
-   * A node that {@linkplain NodeOptions#retrieval never gets payloads} gives no receipts, and fails
-   * with an {@link UnsupportedOperationException}.
+   * A refusal may also mean that it was decided in a block that this node has skipped by a
+   * snapshot, or whose payload it is still applying late. Where payloads are dispersed, a node
+   * without {@linkplain NodeOptions#retrieval retrieval} gives no receipts, and fails with an
+   * {@link UnsupportedOperationException}.
    *
-   * <p>What is chained to the stage may run on the application's thread and must not block.
+   * <p>At most 64 stages wait for one transaction; further calls get {@link
+   * SubmitResult#POOL_FULL}. Cancelling a stage frees its place and leaves the transaction in the
+   * pool. What is chained to the stage may run on the application's thread and must not block.
    */
   default CompletionStage<Receipt> submitForReceipt(Transaction transaction) {
     return CompletableFuture.failedStage(

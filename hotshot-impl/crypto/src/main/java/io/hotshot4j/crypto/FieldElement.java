@@ -6,8 +6,9 @@ import java.util.Arrays;
  * A number modulo p = 2^255 - 19 in five limbs of 51 bits, for public data only: nothing here takes
  * care to run for the same time whatever the numbers are. Changed in place; one thread at a time.
  *
- * <p>Limbs have a sign. Products leave them between -2^17 and 2^51 + 2^17, and take factors that
- * are sums or differences of up to three products: so these need no carry.
+ * <p>Limbs have a sign. Products leave them between -2^17 and 2^51 + 2^17, and take factors whose
+ * limbs are up to three times that, of either sign. So the sums and differences in {@link
+ * EdwardsSum} need no carry.
  *
  * <p>A limb of a product is a sum of up to 112 bits, which Java has no type for. It is computed
  * twice: in a {@code long}, which is exact but for multiples of 2^64, and in a {@code double},

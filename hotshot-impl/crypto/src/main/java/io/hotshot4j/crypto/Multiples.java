@@ -8,7 +8,7 @@ package io.hotshot4j.crypto;
  */
 final class Multiples {
   /** Scalars are below. */
-  static final int SCALAR_BITS = 254;
+  static final int SCALAR_BITS = 253;
 
   private final int width;
   private final int spacing;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.Receipt;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A host follows its transactions, and its application gets the states it has computed. */
@@ -168,5 +170,17 @@ class ReceiptTest {
           }
         };
     assertEquals(7, old.quotaKey(TRANSFER));
+  }
+
+  @Test
+  void waitersAreBoundedAndACancelledOneMakesRoom() {
+    try (TestNetwork network = TestNetwork.of(2)) {
+      HotShotNode node = network.start(0);
+      List<CompletionStage<Receipt>> all =
+          Stream.generate(() -> node.submitForReceipt(TRANSFER)).limit(65).toList();
+      assertEquals(SubmitResult.POOL_FULL, receipt(all.get(64)).result());
+      assertTrue(all.get(63).toCompletableFuture().cancel(false));
+      assertFalse(node.submitForReceipt(TRANSFER).toCompletableFuture().isDone());
+    }
   }
 }

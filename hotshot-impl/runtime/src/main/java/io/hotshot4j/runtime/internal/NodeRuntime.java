@@ -82,10 +82,10 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public CompletionStage<Receipt> submitForReceipt(Transaction transaction) {
-    if (!node.components.custody().storesPayloads() && !node.components.options().retrieval()) {
+    if (node.components.custody().isDispersed() && !node.components.options().retrieval()) {
       return CompletableFuture.failedStage(
           new UnsupportedOperationException(
-              "This node never gets payloads. Use submit, or NodeOptions.withRetrieval(true)"));
+              "This node may miss payloads. Use submit, or NodeOptions.withRetrieval(true)"));
     }
     return offer(transaction, each -> engine.receipts.submit(engine.pool, each));
   }

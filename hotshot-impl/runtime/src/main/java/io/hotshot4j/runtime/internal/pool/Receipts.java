@@ -1,5 +1,9 @@
 package io.hotshot4j.runtime.internal.pool;
 
+import static io.hotshot4j.api.SubmitResult.ACCEPTED;
+import static io.hotshot4j.api.SubmitResult.DUPLICATE;
+import static io.hotshot4j.api.SubmitResult.POOL_FULL;
+
 import io.hotshot4j.api.Receipt;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.TransactionRefusedException;
@@ -7,6 +11,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtime.internal.lane.Stages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * pool has. Any thread; nobody is told under the lock.
  */
 public final class Receipts {
+  /** So a client that asks again and again takes no more memory. */
+  private static final int MAX_PER_TRANSACTION = 64;
+
   private record Decided(BlockHeight height, CompletableFuture<BlockHeight> waiter) {}
 
   // Guarded by this.
@@ -33,33 +41,37 @@ public final class Receipts {
       new PriorityQueue<>(Comparator.comparing(Decided::height));
   private boolean closed;
 
-  /** Submits a transaction to a pool, and throws what that throws. */
+  /** Submits a transaction to a pool. */
   public CompletionStage<Receipt> submit(TransactionPool pool, Transaction transaction) {
     Hash hash = transaction.hash();
-    CompletableFuture<BlockHeight> waiter = add(hash); // First, or its decision could be missed.
-    boolean waits = false;
-    try {
-      SubmitResult result = pool.submit(transaction);
-      waits =
-          result == SubmitResult.ACCEPTED
-              || result == SubmitResult.DUPLICATE && !pool.isDecided(hash);
-      return waits
-          ? waiter.thenApply(height -> new Receipt(result, Optional.of(height)))
-          : CompletableFuture.completedStage(new Receipt(result, Optional.empty()));
-    } finally {
-      if (!waits) {
-        remove(hash, waiter);
-      }
-    }
+    CompletableFuture<BlockHeight> waiter = new CompletableFuture<>();
+    boolean hasRoom = add(hash, waiter); // First, or its decision could be missed.
+    CompletableFuture<Receipt> receipt =
+        Stages.called(
+                () ->
+                    follow(
+                        hasRoom ? pool.submit(transaction) : POOL_FULL,
+                        pool.isDecided(hash),
+                        waiter))
+            .toCompletableFuture();
+    receipt.whenComplete((any, failure) -> remove(hash, waiter)); // Also if it is cancelled.
+    return receipt;
   }
 
-  private synchronized CompletableFuture<BlockHeight> add(Hash hash) {
+  private static CompletableFuture<Receipt> follow(
+      SubmitResult result, boolean decided, CompletableFuture<BlockHeight> waiter) {
+    return result == ACCEPTED || result == DUPLICATE && !decided
+        ? waiter.thenApply(height -> new Receipt(result, Optional.of(height)))
+        : CompletableFuture.completedFuture(
+            new Receipt(decided ? DUPLICATE : result, Optional.empty()));
+  }
+
+  private synchronized boolean add(Hash hash, CompletableFuture<BlockHeight> waiter) {
     if (closed) {
       throw ended();
     }
-    CompletableFuture<BlockHeight> waiter = new CompletableFuture<>();
-    undecided.computeIfAbsent(hash, first -> new ArrayList<>(1)).add(waiter);
-    return waiter;
+    var all = undecided.computeIfAbsent(hash, first -> new ArrayList<>(1));
+    return all.size() < MAX_PER_TRANSACTION && all.add(waiter);
   }
 
   private synchronized void remove(Hash hash, CompletableFuture<BlockHeight> waiter) {

@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.pool;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import java.util.ArrayList;
@@ -25,12 +26,24 @@ final class UndecidedChain {
     /** Those of them that were in the pool while it was counted; some may have left since. */
     final List<Pending> pooled = new ArrayList<>();
 
+    private long linkedBytes;
+
     /** Whether its transactions are taken for dealt with. */
     boolean counted = true;
 
     Node(Block block, List<Transaction> transactions) {
       this.block = block;
       this.transactions = transactions;
+    }
+
+    /** Copies of one that is evicted and forwarded again and again must not pile up. */
+    private void link(Pending added) {
+      linkedBytes += Payload.encodedLength(added.transaction);
+      if (linkedBytes > block.header().payloadLength()) {
+        linkedBytes = 0;
+        pooled.removeIf(each -> each.removed);
+      }
+      pooled.add(added);
     }
 
     /** By a table that is made when it is first needed. */
@@ -69,11 +82,7 @@ final class UndecidedChain {
     int count = 0;
     for (Node node : nodes.values()) {
       if (node.counted && node.contains(added.transaction.hash())) {
-        // One that is driven out and forwarded again and again must not pile up.
-        if (node.pooled.size() >= 2 * node.transactions.size()) {
-          node.pooled.removeIf(each -> each.removed);
-        }
-        node.pooled.add(added);
+        node.link(added);
         count++;
       }
     }

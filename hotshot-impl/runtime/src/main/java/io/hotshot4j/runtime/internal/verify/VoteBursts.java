@@ -57,6 +57,7 @@ final class VoteBursts implements Verifier {
         Stream.concat(Stream.of(claim(first)), frames.stream().map(this::claim))
             .takeWhile(Optional::isPresent)
             .map(Optional::get)
+            .distinct()
             .toList();
     BitSet valid = signatures.verifyAll(claims);
     answers.clear();
@@ -84,7 +85,7 @@ final class VoteBursts implements Verifier {
 
   @Override
   public boolean verify(PublicKey key, Statement statement, Signature signature) {
-    Boolean known = answers.isEmpty() ? null : answers.remove(new Claim(key, statement, signature));
+    Boolean known = answers.isEmpty() ? null : answers.get(new Claim(key, statement, signature));
     return known != null ? known : signatures.verify(key, statement, signature);
   }
 

@@ -18,6 +18,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.transport.PeerId;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -72,11 +73,13 @@ class TransactionPoolTest {
   /** A frame of many megabytes may bring a single byte that is kept. */
   @Test
   void aForwardedTransactionDoesNotKeepItsFrame() {
-    Transaction part = Transaction.of(Bytes.wrap(new byte[100_000], 5, 10));
+    byte[] frame = new byte[100_000];
+    Transaction part = Transaction.of(Bytes.wrap(frame, 5, 10));
     pool.addForwarded(PEER, List.of(part));
     Transaction kept = pool.select(VIEW, ROOT, 1, 100_000).get(0);
     assertEquals(part, kept);
-    assertEquals(10, kept.bytes().toFrame().array().length);
+    Arrays.fill(frame, (byte) 1);
+    assertEquals(Bytes.wrap(new byte[10]), kept.bytes());
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.verify;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.crypto.Claim;
@@ -23,6 +24,7 @@ import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -94,5 +96,14 @@ class VoteBurstsTest implements Verifier {
   @Override
   public boolean isValidKey(PublicKey key) {
     return true;
+  }
+
+  @Test
+  void aForgedVoteThatIsRepeatedCostsNoMore() throws DecodeException {
+    waiting.addAll(Collections.nCopies(6, vote(1, 1, 2)));
+    while (!waiting.isEmpty()) {
+      assertFalse(readNext());
+    }
+    assertEquals(List.of(1), batches);
   }
 }
