@@ -45,7 +45,6 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <arg>--add-exports=io.hotshot4j.storage/io.hotshot4j.storage.internal=io.hotshot4j.runtimesim</arg>
                 <!-- For the checkers of the runtime itself, which run on the class path only. -->
                 <arg>--add-exports=io.hotshot4j.runtime/io.hotshot4j.runtime.internal.record=io.hotshot4j.runtimesim</arg>
                 <arg>--add-exports=io.hotshot4j.runtime/io.hotshot4j.runtime.internal.wire=io.hotshot4j.runtimesim</arg>
@@ -53,15 +52,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-javadoc-plugin</artifactId>
-        <configuration>
-          <additionalOptions combine.children="append">
-            <option>--add-exports=io.hotshot4j.storage/io.hotshot4j.storage.internal=io.hotshot4j.runtimesim</option>
-          </additionalOptions>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

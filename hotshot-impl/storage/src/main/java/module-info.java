@@ -1,8 +1,13 @@
 /** Storage in files, durable against loss of power, and in memory. */
+@SuppressWarnings("module") // The simulator is compiled later.
 module io.hotshot4j.storage {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
   requires org.slf4j;
 
   exports io.hotshot4j.storage;
+
+  // The simulator runs this storage on a simulated disk.
+  exports io.hotshot4j.storage.internal to
+      io.hotshot4j.runtimesim;
 }
