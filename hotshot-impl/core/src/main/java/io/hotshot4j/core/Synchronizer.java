@@ -99,6 +99,11 @@ final class Synchronizer {
     for (Entry entry : path) {
       all &= mayDoWithout(entry);
     }
+    // The others may have deleted a payload. Asking for ranges finds that out and leads to a
+    // snapshot.
+    if (!all && isWide(path.get(path.size() - 1)) && !catchUp.isFruitless()) {
+      catchUp.begin();
+    }
     return all;
   }
 

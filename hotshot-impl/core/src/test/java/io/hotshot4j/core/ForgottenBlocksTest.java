@@ -168,4 +168,20 @@ class ForgottenBlocksTest {
             () -> node.input(new Input.SnapshotRestored(impossible, old.proof())));
     assertTrue(String.valueOf(fork.getMessage()).contains("cannot descend"), fork::toString);
   }
+
+  /** It never left, so it has every header and no gap to ask about. */
+  @Test
+  void aForgottenPayloadLeadsToASnapshotToo() {
+    cluster.start();
+    cluster.runUntil("a beginning", () -> cluster.node(LATE).height() >= 5, 60_000);
+    cluster.payloadLost = (from, to) -> to == LATE;
+    cluster.cut = ForgottenBlocksTest::withoutForgotten;
+    cluster.messageLost = (to, message) -> isForgotten(message);
+    for (int i = 0; i < 4; i++) {
+      cluster.node(0).submit("payload " + i);
+      cluster.run(100);
+    }
+    cluster.runUntil("a wish", () -> !cluster.node(LATE).seeksAbove.isEmpty(), 20_000);
+    assertEquals(cluster.node(LATE).height(), cluster.node(LATE).seeksAbove.get(0));
+  }
 }
