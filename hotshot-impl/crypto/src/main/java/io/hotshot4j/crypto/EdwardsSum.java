@@ -92,30 +92,25 @@ final class EdwardsSum {
     return results;
   }
 
-  /** Adds the point whose term stands there. */
-  void add(long[] terms, int at) {
-    a.setDifference(y, x).setProduct(a, c.set(terms, at + FieldElement.LIMBS));
-    b.setSum(y, x).setProduct(b, c.set(terms, at));
-    c.setProduct(t, c.set(terms, at + 2 * FieldElement.LIMBS));
+  /**
+   * Adds the point whose term stands there, or its negative, which has the first two parts
+   * exchanged and the third one negated. Without a branch, which no processor could predict.
+   *
+   * @param sign 0 to add, -1 to subtract
+   */
+  void add(long[] terms, int at, int sign) {
+    int swap = sign & FieldElement.LIMBS;
+    a.setDifference(y, x);
+    b.setSum(y, x);
+    c.set(terms, at + 2 * FieldElement.LIMBS).negateIf(sign);
+    d.set(terms, at + FieldElement.LIMBS - swap);
+    e.set(terms, at + swap);
+    c.setProduct(c, t);
+    a.setProduct(a, d);
+    b.setProduct(b, e);
     d.setSum(z, z);
     e.setDifference(d, c);
     d.setSum(d, c);
-    finish();
-  }
-
-  /** Takes it away: its negative has the first two parts exchanged and the third one negated. */
-  void subtract(long[] terms, int at) {
-    a.setDifference(y, x).setProduct(a, c.set(terms, at));
-    b.setSum(y, x).setProduct(b, c.set(terms, at + FieldElement.LIMBS));
-    c.setProduct(t, c.set(terms, at + 2 * FieldElement.LIMBS));
-    d.setSum(z, z);
-    e.setSum(d, c);
-    d.setDifference(d, c);
-    finish();
-  }
-
-  /** With G in d and F in e. */
-  private void finish() {
     c.setDifference(b, a);
     b.setSum(b, a);
     x.setProduct(c, e);

@@ -78,6 +78,16 @@ final class FieldElement {
     return set(a.l0 - b.l0, a.l1 - b.l1, a.l2 - b.l2, a.l3 - b.l3, a.l4 - b.l4);
   }
 
+  /** Its negative if the sign is -1, itself if that is 0. */
+  FieldElement negateIf(long sign) {
+    return set(
+        (l0 ^ sign) - sign,
+        (l1 ^ sign) - sign,
+        (l2 ^ sign) - sign,
+        (l3 ^ sign) - sign,
+        (l4 ^ sign) - sign);
+  }
+
   /** The product. */
   FieldElement setProduct(FieldElement a, FieldElement b) {
     long a0 = a.l0;
@@ -101,17 +111,22 @@ final class FieldElement {
     double y3 = b3;
     double y4 = b4;
     // What passes 2^255 comes back 19 times at the bottom.
+    double sum0 = x0 * y0 + 19 * (x1 * y4 + x2 * y3 + x3 * y2 + x4 * y1);
+    double sum1 = x0 * y1 + x1 * y0 + 19 * (x2 * y4 + x3 * y3 + x4 * y2);
+    double sum2 = x0 * y2 + x1 * y1 + x2 * y0 + 19 * (x3 * y4 + x4 * y3);
+    double sum3 = x0 * y3 + x1 * y2 + x2 * y1 + x3 * y0 + 19 * (x4 * y4);
+    double sum4 = x0 * y4 + x1 * y3 + x2 * y2 + x3 * y1 + x4 * y0;
     return reduce(
         a0 * b0 + 19 * (a1 * b4 + a2 * b3 + a3 * b2 + a4 * b1),
-        high(x0 * y0 + 19 * (x1 * y4 + x2 * y3 + x3 * y2 + x4 * y1)),
+        high(sum0),
         a0 * b1 + a1 * b0 + 19 * (a2 * b4 + a3 * b3 + a4 * b2),
-        high(x0 * y1 + x1 * y0 + 19 * (x2 * y4 + x3 * y3 + x4 * y2)),
+        high(sum1),
         a0 * b2 + a1 * b1 + a2 * b0 + 19 * (a3 * b4 + a4 * b3),
-        high(x0 * y2 + x1 * y1 + x2 * y0 + 19 * (x3 * y4 + x4 * y3)),
+        high(sum2),
         a0 * b3 + a1 * b2 + a2 * b1 + a3 * b0 + 19 * (a4 * b4),
-        high(x0 * y3 + x1 * y2 + x2 * y1 + x3 * y0 + 19 * (x4 * y4)),
+        high(sum3),
         a0 * b4 + a1 * b3 + a2 * b2 + a3 * b1 + a4 * b0,
-        high(x0 * y4 + x1 * y3 + x2 * y2 + x3 * y1 + x4 * y0));
+        high(sum4));
   }
 
   /** The square. */

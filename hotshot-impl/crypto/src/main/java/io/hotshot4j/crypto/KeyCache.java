@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Decoded public keys, each with its last signatures: decoding and checking a key costs more than
  * verifying a signature. Holds valid keys only and at most {@link #CAPACITY}, twice the largest
  * committee. One takes 2.5 KB with the protocol's votes and 3.5 KB at most, so all of them take up
- * to 28 MB, and tables for quick verification as much again. When full it starts over, so keys that
+ * to 28 MB, and tables for quick verification 35 MB. When full it starts over, so keys that
  * strangers make up cost time but no more memory.
  */
 final class KeyCache {
@@ -22,8 +22,8 @@ final class KeyCache {
   /** A larger committee verifies the signatures of the others more slowly. */
   static final int MOST_TABLES = 512;
 
-  /** The first so many are large and take 19 MB; the small ones take 10 MB. */
-  static final int LARGE_TABLES = 128;
+  /** The first so many are large and take 25 MB; the small ones take 10 MB. */
+  static final int LARGE_TABLES = 100;
 
   private final AtomicInteger tables = new AtomicInteger();
   private final ConcurrentHashMap<PublicKey, KnownKey> keys = new ConcurrentHashMap<>();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Any thread.
  */
 final class KeyCheck implements KnownKey.Check {
-  /** Making a table takes about as long as it saves with so many signatures. */
+  /** Making a table takes as long as verifying about so many signatures without. */
   static final int TABLE_AFTER = 8;
 
   private final Bytes key;

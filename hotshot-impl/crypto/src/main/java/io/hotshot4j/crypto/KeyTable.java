@@ -19,9 +19,9 @@ final class KeyTable {
   private final Bytes key;
   private final Multiples ofNegative;
 
-  /** Of a valid key, in 146 KB: 19 places with 64 multiples of 120 bytes each. */
+  /** Of a valid key, in 246 KB: 16 places with 128 multiples of 120 bytes each. */
   static KeyTable large(Bytes key) {
-    return new KeyTable(key, 7, 2);
+    return new KeyTable(key, 8, 2);
   }
 
   /** Of a valid key, in 25 KB: 13 places with 16 multiples. A quarter slower. */

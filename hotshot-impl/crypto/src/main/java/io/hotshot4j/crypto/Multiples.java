@@ -49,7 +49,7 @@ final class Multiples {
         all[i] = columns[column];
       } else {
         all[i] = new EdwardsSum().set(all[i - 1]);
-        all[i].add(single, column * EdwardsSum.TERM_LIMBS);
+        all[i].add(single, column * EdwardsSum.TERM_LIMBS, 0);
       }
     }
     return terms(all);
@@ -85,10 +85,8 @@ final class Multiples {
     for (int place = spacing - 1; place >= 0; place--) {
       for (int at = place, column = 0; at < digits; at += spacing, column++) {
         int digit = written[at];
-        if (digit > 0) {
-          sum.add(terms, term(column, digit));
-        } else if (digit < 0) {
-          sum.subtract(terms, term(column, -digit));
+        if (digit != 0) {
+          sum.add(terms, term(column, Math.abs(digit)), digit >> 31);
         }
       }
       for (int i = 0; place > 0 && i < width; i++) {
@@ -100,9 +98,11 @@ final class Multiples {
   /** Touches the terms of these digits, so that the processor waits for all of them at once. */
   private long prefetch(byte[] written) {
     long any = 0;
-    for (int at = 0; at < digits; at++) {
-      int term = term(at / spacing, Math.max(1, Math.abs(written[at])));
-      any ^= terms[term] ^ terms[term + 7] ^ terms[term + 14];
+    for (int place = 0; place < spacing; place++) {
+      for (int at = place, column = 0; at < digits; at += spacing, column++) {
+        int term = term(column, Math.max(1, Math.abs(written[at])));
+        any ^= terms[term] ^ terms[term + 7] ^ terms[term + 14];
+      }
     }
     return any;
   }

@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.pool;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.PoolLimits;
@@ -401,5 +402,12 @@ class TransactionPoolTest {
         IntStream.range(0, 1_000).mapToObj(TransactionPoolTest::tx).toList(),
         first,
         "I-18: the oldest first");
+  }
+
+  @Test
+  void aForwardedTransactionIsHashedOnce() {
+    Transaction forwarded = tx(1);
+    pool.addForwarded(PEER, List.of(forwarded));
+    assertSame(forwarded.hash(), pool.select(VIEW, ROOT, 1, 100_000).get(0).hash());
   }
 }
