@@ -61,10 +61,10 @@ class AllocationGuardTest {
     certificates.prepare();
     return Stream.of(
         new Limit("sign", 3_400, 50, signatures::sign),
-        new Limit("verify", 8_500, 50, signatures::verify),
-        new Limit("verify 16", 134_600, 10, signatures::verifyAll),
+        new Limit("verify", 5_000, 50, signatures::verify),
+        new Limit("verify 16", 65_600, 10, signatures::verifyAll),
         new Limit("assemble a certificate of 21", 1_700, 2_000, certificates::assemble),
-        new Limit("verify a certificate of 21", 186_400, 5, certificates::verify),
+        new Limit("verify a certificate of 21", 98_900, 5, certificates::verify),
         new Limit("recognise a certificate", 40, 2_000, certificates::recognise));
   }
 
@@ -77,7 +77,7 @@ class AllocationGuardTest {
         new Limit("encode a vote", 660, 2_000, wire::encodeVote),
         new Limit("decode a proposal", 5_100, 2_000, wire::decodeProposal),
         new Limit("decode a vote", 1_300, 2_000, wire::decodeVote),
-        new Limit("decode and verify a vote", 9_900, 50, wire::verifyVote));
+        new Limit("decode and verify a vote", 6_300, 50, wire::verifyVote));
   }
 
   /** A member's share of a second failed view: without memory it is a quorum for each timeout. */

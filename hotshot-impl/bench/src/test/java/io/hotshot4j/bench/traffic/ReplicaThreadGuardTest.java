@@ -1,5 +1,6 @@
 package io.hotshot4j.bench.traffic;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.bench.Allocation;
@@ -31,6 +32,7 @@ class ReplicaThreadGuardTest {
 
   private static final class Meter implements VirtualNetwork.Probe {
     private long bytes;
+    private long handOvers;
 
     @Override
     public Scheduling scheduling(int node, Scheduling scheduling) {
@@ -53,7 +55,25 @@ class ReplicaThreadGuardTest {
 
       @Override
       public Loop loop(String name, Turn turn, Consumer<Throwable> onFailure) {
-        return scheduling.loop(name, name.equals("replica") ? () -> run(turn) : turn, onFailure);
+        Loop loop =
+            scheduling.loop(name, name.equals("replica") ? () -> run(turn) : turn, onFailure);
+        return new Loop() {
+          @Override
+          public void start() {
+            loop.start();
+          }
+
+          @Override
+          public void wake() {
+            handOvers++;
+            loop.wake();
+          }
+
+          @Override
+          public void close() {
+            loop.close();
+          }
+        };
       }
 
       @Override
@@ -104,5 +124,16 @@ class ReplicaThreadGuardTest {
         () -> perTransaction + " bytes per transaction, at most " + MOST_PER_TRANSACTION);
     assertTrue(
         perView <= MOST_PER_VIEW, () -> perView + " bytes per view, at most " + MOST_PER_VIEW);
+  }
+
+  /** Each may wake a thread. */
+  @Test
+  void aViewTakesFewHandOvers() {
+    Meter meter = new Meter();
+    VirtualNetwork network = new VirtualNetwork(NODES, 1, TRANSACTION_BYTES, meter);
+    network.runToHeight(NODES);
+    long before = meter.handOvers;
+    network.runToHeight(3 * NODES);
+    assertEquals(45, (meter.handOvers - before) / (2.0 * NODES), "of all four nodes in a view");
   }
 }
