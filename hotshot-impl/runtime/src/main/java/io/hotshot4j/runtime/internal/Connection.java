@@ -7,10 +7,8 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.runtime.internal.event.EventStream;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Whether the members within reach weigh a quorum, as far as the transport knows, and what it says
@@ -23,7 +21,7 @@ final class Connection {
   private final Reports reports;
 
   // Guarded by this.
-  private final Set<PeerId> present = new HashSet<>();
+
   private long weight;
   private boolean connected;
   private Optional<String> problem = Optional.empty();
@@ -41,10 +39,10 @@ final class Connection {
     stakes.remove(self.toPeerId());
   }
 
-  /** A peer came or went. */
+  /** A peer came that was absent, or went that was present. */
   synchronized void onPeer(PeerId peer, boolean isPresent) {
     Long stake = stakes.get(peer);
-    if (stake != null && (isPresent ? present.add(peer) : present.remove(peer))) {
+    if (stake != null) {
       weight += isPresent ? stake : -stake;
       update(problem);
     }

@@ -41,13 +41,11 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
   private final BiConsumer<View, Payload> disseminator;
   private Consumer<BlockHeight> seeker = decided -> {};
   private @Nullable AttestLane attestLane;
-  private @Nullable Ticket building;
+
   private View currentView = View.GENESIS;
 
-  /** A block that was asked for and has not come. */
-  private static final class Ticket {
-    Timers.@Nullable Timer deadline;
-  }
+  /** The deadline of the block that was asked for and has not come. */
+  private Timers.@Nullable Timer building;
 
   EffectRunner(
       NodeContext node,
@@ -156,32 +154,30 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
 
   @Override
   public void onBuild(Effect.Build effect) {
-    Ticket ticket = new Ticket();
     abandonBuild();
-    building = ticket;
-    ticket.deadline =
-        loop.timers()
-            .set(
-                node.scheduling.nanoTime() + effect.budgetNanos(),
-                () -> {
-                  node.reports.trouble("build of view " + effect.view() + " is late");
-                  onBuilt(ticket, application.empty(effect));
-                });
-    application.build(effect, built -> loop.execute(() -> onBuilt(ticket, built)));
+    long due = node.scheduling.nanoTime() + effect.budgetNanos();
+    Timers.Timer deadline = loop.timers().set(due, () -> onLate(effect));
+    building = deadline;
+    application.build(effect, built -> loop.execute(() -> onBuilt(deadline, built)));
   }
 
-  private void onBuilt(Ticket ticket, Arrival built) {
-    if (ticket == building) {
+  private void onLate(Effect.Build effect) {
+    node.reports.trouble("build of view " + effect.view() + " is late");
+    building = null;
+    loop.take(application.empty(effect));
+  }
+
+  private void onBuilt(Timers.Timer deadline, Arrival built) {
+    if (deadline.equals(building)) {
       abandonBuild();
       loop.take(built);
     }
   }
 
   private void abandonBuild() {
-    Ticket ticket = building;
-    building = null;
-    if (ticket != null && ticket.deadline != null) {
-      loop.timers().cancel(ticket.deadline);
+    if (building != null) {
+      loop.timers().cancel(building);
+      building = null;
     }
   }
 

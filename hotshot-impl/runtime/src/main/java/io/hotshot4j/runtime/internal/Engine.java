@@ -216,8 +216,7 @@ final class Engine implements DispersedMode.LatePayloads {
   void start() {
     if (log.lastDecided().isAfter(applied)) {
       lane.execute(() -> cursor.resume(log.lastDecided()));
-      startup.awaited(
-          replayed, "The application failed while it was given the blocks it has missed");
+      node.await(replayed, "The application failed while it was given the blocks it has missed");
     }
     replayed.complete(null);
     startup.listen(new Network(node, snapshotSync, arrivals, loop));

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.runtime.internal.event.EventStream;
 import io.hotshot4j.runtime.internal.lane.Lane;
@@ -10,6 +11,8 @@ import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.verify.Rejections;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /** What all parts of one node share. Needs nothing from the storage. Any thread. */
@@ -23,7 +26,8 @@ final class NodeContext {
 
   final EventStream events;
   final Reports reports;
-  final PeerTable peers = new PeerTable();
+  final Connection connection;
+  final PeerTable peers;
   final WireCodec codec;
   final PendingRequests pendingRequests = new PendingRequests();
   final Strangers strangers;
@@ -49,6 +53,8 @@ final class NodeContext {
     Committee committee = components.genesis().committee();
     reports = new Reports(self.toString(), committee, events);
 
+    connection = new Connection(committee, components.self(), events, reports);
+    peers = new PeerTable(connection);
     codec = new WireCodec(components.wireLimits());
     strangers = new Strangers(components.memberPeers(), scheduling::nanoTime);
     outbound = new Outbound(components.transport(), codec, self, pendingRequests, strangers);
@@ -60,5 +66,14 @@ final class NodeContext {
     Lane lane = scheduling.lane(name, onFailure);
     closers.add(lane::close);
     return lane;
+  }
+
+  /** Waits for something without which the node does not start. */
+  <T> T await(CompletionStage<T> stage, String otherwise) {
+    try {
+      return scheduling.await(stage.toCompletableFuture());
+    } catch (CompletionException e) {
+      throw new HotShotException(otherwise + ": " + e.getCause(), e);
+    }
   }
 }

@@ -35,13 +35,11 @@ public final class NodeRuntime implements HotShotNode {
   private final NodeContext node;
   private final Lifecycle lifecycle;
   private final Engine engine;
-  private final Connection connection;
 
-  private NodeRuntime(Lifecycle lifecycle, Engine engine, Connection connection) {
+  private NodeRuntime(Lifecycle lifecycle, Engine engine) {
     this.node = engine.node;
     this.lifecycle = lifecycle;
     this.engine = engine;
-    this.connection = connection;
   }
 
   /**
@@ -54,16 +52,12 @@ public final class NodeRuntime implements HotShotNode {
     Closers closers = new Closers();
     try {
       Engine engine = new Engine(components, scheduling, lifecycle, closers);
-      NodeContext node = engine.node;
-      Connection connection =
-          new Connection(
-              components.genesis().committee(), components.self(), node.events, node.reports);
-      node.peers.tell(connection);
+
       if (components.transport() instanceof ReportingTransport transport) {
-        transport.reportTo(connection::onProblem);
+        transport.reportTo(engine.node.connection::onProblem);
       }
       engine.start();
-      return new NodeRuntime(lifecycle, engine, connection);
+      return new NodeRuntime(lifecycle, engine);
     } catch (RuntimeException | Error e) {
       // Failure policy: whatever kept the node from starting, nothing of it may be left behind.
       lifecycle.stop();
@@ -134,8 +128,8 @@ public final class NodeRuntime implements HotShotNode {
         node.rejections.count(),
         node.rejections.last(),
         replica.homecoming().map(this::rejoining),
-        connection.isConnected(),
-        connection.problem(),
+        node.connection.isConnected(),
+        node.connection.problem(),
         replica.certifiedHeight(),
         engine.pool.waiting(),
         replica.gaveUp());

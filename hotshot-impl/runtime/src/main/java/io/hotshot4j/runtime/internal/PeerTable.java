@@ -8,38 +8,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Which peers the transport believes to be there. Bounded, whatever it believes. Any thread. */
 final class PeerTable {
   private static final int MAX_PEERS = 8192;
 
+  private final Connection connection;
+
   // Guarded by this.
   private final Set<PeerId> present = new HashSet<>();
   private final Map<PeerId, Boolean> changes = new LinkedHashMap<>();
   private volatile boolean changed;
-  private @Nullable Connection connection;
 
-  /** Tells of whoever is present and of every change from now on. */
-  synchronized void tell(Connection other) {
-    present.forEach(peer -> other.onPeer(peer, true));
-    connection = other;
+  PeerTable(Connection connection) {
+    this.connection = connection;
   }
 
   /** The latest belief replaces the one before. */
   synchronized void note(PeerId peer, boolean isPresent) {
-    if (!isPresent) {
-      present.remove(peer);
-    } else if (present.size() < MAX_PEERS) {
-      present.add(peer);
+    if (isPresent ? present.size() < MAX_PEERS && present.add(peer) : present.remove(peer)) {
+      connection.onPeer(peer, isPresent);
     }
     changes.remove(peer);
     if (changes.size() < MAX_PEERS) {
       changes.put(peer, isPresent);
       changed = true;
-    }
-    if (connection != null) {
-      connection.onPeer(peer, present.contains(peer));
     }
   }
 

@@ -23,7 +23,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 
 /** Finds out from the storage where a node resumes and whether it may sign. */
 final class Recovery {
@@ -210,14 +209,8 @@ final class Recovery {
     }
     StoredSafety first =
         new StoredSafety(genesis.hash(), components.self(), record, discardsRecord());
-    try {
-      node.scheduling.await(
-          storage
-              .append(WriteBatch.ofSafetyRecord(first.encoded()), Durability.SYNCED)
-              .toCompletableFuture());
-    } catch (CompletionException e) {
-      throw new HotShotException("The storage cannot be written: " + e.getCause(), e);
-    }
+    WriteBatch batch = WriteBatch.ofSafetyRecord(first.encoded());
+    node.await(storage.append(batch, Durability.SYNCED), "The storage cannot be written");
     return first;
   }
 

@@ -10,7 +10,6 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.runtime.internal.snapshot.Joining;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
@@ -21,7 +20,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,17 +79,8 @@ final class Startup {
     startTransport(early);
     bootstrap = early;
     fetch.start();
-    Joining joining =
-        new Joining(
-            fetch,
-            restorer.get(),
-            snapshots,
-            block(last),
-            proofs,
-            components.storage(),
-            node.scheduling,
-            node.reports::info);
-    Optional<BlockHeight> begun = joining.begin();
+    Optional<BlockHeight> begun =
+        new Joining(node, block(last)).begin(fetch, restorer.get(), snapshots, proofs);
     fetch.close();
     if (begun.isPresent()) {
       kept = Optional.empty();
@@ -126,17 +115,10 @@ final class Startup {
   /** How far the application has come, asked once. */
   private BlockHeight kept(BlockHeight lastDecided) {
     if (kept.isEmpty()) {
-      CompletableFuture<BlockHeight> height = new CompletableFuture<>();
-      applicationLane.execute(
-          () -> {
-            try {
-              height.complete(components.application().onStart(lastDecided));
-            } catch (RuntimeException | Error e) {
-              // Failure policy: an application that cannot start keeps the node from starting.
-              height.completeExceptionally(e);
-            }
-          });
-      kept = Optional.of(awaited(height, "The application failed in onStart"));
+      CompletableFuture<BlockHeight> height =
+          CompletableFuture.supplyAsync(
+              () -> components.application().onStart(lastDecided), applicationLane::execute);
+      kept = Optional.of(node.await(height, "The application failed in onStart"));
     }
     return kept.get();
   }
@@ -216,17 +198,6 @@ final class Startup {
         components.custody().isDispersed() && components.custody().storesPayloads()
             ? Set.of(Outbound.TOPIC, Outbound.KEEPERS)
             : Set.of(Outbound.TOPIC);
-    awaited(
-        components.transport().start(topics, handler).toCompletableFuture(),
-        "The transport did not start");
-  }
-
-  /** Waits for something without which the node does not start. */
-  <T> T awaited(CompletableFuture<T> future, String otherwise) {
-    try {
-      return node.scheduling.await(future);
-    } catch (CompletionException e) {
-      throw new HotShotException(otherwise + ": " + e.getCause(), e);
-    }
+    node.await(components.transport().start(topics, handler), "The transport did not start");
   }
 }

@@ -14,17 +14,7 @@ final class Timers {
   private long sequence;
 
   /** One setting of a timer. */
-  static final class Timer implements Comparable<Timer> {
-    private final long atNanos;
-    private final long sequence;
-    private final Runnable action;
-
-    private Timer(long atNanos, long sequence, Runnable action) {
-      this.atNanos = atNanos;
-      this.sequence = sequence;
-      this.action = action;
-    }
-
+  record Timer(long atNanos, long sequence, Runnable action) implements Comparable<Timer> {
     void fire() {
       action.run();
     }
@@ -34,16 +24,6 @@ final class Timers {
       // The clock may wrap around; differences do not.
       int order = Long.signum(atNanos - other.atNanos);
       return order != 0 ? order : Long.compare(sequence, other.sequence);
-    }
-
-    @Override
-    public boolean equals(Object other) {
-      return this == other;
-    }
-
-    @Override
-    public int hashCode() {
-      return Long.hashCode(sequence);
     }
   }
 

@@ -25,7 +25,7 @@ final class BoundedBytes extends ByteArrayOutputStream {
   }
 
   Bytes toBytes() {
-    return Bytes.wrap(toByteArray());
+    return Bytes.wrap(buf, 0, count);
   }
 
   private void check(int more) {

@@ -134,7 +134,7 @@ public final class NamespaceReader {
 
   /** Without the payload it was read with, which may be far longer. */
   private static Transaction detached(Transaction transaction) {
-    return Transaction.of(Bytes.wrap(transaction.bytes().toByteArray()));
+    return transaction.detached();
   }
 
   /** The payload of a block that is there. */

@@ -10,6 +10,7 @@ import io.hotshot4j.runtime.internal.record.BlockRecord;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -144,16 +145,9 @@ public final class ApplyCursor {
     try {
       block = cached(height).or(() -> stored(height));
     } catch (UncheckedIOException e) {
-      Stages.then(
+      afterwards(
           repair.get(height, () -> stored(height), e),
-          lane::execute,
-          (found, failure) -> {
-            if (failure != null) {
-              fail(failure);
-            } else if (found != null) {
-              apply(found);
-            }
-          });
+          found -> apply(Objects.requireNonNull(found)));
       return;
     }
     if (block.isPresent()) {
@@ -169,10 +163,10 @@ public final class ApplyCursor {
   }
 
   private void apply(FinalBlock block) {
-    afterwards(execution.apply(block, decided), () -> onApplied(block.height()));
+    afterwards(execution.apply(block, decided), done -> onApplied(block.height()));
   }
 
-  private void afterwards(CompletionStage<Void> given, Runnable next) {
+  private <T> void afterwards(CompletionStage<T> given, Consumer<@Nullable T> next) {
     Stages.then(
         given,
         lane::execute,
@@ -180,7 +174,7 @@ public final class ApplyCursor {
           if (failure != null) {
             fail(failure);
           } else {
-            next.run();
+            next.accept(done);
           }
         });
   }
@@ -195,7 +189,7 @@ public final class ApplyCursor {
     Late next = late.remove();
     afterwards(
         execution.complete(next.block(), next.payload()),
-        () -> {
+        done -> {
           pending = false;
           advance();
         });

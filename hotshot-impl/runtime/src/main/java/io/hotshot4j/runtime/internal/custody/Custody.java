@@ -13,7 +13,6 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
-import io.hotshot4j.runtime.internal.record.BlockRecord.StoredShare;
 import io.hotshot4j.vid.Dispersal;
 import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.VidCommon;
@@ -179,16 +178,20 @@ public class Custody {
 
   /** The own share of the payload of a stored block: as it is stored, or made of the payload. */
   public Optional<PayloadShare> ownShare(BlockRecord stored) {
+    return share(stored, self)
+        .map(own -> new PayloadShare(own.vid(), self, own.common(), own.share()));
+  }
+
+  /** The same of any member; of another one only if the payload is stored. */
+  public Optional<VidShare> share(BlockRecord stored, int member) {
+    View view = stored.block().view();
     Hash vid = stored.block().header().vidCommitment();
-    if (stored.share().isPresent()) {
-      StoredShare own = stored.share().get();
-      return Optional.of(new PayloadShare(vid, self, own.common(), own.share()));
+    if (stored.share().isPresent() && member == self) {
+      return stored.share().map(own -> new VidShare(view, vid, self, own.common(), own.share()));
     }
-    if (!isDispersed() || self < 0 || stored.payload().isEmpty()) {
-      return Optional.empty();
-    }
-    VidShare own = share(stored.block().view(), BlockLog.payload(stored), self);
-    return Optional.of(new PayloadShare(vid, self, own.common(), own.share()));
+    return !isDispersed() || member < 0 || stored.payload().isEmpty()
+        ? Optional.empty()
+        : Optional.of(share(view, BlockLog.payload(stored), member));
   }
 
   /** The decoded share of a message, if it is that of the member under the commitment. */

@@ -245,17 +245,8 @@ public final class Retrieval implements Wanted {
       handOver(restoration, BlockLog.payload(stored.get()));
       return;
     }
-    stored
-        .get()
-        .share()
-        .map(
-            own ->
-                new VidShare(
-                    block.view(),
-                    block.header().vidCommitment(),
-                    custody.self(),
-                    own.common(),
-                    own.share()))
+    custody
+        .share(stored.get(), custody.self())
         .flatMap(custody::proven)
         .ifPresent(restoration::add);
   }

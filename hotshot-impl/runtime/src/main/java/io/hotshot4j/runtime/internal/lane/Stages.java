@@ -51,29 +51,12 @@ public final class Stages {
     next.accept(value, failure);
   }
 
-  /** The same for something that goes on for a while: done once that is. */
+  /** The same for something that goes on for a while: done once that is, failed if it throws. */
   public static <T> CompletionStage<Void> after(
       CompletionStage<T> first, Executor executor, Supplier<CompletionStage<Void>> next) {
-    CompletableFuture<Void> all = new CompletableFuture<>();
-    then(
-        first,
-        executor,
-        (value, failure) -> {
-          if (failure != null) {
-            all.completeExceptionally(failure);
-          } else {
-            then(next.get(), executor, (done, later) -> finish(all, later));
-          }
-        });
-    return all;
-  }
-
-  private static void finish(CompletableFuture<Void> all, @Nullable Throwable failure) {
-    if (failure == null) {
-      all.complete(null);
-    } else {
-      all.completeExceptionally(failure);
-    }
+    return first.toCompletableFuture().isDone()
+        ? first.thenCompose(value -> next.get())
+        : first.thenComposeAsync(value -> next.get(), executor);
   }
 
   private static @Nullable Throwable unwrapped(@Nullable Throwable failure) {

@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Message;
@@ -16,7 +15,6 @@ import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
-import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
@@ -98,21 +96,11 @@ public final class Answers {
     if (record.isEmpty() || request.member() >= members) {
       return Optional.empty();
     }
-    BlockRecord stored = record.get();
-    Hash vid = stored.block().header().vidCommitment();
-    if (stored.share().isPresent() && request.member() == custody.self()) {
-      BlockRecord.StoredShare own = stored.share().get();
-      VidShare kept =
-          new VidShare(stored.block().view(), vid, request.member(), own.common(), own.share());
-      return Optional.of(new Answer(kept, own.share().length(), 0));
-    }
-    if (stored.payload().isEmpty() || !custody.isDispersed()) {
-      return Optional.empty();
-    }
-    VidShare made =
-        custody.share(stored.block().view(), BlockLog.payload(stored), request.member());
     // Making shares costs more than sending what they are made of.
-    return Optional.of(new Answer(made, made.share().length(), 2L * stored.payload().length()));
+    long work = 2L * record.get().payload().length();
+    return custody
+        .share(record.get(), request.member())
+        .map(share -> new Answer(share, share.share().length(), work));
   }
 
   /** A payload in a range only where everybody keeps them. */

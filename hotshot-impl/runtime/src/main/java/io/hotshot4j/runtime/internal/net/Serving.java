@@ -108,12 +108,12 @@ public final class Serving {
       answer = Optional.empty();
     }
     long work = REQUEST_WORK + answer.map(Answers.Answer::work).orElse(0L);
+    long bytes = work + answer.map(Answers.Answer::bytes).orElse(0L);
     answer.ifPresent(found -> outbound.send(Recipients.only(peer), found.message()));
     if (strangers.include(peer)) {
       strangers.onSpent(work); // What was sent has been counted.
-      ofStrangers.onAnswered(peer, work + answer.map(Answers.Answer::bytes).orElse(0L));
+      ofStrangers.onAnswered(peer, bytes);
     } else {
-      long bytes = work + answer.map(Answers.Answer::bytes).orElse(0L);
       allowance.take(bytes);
       ofMembers.onAnswered(peer, bytes);
     }

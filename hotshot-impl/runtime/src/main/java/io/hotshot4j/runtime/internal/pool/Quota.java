@@ -32,10 +32,6 @@ final class Quota {
         && senders.mayAdd(sender, length, maxTransactions - transactions, maxBytes - bytes);
   }
 
-  boolean couldEverHold(int length) {
-    return length <= maxBytes;
-  }
-
   void add(Pending pending) {
     transactions++;
     bytes += pending.length();

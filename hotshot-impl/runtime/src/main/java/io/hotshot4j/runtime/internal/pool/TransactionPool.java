@@ -44,7 +44,10 @@ public final class TransactionPool {
   private static final int VIEWS_ON_THE_WAY_UNSEEN = 8;
 
   private static final int RECENT_PER_TRANSACTION = 2;
+
+  /** So a peer's quota can hold any transaction. */
   private static final int LEAST_FORWARD_BYTES = PoolLimits.MAX_TRANSACTION_BYTES + 65_536;
+
   private static final int LEAST_FORWARD_COUNT = 64;
 
   private final int maxLength;
@@ -137,7 +140,7 @@ public final class TransactionPool {
     return known != null && known.quota == own || recent.contains(hash);
   }
 
-  private synchronized boolean isKnown(Hash hash) {
+  private boolean isKnown(Hash hash) {
     return pending.containsKey(hash) || recent.contains(hash);
   }
 
@@ -194,7 +197,7 @@ public final class TransactionPool {
     Quota quota = forwarding.getOrDefault(from, strangers);
     for (Transaction transaction : transactions) {
       int length = transaction.bytes().length();
-      if (quota.couldEverHold(length) && !isKnown(transaction.hash())) {
+      if (!isKnown(transaction.hash())) {
         while (!quota.hasRoom(length) && quota.hasArrivals()) {
           Pending oldest = pending.get(quota.pollOldest());
           if (oldest != null && oldest.quota == quota) {

@@ -4,12 +4,11 @@ import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -60,39 +59,17 @@ public final class Restorer {
     } catch (DecodeException e) {
       return CompletableFuture.completedFuture(refused(block, String.valueOf(e.getMessage())));
     }
-    return restored(block, state)
+    return CompletableFuture.supplyAsync(() -> application.restore(block, state), lane::execute)
+        .thenCompose(stage -> stage)
+        .thenApply(commitment -> Objects.requireNonNull(commitment, "no commitment"))
         .handle(
             (commitment, failure) -> {
               if (failure != null) {
-                return refused(block, "the application cannot restore it: " + failure);
+                return refused(block, "the application cannot restore it: " + failure.getCause());
               }
               return commitment.equals(block.header().stateCommitment())
                   || refused(block, "the state in it is not the one that its block commits to");
             });
-  }
-
-  private CompletableFuture<Hash> restored(Block block, Bytes state) {
-    CompletableFuture<Hash> done = new CompletableFuture<>();
-    lane.execute(
-        () -> {
-          try {
-            Stages.then(
-                Stages.called(() -> application.restore(block, state)),
-                lane::execute,
-                (commitment, failure) -> {
-                  if (commitment != null) {
-                    done.complete(commitment);
-                  } else {
-                    done.completeExceptionally(
-                        failure != null ? failure : new NullPointerException("no commitment"));
-                  }
-                });
-          } catch (Error e) {
-            // Failure policy: the node does not start while somebody waits for this.
-            done.completeExceptionally(e);
-          }
-        });
-    return done;
   }
 
   private boolean refused(Block block, String why) {

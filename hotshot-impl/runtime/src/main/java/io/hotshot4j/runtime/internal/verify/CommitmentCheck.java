@@ -18,14 +18,14 @@ import java.util.Optional;
  * nothing is decoded or hashed twice. One for each lane.
  */
 public final class CommitmentCheck implements PayloadCheck {
-  private final Commitments commitments;
+  private final Application application;
   private final int maxTransactions;
   private final Hash emptyCommitment;
   private final Custody custody;
   private final Map<Hash, Payload> checked = new HashMap<>();
 
-  CommitmentCheck(Commitments commitments, Genesis genesis, Hash emptyCommitment, Custody custody) {
-    this.commitments = commitments;
+  CommitmentCheck(Application application, Genesis genesis, Hash emptyCommitment, Custody custody) {
+    this.application = application;
     this.maxTransactions = genesis.maxTransactions();
     this.emptyCommitment = emptyCommitment;
     this.custody = custody;
@@ -33,10 +33,10 @@ public final class CommitmentCheck implements PayloadCheck {
 
   /** A check that remembers nothing. */
   public static PayloadCheck of(Application application, Genesis genesis, Custody custody) {
-    Commitments commitments = new Commitments(application);
+
     Hash empty = application.commit(Payload.EMPTY);
     return (header, encoded) ->
-        new CommitmentCheck(commitments, genesis, empty, custody).matches(header, encoded);
+        new CommitmentCheck(application, genesis, empty, custody).matches(header, encoded);
   }
 
   @Override
@@ -50,7 +50,7 @@ public final class CommitmentCheck implements PayloadCheck {
     try {
       Payload payload = Payload.decode(encoded, maxTransactions);
       if (payload.transactions().size() != header.transactionCount()
-          || !commitments.of(payload).equals(header.payloadCommitment())
+          || !commit(payload).equals(header.payloadCommitment())
           || custody.isDispersed() && !custody.commitment(payload).equals(header.vidCommitment())) {
         return false;
       }
@@ -58,6 +58,17 @@ public final class CommitmentCheck implements PayloadCheck {
       return true;
     } catch (DecodeException e) {
       return false;
+    }
+  }
+
+  /** The application's commitment to a payload that anybody may have made, or why there is none. */
+  Hash commit(Payload payload) throws DecodeException {
+    try {
+      return application.commit(payload);
+    } catch (RuntimeException e) {
+      // Failure policy: a payload the application cannot digest is an invalid one. Anything else
+      // would let whoever sends it stop this node.
+      throw new DecodeException("the application cannot commit to the payload: " + e);
     }
   }
 

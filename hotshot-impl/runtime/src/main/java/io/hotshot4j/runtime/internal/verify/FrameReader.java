@@ -49,7 +49,6 @@ public final class FrameReader {
   private final Shared shared;
   private final Custody custody;
   private final LeaderSchedule leaders;
-  private final Commitments commitments;
   private final CommitmentCheck payloadCheck;
   private final VoteBursts bursts;
   private final MessageVerifier verifier;
@@ -88,10 +87,9 @@ public final class FrameReader {
     this.shared = shared;
     this.leaders = LeaderSchedule.of(shared.genesis());
     this.custody = shared.memory().custody();
-    this.commitments = new Commitments(shared.application());
     this.payloadCheck =
         new CommitmentCheck(
-            commitments, shared.genesis(), shared.memory().emptyCommitment(), custody);
+            shared.application(), shared.genesis(), shared.memory().emptyCommitment(), custody);
     this.bursts = new VoteBursts(shared.genesis(), shared.codec(), shared.signatures(), behind);
     this.verifier =
         new MessageVerifier(shared.genesis(), bursts, shared.certificates(), payloadCheck);
@@ -211,7 +209,7 @@ public final class FrameReader {
 
   private Known hash(Bytes encoded) throws DecodeException {
     Payload payload = Payload.decode(encoded, shared.genesis().maxTransactions());
-    return new Known(commitments.of(payload), custody.commitment(payload), payload);
+    return new Known(payloadCheck.commit(payload), custody.commitment(payload), payload);
   }
 
   private boolean isLeader(PeerId peer, View view) {

@@ -104,9 +104,7 @@ final class FrameDecoder {
         view(envelope.getView()),
         read(envelope.getBlock(), Block::read),
         read(envelope.getJustify(), QuorumCertificate::read),
-        envelope.hasTimeoutCertificate()
-            ? Optional.of(read(envelope.getTimeoutCertificate(), TimeoutCertificate::read))
-            : Optional.empty(),
+        timeouts(envelope.hasTimeoutCertificate(), envelope.getTimeoutCertificate()),
         signature(envelope.getSignature()));
   }
 
@@ -163,9 +161,7 @@ final class FrameDecoder {
         epoch(envelope.getEpoch()),
         envelope.getSigner(),
         read(envelope.getHighQc(), QuorumCertificate::read),
-        envelope.hasTimeoutCertificate()
-            ? Optional.of(read(envelope.getTimeoutCertificate(), TimeoutCertificate::read))
-            : Optional.empty(),
+        timeouts(envelope.hasTimeoutCertificate(), envelope.getTimeoutCertificate()),
         envelope.hasVote() ? Optional.of(vote(envelope.getVote())) : Optional.empty(),
         signature(envelope.getSignature()));
   }
@@ -173,9 +169,7 @@ final class FrameDecoder {
   private static Certificates certificates(CertificatesEnvelope envelope) throws DecodeException {
     return new Certificates(
         read(envelope.getHighQc(), QuorumCertificate::read),
-        envelope.hasHighTc()
-            ? Optional.of(read(envelope.getHighTc(), TimeoutCertificate::read))
-            : Optional.empty());
+        timeouts(envelope.hasHighTc(), envelope.getHighTc()));
   }
 
   private static Report report(ReportEnvelope envelope, boolean blank) throws DecodeException {
@@ -187,9 +181,7 @@ final class FrameDecoder {
         view(envelope.getVotedView()),
         view(envelope.getTimeoutView()),
         read(envelope.getHighQc(), QuorumCertificate::read),
-        envelope.hasHighTc()
-            ? Optional.of(read(envelope.getHighTc(), TimeoutCertificate::read))
-            : Optional.empty(),
+        timeouts(envelope.hasHighTc(), envelope.getHighTc()),
         signature(envelope.getSignature()),
         blank);
   }
@@ -263,6 +255,11 @@ final class FrameDecoder {
     T value = type.read(reader);
     reader.end();
     return value;
+  }
+
+  private static Optional<TimeoutCertificate> timeouts(boolean has, ByteString field)
+      throws DecodeException {
+    return has ? Optional.of(read(field, TimeoutCertificate::read)) : Optional.empty();
   }
 
   private static View view(long value) throws DecodeException {

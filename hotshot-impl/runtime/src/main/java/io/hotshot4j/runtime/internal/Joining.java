@@ -1,4 +1,4 @@
-package io.hotshot4j.runtime.internal.snapshot;
+package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.ForkEvidence;
 import io.hotshot4j.api.ForkException;
@@ -9,13 +9,13 @@ import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.core.verify.CommitProofVerifier;
-import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.snapshot.Restorer;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
+import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 
 /**
  * Lets a node without a chain begin where a snapshot was taken, or one that has ended on the way
@@ -25,38 +25,14 @@ import java.util.function.Consumer;
  * first decided one. After a crash before that the storage has no chain, or one below the stored
  * snapshot, so all is done once more, with the stored snapshot if no peer has one.
  */
-public final class Joining {
-  private final SnapshotFetch fetch;
-  private final Restorer restorer;
-  private final Snapshots snapshots;
+final class Joining {
+  private final NodeContext node;
   private final Block last;
-  private final CommitProofVerifier proofs;
-  private final ConsensusStorage storage;
-  private final Scheduling scheduling;
-  private final Consumer<String> info;
 
-  /**
-   * Of one node; its storage is recovered and its transport started.
-   *
-   * @param last the last decided block in the storage, or genesis
-   */
-  public Joining(
-      SnapshotFetch fetch,
-      Restorer restorer,
-      Snapshots snapshots,
-      Block last,
-      CommitProofVerifier proofs,
-      ConsensusStorage storage,
-      Scheduling scheduling,
-      Consumer<String> info) {
-    this.fetch = fetch;
-    this.restorer = restorer;
-    this.snapshots = snapshots;
+  /** With the transport started, and the last decided block in the storage, or genesis. */
+  Joining(NodeContext node, Block last) {
+    this.node = node;
     this.last = last;
-    this.proofs = proofs;
-    this.storage = storage;
-    this.scheduling = scheduling;
-    this.info = info;
   }
 
   /**
@@ -64,14 +40,15 @@ public final class Joining {
    *
    * @throws HotShotException if the storage cannot be written
    */
-  public Optional<BlockHeight> begin() {
-    Optional<SnapshotRecord> next = scheduling.await(fetch.next());
+  Optional<BlockHeight> begin(
+      SnapshotFetch fetch, Restorer restorer, Snapshots snapshots, CommitProofVerifier proofs) {
+    Optional<SnapshotRecord> next = node.scheduling.await(fetch.next());
     while (next.isPresent()) {
       requireNoFork(next.get());
       if (restorer.restore(next.get())) {
         return Optional.of(install(next.get()));
       }
-      next = scheduling.await(fetch.next());
+      next = node.scheduling.await(fetch.next());
     }
     Optional<SnapshotRecord> own =
         snapshots
@@ -82,7 +59,7 @@ public final class Joining {
     own.ifPresent(this::requireNoFork);
     own = own.filter(restorer::restore);
     if (own.isEmpty()) {
-      info.accept(
+      node.reports.info(
           "goes on from %s: no member has offered a snapshot"
               .formatted(isGenesis() ? "genesis" : "height " + last.height()));
     }
@@ -103,22 +80,18 @@ public final class Joining {
   }
 
   private BlockHeight install(SnapshotRecord record) {
-    Block block = record.block();
+    ConsensusStorage storage = node.components.storage();
     try {
       storage.keepSnapshot(record.encoded());
     } catch (IOException e) {
       // An application that keeps nothing would not get past the next start without it.
       throw new HotShotException("The storage cannot keep the snapshot: " + e.getMessage(), e);
     }
-    try {
-      WriteBatch first = record.beginning();
-      scheduling.await(
-          (isGenesis() ? storage.append(first, Durability.SYNCED) : storage.beginAnew(first))
-              .toCompletableFuture());
-    } catch (CompletionException e) {
-      throw new HotShotException("The storage cannot be written: " + e.getCause(), e);
-    }
-    info.accept("begins with the snapshot at height " + block.height());
-    return block.height();
+    WriteBatch first = record.beginning();
+    node.await(
+        isGenesis() ? storage.append(first, Durability.SYNCED) : storage.beginAnew(first),
+        "The storage cannot be written");
+    node.reports.info("begins with the snapshot at height " + record.block().height());
+    return record.block().height();
   }
 }
