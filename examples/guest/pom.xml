@@ -17,6 +17,7 @@
     </repository>
   </repositories>
 
+  <!-- snippet:bom -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -28,6 +29,7 @@
       </dependency>
     </dependencies>
   </dependencyManagement>
+  <!-- end:bom -->
 
   <dependencies>
     <dependency>

@@ -43,7 +43,6 @@ public final class HelloConsensus {
    */
   static List<HotShotNode> start(Consumer<String> decided) {
     List<HotShotNode> nodes = new ArrayList<>();
-    // snippet:network
     List<KeyPair> keys = IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
     Committee committee = Committee.ofEqualStake(Ed25519.publicKeys(keys));
     MemoryNetwork network = MemoryNetwork.create();
@@ -58,7 +57,6 @@ public final class HelloConsensus {
               .start()); // returns once recovered and listening
     }
     nodes.get(0).submit(Transaction.ofUtf8("hello, consensus"));
-    // end:network
     return nodes;
   }
 }
