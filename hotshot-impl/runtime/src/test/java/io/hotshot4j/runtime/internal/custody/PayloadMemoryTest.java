@@ -168,6 +168,7 @@ class PayloadMemoryTest {
     PayloadMemory memory = memory();
     Map<Hash, View> believed = new HashMap<>();
     long decided = 0;
+    long held = 0;
     for (int i = 0; i < 200; i++) {
       if (random.nextInt(20) == 0) {
         View view = new View(++decided);
@@ -185,8 +186,10 @@ class PayloadMemoryTest {
       believed
           .keySet()
           .forEach(each -> assertTrue(memory.find(each).isPresent(), () -> each + " is gone"));
+      held += believed.size();
     }
-    assertTrue(believed.size() > 5, "much is held");
+    // On average: a few decisions in a row leave little at any one step.
+    assertTrue(held / 200 > 5, "much is held");
   }
 
   private static Payload payload(Random random) {
