@@ -21,7 +21,6 @@ final class Connection {
   private final Reports reports;
 
   // Guarded by this.
-
   private long weight;
   private boolean connected;
   private Optional<String> problem = Optional.empty();

@@ -33,7 +33,6 @@ public final class CommitmentCheck implements PayloadCheck {
 
   /** A check that remembers nothing. */
   public static PayloadCheck of(Application application, Genesis genesis, Custody custody) {
-
     Hash empty = application.commit(Payload.EMPTY);
     return (header, encoded) ->
         new CommitmentCheck(application, genesis, empty, custody).matches(header, encoded);
