@@ -133,7 +133,8 @@ class SnapshotNetworkTest {
 
       start(network, 3, applicationForgets ? new Tally() : tally(3));
       assertEquals(Role.MEMBER, network.node(3).status().role());
-      Await.until("it has gone on", () -> network.node(3).status().appliedHeight().value() > left);
+      // Not just above where it left: its log may hold blocks that it had not applied yet.
+      Await.until("it has gone on", () -> network.node(3).status().appliedHeight().value() >= 100);
       assertTrue(tally(3).restoredAt > left, "it has a snapshot");
       driveTo(network, 3, HEIGHT + 5);
       awaitSameState(0, 3);
