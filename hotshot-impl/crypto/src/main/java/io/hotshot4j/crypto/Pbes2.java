@@ -5,6 +5,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.random.RandomGenerator;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.IvParameterSpec;
@@ -45,7 +46,10 @@ final class Pbes2 {
   private Pbes2() {}
 
   static byte[] encrypt(byte[] plain, char[] password) {
-    SecureRandom random = new SecureRandom();
+    return encrypt(plain, password, ITERATIONS, new SecureRandom());
+  }
+
+  static byte[] encrypt(byte[] plain, char[] password, int iterations, RandomGenerator random) {
     byte[] salt = new byte[SALT_BYTES];
     byte[] iv = new byte[BLOCK_BYTES];
     random.nextBytes(salt);
@@ -55,11 +59,11 @@ final class Pbes2 {
     PBES2Parameters parameters =
         new PBES2Parameters(
             new KeyDerivationFunc(
-                PKCSObjectIdentifiers.id_PBKDF2, new PBKDF2Params(salt, ITERATIONS, hmac)),
+                PKCSObjectIdentifiers.id_PBKDF2, new PBKDF2Params(salt, iterations, hmac)),
             new EncryptionScheme(NISTObjectIdentifiers.id_aes256_CBC, new DEROctetString(iv)));
     try {
       byte[] encrypted =
-          aes(Cipher.ENCRYPT_MODE, plain, iv, deriveKey(password, salt, ITERATIONS, KEY_BITS));
+          aes(Cipher.ENCRYPT_MODE, plain, iv, deriveKey(password, salt, iterations, KEY_BITS));
       return new EncryptedPrivateKeyInfo(
               new AlgorithmIdentifier(PKCSObjectIdentifiers.id_PBES2, parameters), encrypted)
           .getEncoded(ASN1Encoding.DER);
@@ -72,7 +76,13 @@ final class Pbes2 {
     Envelope envelope = parse(der);
     try {
       byte[] key = deriveKey(password, envelope.salt(), envelope.iterations(), envelope.keyBits());
-      return aes(Cipher.DECRYPT_MODE, envelope.encrypted(), envelope.iv(), key);
+      byte[] plain = aes(Cipher.DECRYPT_MODE, envelope.encrypted(), envelope.iv(), key);
+      // CBC has no check but its padding, which one wrong password in 256 passes.
+      if (!Pkcs8.isPrivateKey(plain)) {
+        Arrays.fill(plain, (byte) 0);
+        throw new GeneralSecurityException("what was decrypted is no private key");
+      }
+      return plain;
     } catch (GeneralSecurityException e) {
       throw new Pkcs8Exception("the password is wrong, or the file is damaged", e);
     }

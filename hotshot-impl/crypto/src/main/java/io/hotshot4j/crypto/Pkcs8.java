@@ -48,6 +48,16 @@ final class Pkcs8 {
     return pair;
   }
 
+  /** Whether it has the form of a private key, of whatever algorithm. */
+  static boolean isPrivateKey(byte[] der) {
+    try {
+      parse(der);
+      return true;
+    } catch (Pkcs8Exception e) {
+      return false;
+    }
+  }
+
   private static PrivateKeyInfo parse(byte[] der) throws Pkcs8Exception {
     try {
       // Of nothing at all the parser makes null.

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,20 @@ class KeyFilesTest {
     assertEquals(missing, failure(() -> KeyFiles.read(file(), Optional.of(new char[0]))));
     String wrong = failure(() -> KeyFiles.read(file(), Optional.of("other".toCharArray())));
     assertEquals(named("the password is wrong, or the file is damaged"), wrong);
+  }
+
+  /** One in 256 leaves what looks like padding, and the cipher does not object to those. */
+  @Test
+  void everyWrongPasswordIsCalledWrong() throws IOException {
+    byte[] der = Pbes2.encrypt(Pkcs8.encode(pair), PASSWORD.orElseThrow(), 1, new Random(1));
+    Files.write(file(), new Pem(Pem.ENCRYPTED, der).encoded());
+    for (int i = 0; i < 3000; i++) {
+      Optional<char[]> wrong = Optional.of(("guess " + i).toCharArray());
+      assertEquals(
+          named("the password is wrong, or the file is damaged"),
+          failure(() -> KeyFiles.read(file(), wrong)),
+          "guess " + i);
+    }
   }
 
   @Test
