@@ -196,6 +196,8 @@ final class ReplicaState {
   /** Remembers a block, and hands it to the log if its payload is held already. */
   Optional<Entry> insert(Block block, QuorumCertificate justify) {
     Optional<Entry> added = tree.insert(block, justify);
+    // Its certificate may have overtaken it, and in an idle network no child brings that again.
+    tree.certify(record.highQc());
     added.filter(Entry::payloadHeld).ifPresent(this::store);
     return added;
   }

@@ -1,0 +1,88 @@
+package io.hotshot4j.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.Collections2;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.BlockResponse;
+import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.verify.Verification;
+import io.hotshot4j.transport.PeerId;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What a replica decides does not depend on the order in which it hears of it. */
+class OvertakenBlocksTest {
+  private final Fixture fixture = new Fixture(1, 1, 1, 1);
+  private final Genesis genesis = fixture.genesis;
+  private final Block first = fixture.child(genesis.block().leaf(), 1);
+  private final Block second = fixture.child(first.leaf(), 2);
+
+  /** An idle network sends nothing after these for half a minute. */
+  @Test
+  void twoProposalsAndTheVotesDecideInAnyOrder() {
+    List<Message> all =
+        List.of(
+            proposal(first, genesis.quorumCertificate()),
+            proposal(second, qc(first)),
+            fixture.vote(1, 2, second.commitment()),
+            fixture.vote(2, 2, second.commitment()),
+            fixture.vote(3, 2, second.commitment()));
+    for (List<Message> order : Collections2.permutations(all)) {
+      assertEquals(first, decidedAfter(order), order::toString);
+    }
+  }
+
+  @Test
+  void aBlockThatIsFetchedForItsCertificateDecidesItsParent() {
+    assertEquals(
+        first,
+        decidedAfter(
+            List.of(
+                proposal(first, genesis.quorumCertificate()),
+                new Certificates(qc(second), Optional.empty()),
+                new BlockResponse(second, qc(first), Bytes.EMPTY))));
+  }
+
+  @Test
+  void theCertificateOfAnotherBlockOfTheViewDecidesNothing() {
+    Message other =
+        new Certificates(fixture.qc(Fixture.hash("another"), 2, 1, 2, 3), Optional.empty());
+    List<Message> all =
+        List.of(proposal(first, genesis.quorumCertificate()), proposal(second, qc(first)), other);
+    for (List<Message> order : Collections2.permutations(all)) {
+      assertEquals(genesis.block(), decidedAfter(order), order::toString);
+    }
+  }
+
+  private Block decidedAfter(List<Message> messages) {
+    Replica replica = fixture.replica(genesis.committee().member(0).key(), Fixture.fastTiming());
+    replica.step(0, new Input.Started());
+    PeerId from = genesis.committee().member(1).key().toPeerId();
+    for (Message message : messages) {
+      var passed = (Verification.Passed) fixture.verifier().check(from, message);
+      replica.step(0, new Input.Received(passed.message()));
+    }
+    return replica.status().decided();
+  }
+
+  private QuorumCertificate qc(Block block) {
+    return fixture.qc(block.commitment(), block.view().value(), 1, 2, 3);
+  }
+
+  private Proposal proposal(Block block, QuorumCertificate justify) {
+    View view = block.view();
+    Statement said = Statement.proposal(genesis.domain(), Epoch.FIRST, view, block.commitment());
+    return new Proposal(
+        view, block, justify, Optional.empty(), fixture.sign((int) view.value(), said));
+  }
+}
