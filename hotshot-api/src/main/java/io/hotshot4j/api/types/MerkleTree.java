@@ -5,6 +5,9 @@ import java.util.List;
 
 /** Merkle tree hash of RFC 6962 (section 2.1) over leaf hashes. */
 public final class MerkleTree {
+  /** Where a level begins in its array: the first pair needs a byte in front of it. */
+  private static final int START = 1;
+
   private MerkleTree() {}
 
   /** Root over leaf hashes in order; of none, the hash of the empty string. */
@@ -12,29 +15,33 @@ public final class MerkleTree {
     if (leaves.isEmpty()) {
       return Sha256.hash(Bytes.EMPTY);
     }
-    byte[] level = new byte[leaves.size() * Hash.LENGTH];
+    byte[] level = new byte[at(leaves.size())];
     for (int i = 0; i < leaves.size(); i++) {
-      leaves.get(i).write(level, i * Hash.LENGTH);
+      leaves.get(i).write(level, at(i));
     }
     // Pairing neighbours level by level and carrying an odd last node up unchanged gives the same
     // root as the recursive definition, in place.
     for (int count = leaves.size(); count > 1; count = (count + 1) / 2) {
       foldLevel(level, count);
     }
-    return Hash.read(level, 0);
+    return Hash.read(level, START);
   }
 
   private static void foldLevel(byte[] level, int count) {
     MessageDigest digest = Sha256.digest();
     for (int i = 0; i + 1 < count; i += 2) {
 
-      digest.update((byte) 1);
-      digest.update(level, i * Hash.LENGTH, 2 * Hash.LENGTH);
-      Sha256.finishInto(digest, level, i / 2 * Hash.LENGTH);
+      // The prefix overwrites the end of the pair before, which is hashed: the digest gets one run.
+      level[at(i) - 1] = 1;
+      digest.update(level, at(i) - 1, 1 + 2 * Hash.LENGTH);
+      Sha256.finishInto(digest, level, at(i / 2));
     }
     if (count % 2 == 1) {
-      System.arraycopy(
-          level, (count - 1) * Hash.LENGTH, level, count / 2 * Hash.LENGTH, Hash.LENGTH);
+      System.arraycopy(level, at(count - 1), level, at(count / 2), Hash.LENGTH);
     }
+  }
+
+  private static int at(int node) {
+    return START + node * Hash.LENGTH;
   }
 }

@@ -85,7 +85,7 @@ public class PoolBenchmark {
     }
     Payload payload = Payload.of(taken);
     pool.onAccepted(block, payload);
-    pool.onDecided(block.view(), List.of(payload));
+    pool.onDecided(block.view(), payload);
     parent = block;
     return pool.size();
   }

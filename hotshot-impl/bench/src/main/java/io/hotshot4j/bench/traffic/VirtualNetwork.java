@@ -56,6 +56,11 @@ public final class VirtualNetwork {
 
   /** Where a measurement looks into a node. */
   public interface Probe {
+    /** The network, made of the usual one. */
+    default Genesis genesis(Genesis usual) {
+      return usual;
+    }
+
     /** The node's storage. */
     default ConsensusStorage storage(int node, Universe universe) {
       return MemoryStorage.create(STORAGE_BYTES);
@@ -84,7 +89,7 @@ public final class VirtualNetwork {
     universe.faults.heal();
     heights = new long[size];
     List<KeyPair> keys = IntStream.range(0, size).mapToObj(Ed25519::insecureKeyPair).toList();
-    genesis = Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)));
+    genesis = probe.genesis(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))));
     OnceVerified crypto = new OnceVerified();
     WireCodec codec = new WireCodec(WireLimits.of(genesis, crypto));
     traffic = new Traffic(codec);

@@ -3,6 +3,8 @@ package io.hotshot4j.bench.traffic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.bench.Allocation;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
@@ -33,6 +35,12 @@ class ReplicaThreadGuardTest {
   private static final class Meter implements VirtualNetwork.Probe {
     private long bytes;
     private long handOvers;
+    private Bytes applicationGenesis = Bytes.EMPTY;
+
+    @Override
+    public Genesis genesis(Genesis usual) {
+      return usual.withApplication(applicationGenesis);
+    }
 
     @Override
     public Scheduling scheduling(int node, Scheduling scheduling) {
@@ -104,9 +112,8 @@ class ReplicaThreadGuardTest {
   }
 
   /** Bytes per view and node. */
-  private static long allocated(int transactions) {
-    Meter meter = new Meter();
-    VirtualNetwork network = new VirtualNetwork(NODES, transactions, TRANSACTION_BYTES, meter);
+  private static long allocated(Meter meter, int transactions, int transactionBytes) {
+    VirtualNetwork network = new VirtualNetwork(NODES, transactions, transactionBytes, meter);
     network.runToHeight(WARM_UP);
     long before = meter.bytes;
     network.runToHeight(WARM_UP + VIEWS);
@@ -115,8 +122,8 @@ class ReplicaThreadGuardTest {
 
   @Test
   void aTransactionCostsTheReplicaThreadAViewOfItsFrameAndAHash() {
-    long few = allocated(FEW);
-    long many = allocated(MANY);
+    long few = allocated(new Meter(), FEW, TRANSACTION_BYTES);
+    long many = allocated(new Meter(), MANY, TRANSACTION_BYTES);
     long perTransaction = (many - few) / (MANY - FEW);
     long perView = few - FEW * perTransaction;
     assertTrue(
@@ -134,6 +141,15 @@ class ReplicaThreadGuardTest {
     network.runToHeight(NODES);
     long before = meter.handOvers;
     network.runToHeight(3 * NODES);
-    assertEquals(45, (meter.handOvers - before) / (2.0 * NODES), "of all four nodes in a view");
+    assertEquals(41, (meter.handOvers - before) / (2.0 * NODES), "of all four nodes in a view");
+  }
+
+  /** Its hash is in all that is signed, and computing that encodes every member. */
+  @Test
+  void theGenesisIsNotEncodedInAView() {
+    Meter meter = new Meter();
+    meter.applicationGenesis = Bytes.wrap(new byte[Genesis.MAX_APPLICATION_BYTES]);
+    long perView = allocated(meter, 1, TRANSACTION_BYTES);
+    assertTrue(perView < Genesis.MAX_APPLICATION_BYTES / 10, perView + " bytes per view");
   }
 }

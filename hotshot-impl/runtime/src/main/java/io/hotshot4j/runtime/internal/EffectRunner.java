@@ -150,6 +150,9 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
   @Override
   public void onStoreBlock(Effect.StoreBlock effect) {
     decisions.store(effect);
+    if (effect.block().header().transactionCount() == 0) {
+      forwarder.onEmptyBlock(effect.block().view());
+    }
   }
 
   @Override

@@ -72,6 +72,11 @@ final class Forwarder {
     pool.onViewFailed(new View(next.value() - 1)); // Those between are known to nobody here.
   }
 
+  /** A block without transactions is known. On the replica thread. */
+  void onEmptyBlock(View view) {
+    pool.onEmptyBlock(view);
+  }
+
   /** Whether the replica thread has to look at the pool. Any thread. */
   boolean isDue() {
     return (pool.hasForwards() && !gathering) || enough() != announced;
@@ -84,8 +89,8 @@ final class Forwarder {
 
   /** Does what is due. On the replica thread, outside of a step. */
   void flush(Consumer<Input> replica, Timers timers) {
-    int now = enough();
-    if (now != announced) {
+    // Looked at again after each change: who submits meanwhile compares with the old number.
+    for (int now = enough(); now != announced; now = enough()) {
       announced = now;
       replica.accept(new Input.PoolChanged(now));
     }

@@ -135,7 +135,7 @@ class ForwarderTest {
     turn();
     submit(2);
     submit(3);
-    pool.onDecided(new View(1), List.of(Payload.of(List.of(tx(2)))));
+    pool.onDecided(new View(1), Payload.of(List.of(tx(2))));
     now += Forwarder.GATHER_NANOS;
     turn();
     assertEquals(List.of(forward(NEXT, 1), forward(NEXT, 3)), sent);
@@ -164,5 +164,45 @@ class ForwarderTest {
         List.of(new Input.PoolChanged(1), new Input.PoolChanged(2), new Input.PoolChanged(3)),
         told);
     assertEquals(List.of(), sent);
+  }
+
+  @Test
+  void whatMissedAnEmptyBlockGoesToTheNextProposerAtOnce() {
+    forwarder.onNextProposer(new View(1), NEXT);
+    submit(1);
+    turn();
+    forwarder.onEmptyBlock(new View(1));
+    forwarder.onNextProposer(new View(2), OTHER);
+    turn();
+    assertEquals(List.of(forward(NEXT, 1), forward(OTHER, 1)), sent);
+  }
+
+  @Test
+  void soItDoesOnceIfTheBlockComesAfterItsCertificate() {
+    forwarder.onNextProposer(new View(1), NEXT);
+    submit(1);
+    turn();
+    forwarder.onNextProposer(new View(2), OTHER);
+    submit(2);
+    turn();
+    forwarder.onEmptyBlock(new View(1));
+    forwarder.onEmptyBlock(new View(1));
+    now += Forwarder.GATHER_NANOS;
+    turn();
+    assertEquals(List.of(forward(NEXT, 1), forward(OTHER, 2), forward(OTHER, 1)), sent);
+  }
+
+  /** Whoever submits just then may find nothing due, and wake nobody. */
+  @Test
+  void whatComesWhileTheReplicaIsToldIsToldAsWell() {
+    forwarder.onNextProposer(new View(1), SELF);
+    submit(1);
+    forwarder.flush(
+        input -> {
+          told.add(input);
+          pool.submit(tx(2));
+        },
+        timers);
+    assertEquals(List.of(new Input.PoolChanged(1), new Input.PoolChanged(2)), told);
   }
 }

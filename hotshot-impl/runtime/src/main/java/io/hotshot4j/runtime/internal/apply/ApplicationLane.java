@@ -224,10 +224,13 @@ public final class ApplicationLane {
 
   // ---------------------------------------------------------------- decide
 
-  /** Blocks became final; on the lane they take effect in the order of the calls. Any thread. */
+  /**
+   * Blocks became final. They take effect in the order of the calls, at the latest when the cursor
+   * hears that they are durable. Any thread.
+   */
   public void decided(List<FinalBlock> blocks) {
     time.decided(blocks.get(blocks.size() - 1).block().view());
-    lane.execute(
+    lane.executeWithNext(
         () -> {
           for (FinalBlock each : blocks) {
             states.decided(each.block());
@@ -245,7 +248,7 @@ public final class ApplicationLane {
   }
 
   private void settle(Block block, Payload counted) {
-    pool.onDecided(block.view(), List.of(counted));
+    pool.onDecided(block.view(), counted);
     context.receipts().onDecided(block.height(), counted);
   }
 

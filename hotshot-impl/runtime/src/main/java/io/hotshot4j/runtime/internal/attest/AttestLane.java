@@ -144,7 +144,8 @@ public final class AttestLane {
   }
 
   private CompletionStage<Void> append(SafetyRecord record) {
-    StoredSafety stored = new StoredSafety(genesis.hash(), signer.publicKey(), Optional.of(record));
+    StoredSafety stored =
+        new StoredSafety(domain.genesis(), signer.publicKey(), Optional.of(record));
     return storage.append(WriteBatch.ofSafetyRecord(stored.encoded()), Durability.SYNCED);
   }
 

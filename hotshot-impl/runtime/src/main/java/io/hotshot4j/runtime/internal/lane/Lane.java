@@ -5,6 +5,11 @@ public interface Lane {
   /** Adds a task; after {@link #close} it is forgotten. Any thread. */
   void execute(Runnable task);
 
+  /** The same for a task that may wait until the next one is added: no thread is woken for it. */
+  default void executeWithNext(Runnable task) {
+    execute(task);
+  }
+
   /** Tasks that wait. */
   int size();
 

@@ -18,10 +18,17 @@ final class QueueLane implements Lane {
 
   @Override
   public void execute(Runnable task) {
+    executeWithNext(task);
+    if (!closed) {
+      loop.wake();
+    }
+  }
+
+  @Override
+  public void executeWithNext(Runnable task) {
     if (!closed) {
       size.incrementAndGet();
       tasks.add(task);
-      loop.wake();
     }
   }
 

@@ -33,6 +33,9 @@ final class ForwardQueue {
   /** What was given for this view or one before is not trusted to be in a block. */
   private long lastFailed;
 
+  /** Neither is what was given for this one, whose block is empty. */
+  private long lastEmpty;
+
   private volatile boolean isWaiting;
 
   /**
@@ -91,12 +94,34 @@ final class ForwardQueue {
   boolean isOnItsWay(Pending pending, View next) {
     int views = pending.forwarded ? viewsOnTheWay : 1;
     // A view that failed may take the blocks before with it.
-    return pending.givenFor > lastFailed && pending.givenFor >= next.value() - views;
+    return pending.givenFor > lastFailed
+        && pending.givenFor != lastEmpty
+        && pending.givenFor >= next.value() - views;
   }
 
   /** What its proposer was given came to nothing. */
   void onViewFailed(View failed) {
     lastFailed = Math.max(lastFailed, failed.value());
+  }
+
+  /**
+   * What its proposer was given came too late. No leader hurries after an empty block, so it goes
+   * on at once. Not where proposers are counted: each of them needs its time, or a transaction
+   * could be late for all.
+   */
+  void onEmptyBlock(View empty) {
+    if (proposers != null || empty.value() <= Math.max(lastEmpty, lastFailed)) {
+      return;
+    }
+    lastEmpty = empty.value();
+    if (!forwarding || !view.follows(empty)) {
+      return;
+    }
+    for (Pending each = order.first(); each != null && budget > 0; each = each.after) {
+      if (each.givenFor == lastEmpty && each.inBlocks == 0) {
+        add(each);
+      }
+    }
   }
 
   /** The view lasts: what still waits goes to the same proposer again, should it have been lost. */

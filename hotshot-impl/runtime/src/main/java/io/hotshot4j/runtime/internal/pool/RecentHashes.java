@@ -10,33 +10,34 @@ import java.util.concurrent.ThreadLocalRandom;
  * Hashes of transactions decided lately; the oldest are forgotten. Not thread-safe.
  *
  * <p>There are hundreds of thousands, for ever being replaced, so they are no objects: each is a
- * slot of a ring, found through an open-addressed table. The memory is larger than what a processor
- * keeps at hand, so an entry of the table tells by itself, but for one in four billion, whether it
- * is the one looked for. Sixteen bytes stand for a hash, which nobody can make two transactions
- * agree in.
+ * slot of a ring. Sixteen bytes stand for a hash, which nobody can make two transactions agree in.
+ *
+ * <p>Slots are found through two open-addressed tables, of this lap of the ring and of the one
+ * before. Nothing is removed from them: the ring says whether an entry still holds.
  */
 final class RecentHashes {
   private static final int FIRST_CAPACITY = 1024;
-  private static final long FREE = -1;
+  private static final int FREE = 0;
 
   private final int capacity;
 
-  /**
-   * Nobody outside knows it, so nobody can choose transactions that crowd one part of the table.
-   */
+  /** Nobody outside knows it, so nobody can choose transactions that crowd one part of a table. */
   private final long multiplier = ThreadLocalRandom.current().nextLong() | 1;
 
   /** Two longs for each slot. */
   private long[] ring;
 
-  /** Mixed bits of the hash in the upper half, the slot in the lower; at most half full. */
-  private long[] table;
+  /**
+   * Less than half full. An entry is a slot plus one, and above that bits of the hash, which spare
+   * most looks at the ring.
+   */
+  private int[] thisLap;
 
-  private int size;
+  private int[] lapBefore = emptyTable(0);
   private int next;
 
   /** Means nothing. Without a place for their result, the compiler drops loads made ahead. */
-  long prefetched;
+  int prefetched;
 
   RecentHashes(int capacity) {
     this(capacity, Math.min(capacity, FIRST_CAPACITY));
@@ -52,50 +53,66 @@ final class RecentHashes {
   private RecentHashes(int capacity, int slots) {
     this.capacity = capacity;
     this.ring = new long[2 * slots];
-    this.table = emptyTable(slots);
+    this.thisLap = emptyTable(slots);
   }
 
   int capacity() {
     return capacity;
   }
 
-  /** Touches their places and those of the oldest first: the processor waits for many at once. */
+  /**
+   * Reads the hashes, then touches their places, then adds them: the processor waits for many loads
+   * at once.
+   */
   void addAll(List<Transaction> all) {
-    long any = 0;
+    long[] prefixes = new long[2 * all.size()];
     for (int i = 0; i < all.size(); i++) {
-      any ^= table[home(mixed(all.get(i).hash().prefix()))];
+      Hash hash = all.get(i).hash();
+      prefixes[2 * i] = hash.prefix();
+      prefixes[2 * i + 1] = hash.secondPrefix();
     }
-    for (int slot = next; slot < Math.min(size, next + all.size()); slot++) {
-      any ^= table[home(mixed(ring[2 * slot]))];
+    int any = 0;
+    for (int i = 0; i < prefixes.length; i += 2) {
+      any ^= thisLap[home(thisLap, prefixes[i])] ^ lapBefore[home(lapBefore, prefixes[i])];
     }
     prefetched = any;
-    all.forEach(each -> add(each.hash()));
+    for (int i = 0; i < prefixes.length; i += 2) {
+      add(prefixes[i], prefixes[i + 1]);
+    }
   }
 
   void add(Hash hash) {
-    if (contains(hash)) {
+    add(hash.prefix(), hash.secondPrefix());
+  }
+
+  private void add(long first, long second) {
+    if (contains(first, second)) {
       return;
     }
-    if (size == ring.length / 2) {
-      if (size < capacity) {
-        grow();
-      } else {
-        forgetOldest();
-      }
+    if (next == capacity) {
+      beginLap();
+    } else if (next == ring.length / 2) {
+      grow();
     }
-    ring[2 * next] = hash.prefix();
-    ring[2 * next + 1] = hash.secondPrefix();
-    insert(next);
-    size++;
-    next = next + 1 == ring.length / 2 ? 0 : next + 1;
+    ring[2 * next] = first;
+    ring[2 * next + 1] = second;
+    insert(next++);
   }
 
   boolean contains(Hash hash) {
-    int mixed = mixed(hash.prefix());
-    for (int at = home(mixed); table[at] != FREE; at = after(at)) {
-      if (mixedOf(table[at]) == mixed) {
-        int slot = (int) table[at];
-        if (ring[2 * slot] == hash.prefix() && ring[2 * slot + 1] == hash.secondPrefix()) {
+    return contains(hash.prefix(), hash.secondPrefix());
+  }
+
+  private boolean contains(long first, long second) {
+    return isIn(thisLap, first, second) || isIn(lapBefore, first, second);
+  }
+
+  private boolean isIn(int[] table, long first, long second) {
+    int mask = table.length - 1;
+    for (int at = home(table, first); table[at] != FREE; at = at + 1 & mask) {
+      if (((table[at] ^ (int) second) & ~mask) == 0) {
+        int slot = (table[at] & mask) - 1;
+        if (ring[2 * slot] == first && ring[2 * slot + 1] == second) {
           return true;
         }
       }
@@ -103,65 +120,38 @@ final class RecentHashes {
     return false;
   }
 
-  /** Only while nothing has been forgotten, so that slots are in order from 0. */
+  private void insert(int slot) {
+    int mask = thisLap.length - 1;
+    int at = home(thisLap, ring[2 * slot]);
+    while (thisLap[at] != FREE) {
+      at = at + 1 & mask;
+    }
+    thisLap[at] = ((int) ring[2 * slot + 1] & ~mask) | (slot + 1);
+  }
+
+  /** Only in the first lap. */
   private void grow() {
-    int slots = (int) Math.min(capacity, 2L * size);
+    int slots = (int) Math.min(capacity, 2L * next);
     ring = Arrays.copyOf(ring, 2 * slots);
-    table = emptyTable(slots);
-    for (int slot = 0; slot < size; slot++) {
+    thisLap = emptyTable(slots);
+    for (int slot = 0; slot < next; slot++) {
       insert(slot);
     }
-    next = size;
   }
 
-  private void insert(int slot) {
-    int mixed = mixed(ring[2 * slot]);
-    int at = home(mixed);
-    while (table[at] != FREE) {
-      at = after(at);
-    }
-    table[at] = (long) mixed << 32 | slot;
+  private void beginLap() {
+    int[] spare = lapBefore.length == thisLap.length ? lapBefore : emptyTable(capacity);
+    Arrays.fill(spare, FREE);
+    lapBefore = thisLap;
+    thisLap = spare;
+    next = 0;
   }
 
-  /** The ring is full, so the next slot to be used holds the oldest. */
-  private void forgetOldest() {
-    int at = home(mixed(ring[2 * next]));
-    while ((int) table[at] != next) {
-      at = after(at);
-    }
-    // Whatever lies behind the gap and would have gone there moves up, or it could not be found.
-    int gap = at;
-    table[gap] = FREE;
-    for (int i = after(gap); table[i] != FREE; i = after(i)) {
-      int home = home(mixedOf(table[i]));
-      if ((i - home & table.length - 1) >= (i - gap & table.length - 1)) {
-        table[gap] = table[i];
-        table[i] = FREE;
-        gap = i;
-      }
-    }
-    size--;
+  private int home(int[] table, long first) {
+    return (int) (first * multiplier >>> Long.numberOfLeadingZeros(table.length - 1L));
   }
 
-  private int mixed(long prefix) {
-    return (int) (prefix * multiplier >>> 32);
-  }
-
-  private static int mixedOf(long entry) {
-    return (int) (entry >>> 32);
-  }
-
-  private int home(int mixed) {
-    return mixed >>> Integer.numberOfLeadingZeros(table.length) + 1;
-  }
-
-  private int after(int at) {
-    return at + 1 & table.length - 1;
-  }
-
-  private static long[] emptyTable(int slots) {
-    long[] made = new long[Integer.highestOneBit(Math.max(1, slots)) * 4];
-    Arrays.fill(made, FREE);
-    return made;
+  private static int[] emptyTable(int slots) {
+    return new int[Integer.highestOneBit(Math.max(1, slots)) * 4];
   }
 }

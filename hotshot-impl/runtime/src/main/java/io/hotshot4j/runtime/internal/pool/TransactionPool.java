@@ -149,13 +149,13 @@ public final class TransactionPool {
   }
 
   private synchronized SubmitResult submit(Transaction transaction, Hash hash, long sender) {
-    Pending known = pending.get(hash);
-    if (known != null && known.quota == own || recent.contains(hash)) {
+    if (isOwnOrDecided(hash)) {
       return SubmitResult.DUPLICATE;
     }
     if (!own.hasRoomFor(sender, transaction.bytes().length())) {
       return SubmitResult.POOL_FULL;
     }
+    Pending known = pending.get(hash);
     if (known != null) {
       known.quota.remove(known);
       known.quota = own;
@@ -377,20 +377,16 @@ public final class TransactionPool {
   }
 
   /** Blocks up to this view are decided or abandoned; these transactions are final. */
-  public synchronized void onDecided(View view, List<Payload> decided) {
+  public synchronized void onDecided(View view, Payload decided) {
     List<UndecidedChain.Node> over = undecided.removeUpTo(view);
-    for (Payload payload : decided) {
-      if (offeredInVain > 0
-          && !payload
-              .transactions()
-              .isEmpty()) { // On another state a transaction may be valid that was not before.
-        passedOver.values().forEach(this::forgive);
-      }
-      recent.addAll(payload.transactions());
-      for (Pending known : pooled(payload.transactions(), over)) {
-        if (!known.removed) {
-          remove(known);
-        }
+    if (offeredInVain > 0 && !decided.transactions().isEmpty()) {
+      // On another state a transaction may be valid that was not before.
+      passedOver.values().forEach(this::forgive);
+    }
+    recent.addAll(decided.transactions());
+    for (Pending known : pooled(decided.transactions(), over)) {
+      if (!known.removed) {
+        remove(known);
       }
     }
     over.forEach(this::release);
@@ -469,6 +465,11 @@ public final class TransactionPool {
   /** From now on new submissions go to another proposer, or to none. */
   public synchronized void onNextProposer(View view, boolean forward) {
     forwards.onNextProposer(view, forward).forEach(this::remove);
+  }
+
+  /** The block of a view has no transactions. */
+  public synchronized void onEmptyBlock(View view) {
+    forwards.onEmptyBlock(view);
   }
 
   /** What was forwarded and still waits is to be forwarded again. */

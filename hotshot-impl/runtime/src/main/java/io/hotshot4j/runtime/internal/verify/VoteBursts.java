@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Vote;
@@ -27,7 +28,8 @@ import java.util.stream.Stream;
 final class VoteBursts implements Verifier {
   private static final int MOST = 8;
 
-  private final Genesis genesis;
+  private final Committee committee;
+  private final SigningDomain domain;
   private final WireCodec codec;
   private final Verifier signatures;
   private final IntFunction<List<Bytes>> behind;
@@ -37,7 +39,8 @@ final class VoteBursts implements Verifier {
 
   VoteBursts(
       Genesis genesis, WireCodec codec, Verifier signatures, IntFunction<List<Bytes>> behind) {
-    this.genesis = genesis;
+    this.committee = genesis.committee();
+    this.domain = genesis.domain();
     this.codec = codec;
     this.signatures = signatures;
     this.behind = behind;
@@ -47,20 +50,23 @@ final class VoteBursts implements Verifier {
   void before(Vote first) {
     seen = first.view().equals(view) ? seen + 1 : 1;
     view = first.view();
+    Optional<Claim> own = claim(first);
+    if (own.isEmpty() || answers.containsKey(own.get())) {
+      return;
+    }
+    answers.clear();
     // Votes beyond a quorum are never verified. With unequal stakes this is a guess.
-    List<Bytes> frames =
-        behind.apply(Math.min(MOST - 1, genesis.committee().size() * 2 / 3 - seen));
-    if (frames.isEmpty() || claim(first).map(answers::containsKey).orElse(true)) {
+    List<Bytes> frames = behind.apply(Math.min(MOST - 1, committee.size() * 2 / 3 - seen));
+    if (frames.isEmpty()) {
       return;
     }
     List<Claim> claims =
-        Stream.concat(Stream.of(claim(first)), frames.stream().map(this::claim))
+        Stream.concat(Stream.of(own), frames.stream().map(this::claim))
             .takeWhile(Optional::isPresent)
             .map(Optional::get)
             .distinct()
             .toList();
     BitSet valid = signatures.verifyAll(claims);
-    answers.clear();
     for (int i = 0; i < claims.size(); i++) {
       answers.put(claims.get(i), valid.get(i));
     }
@@ -75,12 +81,11 @@ final class VoteBursts implements Verifier {
   }
 
   private Optional<Claim> claim(Vote vote) {
-    Committee committee = genesis.committee();
     if (!vote.view().equals(view) || vote.signer() < 0 || vote.signer() >= committee.size()) {
       return Optional.empty();
     }
     PublicKey key = committee.member(vote.signer()).key();
-    return Optional.of(new Claim(key, vote.statement(genesis.domain()), vote.signature()));
+    return Optional.of(new Claim(key, vote.statement(domain), vote.signature()));
   }
 
   @Override

@@ -64,7 +64,7 @@ class ObjectionsTest {
   /** Most likely it is of no use because it has been decided: its client may stop asking. */
   @Test
   void whatIsDecidedIsADuplicateWhateverTheApplicationSays() {
-    pool.onDecided(new View(1), List.of(Payload.of(List.of(BAD))));
+    pool.onDecided(new View(1), Payload.of(List.of(BAD)));
     assertEquals(SubmitResult.DUPLICATE, pool.submit(BAD));
   }
 
@@ -106,7 +106,7 @@ class ObjectionsTest {
     assertEquals(List.of(), pool.passedOver());
     pool.onBuilt(offered, Payload.of(List.of(BETTER)));
     assertEquals(List.of(GOOD, BEST), pool.passedOver());
-    pool.onDecided(new View(1), List.of(Payload.of(List.of(GOOD))));
+    pool.onDecided(new View(1), Payload.of(List.of(GOOD)));
     assertEquals(List.of(BEST), pool.passedOver());
     pool.onObjection(BEST);
     assertFalse(pool.hasPassedOver());

@@ -170,7 +170,7 @@ class TransactionPoolTest {
   void roomComesBackWithWhatIsDecided() {
     TransactionPool pool = shared(new PoolLimits(100, 1_000_000, 1_000));
     assertEquals(75, flood(pool, "a"));
-    pool.onDecided(VIEW, List.of(Payload.of(pool.select(VIEW, ROOT, 100, 100_000))));
+    pool.onDecided(VIEW, Payload.of(pool.select(VIEW, ROOT, 100, 100_000)));
     assertEquals(0, pool.size());
     assertEquals(75, flood(pool, "a"));
   }
@@ -227,7 +227,7 @@ class TransactionPoolTest {
     assertEquals(1, pool.proposable());
     pool.onViewFailed(new View(1));
     assertEquals(2, pool.proposable(), "somebody took it, and it has to go again");
-    pool.onDecided(new View(2), List.of(Payload.of(List.of(tx(2), tx(3)))));
+    pool.onDecided(new View(2), Payload.of(List.of(tx(2), tx(3))));
     assertEquals(1, pool.proposable());
   }
 
@@ -256,7 +256,7 @@ class TransactionPoolTest {
     assertEquals(4, pool.proposable());
     Payload decided = Payload.of(List.of(tx(1), tx(2)));
     pool.onAccepted(block(new View(2), GENESIS.block(), decided), decided);
-    pool.onDecided(new View(2), List.of(decided));
+    pool.onDecided(new View(2), decided);
     assertEquals(List.of(tx(0), tx(3)), pool.select(VIEW, ROOT, 10, 100_000));
     assertEquals(2, pool.proposable());
   }
@@ -264,7 +264,7 @@ class TransactionPoolTest {
   @Test
   void whatWasDecidedLatelyIsADuplicate() {
     Payload decided = Payload.of(List.of(tx(1)));
-    pool.onDecided(new View(1), List.of(decided));
+    pool.onDecided(new View(1), decided);
     assertEquals(SubmitResult.DUPLICATE, pool.submit(tx(1)));
     pool.addForwarded(PEER, List.of(tx(1)));
     assertEquals(0, pool.size());
