@@ -1,15 +1,20 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.NamespacedTransaction;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 
-/** Collects a payload and refuses the first byte beyond the limit. */
+/**
+ * Collects a payload, behind room for its namespace, and refuses the first byte beyond the limit.
+ */
 final class BoundedBytes extends ByteArrayOutputStream {
   private final int limit;
 
   BoundedBytes(int limit) {
     this.limit = limit;
+    count = NamespacedTransaction.PREFIX_LENGTH;
   }
 
   @Override
@@ -24,12 +29,14 @@ final class BoundedBytes extends ByteArrayOutputStream {
     super.write(bytes, offset, length);
   }
 
-  Bytes toBytes() {
-    return Bytes.wrap(buf, 0, count);
+  /** Copies only if the buffer has room left: a pool counts the length of what it keeps. */
+  Transaction toTransaction(long namespace) {
+    ByteBuffer.wrap(buf).putLong(namespace);
+    return Transaction.of(Bytes.wrap(count == buf.length ? buf : toByteArray()));
   }
 
   private void check(int more) {
-    if (more > limit - count) {
+    if (more > limit - (count - NamespacedTransaction.PREFIX_LENGTH)) {
       throw tooLarge(limit);
     }
   }

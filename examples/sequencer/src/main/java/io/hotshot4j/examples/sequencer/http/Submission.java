@@ -136,15 +136,20 @@ final class Submission {
       throw unsupported("a Content-Type of " + ApiError.echo(type));
     }
     long limit = binary ? MAX_TRANSACTION : jsonLimit;
-    if (context.req().getContentLengthLong() > limit) {
+    long claimed = context.req().getContentLengthLong();
+    if (claimed > limit) {
       throw BoundedBody.tooLarge(limit);
     }
     InputStream body = new BoundedBody(context.req().getInputStream(), limit);
-    return binary ? binary(body) : form.read(body, MAX_PAYLOAD).toTransaction();
+    return binary ? binary(body, claimed) : form.read(body, MAX_PAYLOAD);
   }
 
-  private static Transaction binary(InputStream body) throws IOException {
-    byte[] bytes = body.readAllBytes();
+  /**
+   * With its length known, a short body is read into its place. Memory for a long one follows what
+   * has come.
+   */
+  private static Transaction binary(InputStream body, long claimed) throws IOException {
+    byte[] bytes = claimed < 0 ? body.readAllBytes() : body.readNBytes((int) claimed);
     if (bytes.length < NamespacedTransaction.PREFIX_LENGTH) {
       throw ApiError.badRequest(
           "malformed_transaction",

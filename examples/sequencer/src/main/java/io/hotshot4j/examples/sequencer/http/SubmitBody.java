@@ -11,9 +11,8 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
-import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.sequencer.text.UserText;
-import io.hotshot4j.light.NamespacedTransaction;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
@@ -57,9 +56,9 @@ final class SubmitBody {
   }
 
   /** Reads one JSON document; every fault of it is an {@link ApiError}. */
-  NamespacedTransaction read(InputStream body, int maxPayloadBytes) throws IOException {
+  Transaction read(InputStream body, int maxPayloadBytes) throws IOException {
     try (JsonParser parser = JSON.createParser(new StrictText(UserText.reader(body)))) {
-      NamespacedTransaction transaction = document(parser, maxPayloadBytes);
+      Transaction transaction = document(parser, maxPayloadBytes);
       if (parser.nextToken() != null) {
         throw malformed("there is more after the object");
       }
@@ -88,13 +87,12 @@ final class SubmitBody {
         : "line " + place.getLineNr() + ", column " + place.getColumnNr();
   }
 
-  private NamespacedTransaction document(JsonParser parser, int maxPayloadBytes)
-      throws IOException {
+  private Transaction document(JsonParser parser, int maxPayloadBytes) throws IOException {
     if (parser.nextToken() != JsonToken.START_OBJECT) {
       throw malformed("an object " + shape() + " is expected");
     }
     @Nullable Long namespace = null;
-    @Nullable Bytes payload = null;
+    @Nullable BoundedBytes payload = null;
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       String field = parser.currentName();
       JsonToken value = parser.nextToken();
@@ -118,7 +116,7 @@ final class SubmitBody {
               + "' is missing, expected "
               + shape());
     }
-    return new NamespacedTransaction(namespace, payload);
+    return payload.toTransaction(namespace);
   }
 
   private static long namespace(JsonParser parser, String field, JsonToken value)
@@ -133,7 +131,7 @@ final class SubmitBody {
         "invalid_field", "'" + field + "' must be an integer from 0 to " + MAX_NAMESPACE);
   }
 
-  private Bytes payload(JsonParser parser, JsonToken value, int limit) throws IOException {
+  private BoundedBytes payload(JsonParser parser, JsonToken value, int limit) throws IOException {
     BoundedBytes bytes = new BoundedBytes(limit);
     if (value == JsonToken.VALUE_STRING) {
       try {
@@ -143,7 +141,7 @@ final class SubmitBody {
       } catch (JacksonException | IllegalArgumentException e) {
         throw invalidPayload();
       }
-      return bytes.toBytes();
+      return bytes;
     }
     if (legacy && value == JsonToken.START_ARRAY) {
       while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -156,7 +154,7 @@ final class SubmitBody {
         }
         bytes.write(number.intValue());
       }
-      return bytes.toBytes();
+      return bytes;
     }
     throw invalidPayload();
   }

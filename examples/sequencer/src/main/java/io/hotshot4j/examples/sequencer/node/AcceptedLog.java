@@ -7,11 +7,10 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +67,7 @@ public final class AcceptedLog implements AutoCloseable {
       Executors.newSingleThreadExecutor(task -> new Thread(task, "accepted-log"));
 
   // Used by the writer only.
-  private @Nullable DataOutputStream out;
+  private @Nullable FileChannel out;
 
   /** Of the whole records in the file. */
   private long length;
@@ -173,10 +172,9 @@ public final class AcceptedLog implements AutoCloseable {
 
   private void write(Transaction transaction) {
     try {
-      DataOutputStream open = out == null ? opened() : out;
+      FileChannel open = out == null ? opened() : out;
       out = open;
       put(open, transaction);
-      open.flush();
       length += lengthOf(transaction);
       failing = false;
     } catch (IOException e) {
@@ -195,11 +193,11 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /** What is left of a write that failed is cut off: it would hide all that comes behind it. */
-  private DataOutputStream opened() throws IOException {
+  private FileChannel opened() throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.truncate(length);
     }
-    return new DataOutputStream(buffered(file, StandardOpenOption.APPEND));
+    return FileChannel.open(file, StandardOpenOption.APPEND);
   }
 
   private boolean shorten() {
@@ -220,7 +218,12 @@ public final class AcceptedLog implements AutoCloseable {
     ArrayDeque<Transaction> left = new ArrayDeque<>();
     long bytes = Files.exists(file) ? read(left) : 0;
     Path next = file.resolveSibling(file.getFileName() + ".new");
-    try (DataOutputStream copy = new DataOutputStream(buffered(next))) {
+    try (FileChannel copy =
+        FileChannel.open(
+            next,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING,
+            StandardOpenOption.WRITE)) {
       for (Transaction transaction : left) {
         put(copy, transaction);
         each.accept(transaction);
@@ -229,11 +232,6 @@ public final class AcceptedLog implements AutoCloseable {
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     length = bytes;
     longest = 2 * length;
-  }
-
-  private static BufferedOutputStream buffered(Path path, StandardOpenOption... options)
-      throws IOException {
-    return new BufferedOutputStream(Files.newOutputStream(path, options), 1 << 16);
   }
 
   /**
@@ -270,7 +268,7 @@ public final class AcceptedLog implements AutoCloseable {
         int size = in.readInt();
         int crc = in.readInt();
         byte[] record = in.readNBytes(Math.min(Math.max(size, 0), limits.transactionBytes()));
-        if (record.length != size || crc != crcOf(record)) {
+        if (record.length != size || crc != crcOf(Bytes.wrap(record))) {
           return;
         }
         each.accept(Transaction.of(Bytes.wrap(record)));
@@ -280,20 +278,23 @@ public final class AcceptedLog implements AutoCloseable {
     }
   }
 
-  private static void put(DataOutputStream out, Transaction transaction) throws IOException {
-    byte[] bytes = transaction.bytes().toByteArray();
-    out.writeInt(bytes.length);
-    out.writeInt(crcOf(bytes));
-    out.write(bytes);
+  private static void put(FileChannel out, Transaction transaction) throws IOException {
+    Bytes bytes = transaction.bytes();
+    ByteBuffer head =
+        ByteBuffer.allocate((int) HEAD_BYTES).putInt(bytes.length()).putInt(crcOf(bytes));
+    ByteBuffer[] record = {head.flip(), bytes.asReadOnlyBuffer()};
+    for (long left = lengthOf(transaction); left > 0; ) {
+      left -= out.write(record);
+    }
   }
 
   private static long lengthOf(Transaction transaction) {
     return HEAD_BYTES + transaction.bytes().length();
   }
 
-  private static int crcOf(byte[] bytes) {
+  private static int crcOf(Bytes bytes) {
     CRC32C crc = new CRC32C();
-    crc.update(bytes);
+    bytes.updateChecksum(crc);
     return (int) crc.getValue();
   }
 
@@ -305,14 +306,14 @@ public final class AcceptedLog implements AutoCloseable {
 
   /** The next write opens it again. */
   private void closeFile() {
-    DataOutputStream open = out;
+    FileChannel open = out;
     out = null;
     try {
       if (open != null) {
         open.close();
       }
     } catch (IOException e) {
-      LOG.debug("closing {} failed; every record was flushed before", file, e);
+      LOG.debug("closing {} failed; every record was written before", file, e);
     }
   }
 }

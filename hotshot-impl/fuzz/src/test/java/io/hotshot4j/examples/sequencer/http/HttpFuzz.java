@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.fuzz.Samples;
@@ -70,8 +71,8 @@ public final class HttpFuzz {
   private static void body(SubmitBody form, String legacyName, byte[] body) {
     NamespacedTransaction read;
     try {
-      read = form.read(new ByteArrayInputStream(body), LIMIT);
-    } catch (IOException e) {
+      read = NamespacedTransaction.of(form.read(new ByteArrayInputStream(body), LIMIT));
+    } catch (IOException | DecodeException e) {
       throw new AssertionError("neither a transaction nor an error of the API", e);
     }
     require(read.payload().length() <= LIMIT, "a payload beyond the limit");
