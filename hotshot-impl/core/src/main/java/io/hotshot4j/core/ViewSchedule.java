@@ -33,6 +33,11 @@ final class ViewSchedule {
   /** Whether this member has yet to show the others that it leads again. */
   private boolean restarted;
 
+  /**
+   * Whether the timer counts on undecided transactions, which a late payload or block may decide.
+   */
+  private boolean hadUndecided;
+
   private boolean changed;
 
   ViewSchedule(ReplicaState state, Presence presence) {
@@ -129,10 +134,11 @@ final class ViewSchedule {
 
   /** Sees to it that the view is given up in time. Called once a step has done all else. */
   void arm() {
-    if (!changed) {
+    if (!changed && (!hadUndecided || hasUndecidedTransactions())) {
       return;
     }
     changed = false;
+    hadUndecided = hasUndecidedTransactions();
     presence
         .giveUpNanos(state.leader())
         .ifPresentOrElse(

@@ -1,14 +1,19 @@
 package io.hotshot4j.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Collections2;
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
@@ -64,15 +69,42 @@ class OvertakenBlocksTest {
     }
   }
 
+  /** Its leader has nothing to do, and would be given up on for that. */
+  @Test
+  void theViewAfterALateDecisionIsAsLongAsAnyIdleOne() {
+    Payload payload = Payload.of(List.of(Transaction.ofUtf8("late")));
+    Block full =
+        Block.extending(
+            genesis.block().leaf(),
+            new View(1),
+            Epoch.FIRST,
+            Fixture.header(payload, Hash.ZERO, 0));
+    Block child = fixture.child(full.leaf(), 2);
+    Replica replica =
+        after(
+            List.of(
+                proposal(full, genesis.quorumCertificate()),
+                proposal(child, qc(full)),
+                new Certificates(qc(child), Optional.empty())));
+    List<Effect> effects = replica.step(0, Fixture.available(full.view(), payload, Hash.ZERO));
+    assertEquals(full, replica.status().decided());
+    long idle = Timing.defaults().viewTimeout().toNanos();
+    assertTrue(effects.contains(new Effect.SetTimer(TimerKind.VIEW, idle)), effects::toString);
+  }
+
   private Block decidedAfter(List<Message> messages) {
-    Replica replica = fixture.replica(genesis.committee().member(0).key(), Fixture.fastTiming());
+    return after(messages).status().decided();
+  }
+
+  private Replica after(List<Message> messages) {
+    Replica replica = fixture.replica(genesis.committee().member(0).key(), Timing.defaults());
     replica.step(0, new Input.Started());
     PeerId from = genesis.committee().member(1).key().toPeerId();
     for (Message message : messages) {
       var passed = (Verification.Passed) fixture.verifier().check(from, message);
       replica.step(0, new Input.Received(passed.message()));
     }
-    return replica.status().decided();
+    return replica;
   }
 
   private QuorumCertificate qc(Block block) {

@@ -28,15 +28,7 @@ class ForwarderTest {
   private static final Genesis GENESIS =
       Genesis.of(Committee.ofEqualStake(List.of(new PublicKey(Bytes.ofUtf8("only")))));
 
-  private final TransactionPool pool =
-      new TransactionPool(
-          new PoolLimits(1_000, 1_000_000, 1_000),
-          GENESIS,
-          List.of(NEXT, OTHER),
-          transaction -> 0,
-          any -> Optional.empty(),
-          true,
-          true);
+  private final TransactionPool pool = pool(true);
   private final Timers timers = new Timers();
   private final List<String> sent = new ArrayList<>();
   private final List<Input> told = new ArrayList<>();
@@ -50,6 +42,17 @@ class ForwarderTest {
           3,
           () -> now,
           () -> repeats++);
+
+  private static TransactionPool pool(boolean seesPayloads) {
+    return new TransactionPool(
+        new PoolLimits(1_000, 1_000_000, 1_000),
+        GENESIS,
+        List.of(NEXT, OTHER),
+        transaction -> 0,
+        any -> Optional.empty(),
+        seesPayloads,
+        true);
+  }
 
   private static String forward(PeerId to, int... numbers) {
     List<Transaction> transactions = new ArrayList<>();
@@ -204,5 +207,30 @@ class ForwarderTest {
         },
         timers);
     assertEquals(List.of(new Input.PoolChanged(1), new Input.PoolChanged(2)), told);
+  }
+
+  @Test
+  void whatNoLeaderTakesDoesNotKeepEmptyBlocksComing() {
+    submit(1);
+    for (int view = 1; view <= 4; view++) {
+      forwarder.onNextProposer(new View(view), view % 2 == 1 ? NEXT : OTHER);
+      turn();
+      forwarder.onEmptyBlock(new View(view));
+    }
+    assertEquals(List.of(forward(NEXT, 1), forward(OTHER, 1), forward(NEXT, 1)), sent);
+  }
+
+  @Test
+  void whoGetsPayloadsLateForwardsWhatTheyLack() {
+    TransactionPool late = pool(false);
+    late.onNextProposer(new View(1), true);
+    late.submit(tx(1));
+    late.submit(tx(2));
+    assertEquals(List.of(tx(1), tx(2)), late.takeForwards());
+    late.onNextProposer(new View(3), true);
+    late.onDecided(new View(1), Payload.EMPTY);
+    assertEquals(List.of(), late.takeForwards(), "the payload has not come");
+    late.onDecided(new View(1), Payload.of(List.of(tx(1))));
+    assertEquals(List.of(tx(2)), late.takeForwards());
   }
 }

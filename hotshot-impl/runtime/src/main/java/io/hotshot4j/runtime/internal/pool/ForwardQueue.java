@@ -19,6 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class ForwardQueue {
   static final int BUDGET_BYTES = WireLimits.FORWARD_BYTES - 4;
 
+  /** More often, and what no leader takes could keep empty blocks coming at full speed. */
+  private static final int MOST_MISSES = 2;
+
+  /** A network with nothing to do stops so many views above its last block of transactions. */
+  private static final int VIEWS_UNTIL_IDLE = 2;
+
   private final int viewsOnTheWay;
   private final @Nullable Proposers proposers;
 
@@ -32,9 +38,6 @@ final class ForwardQueue {
 
   /** What was given for this view or one before is not trusted to be in a block. */
   private long lastFailed;
-
-  /** Neither is what was given for this one, whose block is empty. */
-  private long lastEmpty;
 
   private volatile boolean isWaiting;
 
@@ -95,7 +98,7 @@ final class ForwardQueue {
     int views = pending.forwarded ? viewsOnTheWay : 1;
     // A view that failed may take the blocks before with it.
     return pending.givenFor > lastFailed
-        && pending.givenFor != lastEmpty
+        && pending.givenFor != pending.missed
         && pending.givenFor >= next.value() - views;
   }
 
@@ -105,21 +108,25 @@ final class ForwardQueue {
   }
 
   /**
-   * What its proposer was given came too late. No leader hurries after an empty block, so it goes
-   * on at once. Not where proposers are counted: each of them needs its time, or a transaction
-   * could be late for all.
+   * The block of a view lacks whatever was forwarded for it and is still here. That goes on at
+   * once, for the network may be idle now. Not where proposers are counted: each of them needs its
+   * time, or a transaction could be late for all.
    */
-  void onEmptyBlock(View empty) {
-    if (proposers != null || empty.value() <= Math.max(lastEmpty, lastFailed)) {
+  void onMissed(View made) {
+    if (proposers != null
+        || view.value() - made.value() > Math.min(viewsOnTheWay, VIEWS_UNTIL_IDLE)) {
       return;
     }
-    lastEmpty = empty.value();
-    if (!forwarding || !view.follows(empty)) {
-      return;
-    }
-    for (Pending each = order.first(); each != null && budget > 0; each = each.after) {
-      if (each.givenFor == lastEmpty && each.inBlocks == 0) {
-        add(each);
+    for (Pending each = order.first(); each != null; each = each.after) {
+      if (each.forwarded
+          && each.givenFor == made.value()
+          && each.misses < MOST_MISSES
+          && isOnItsWay(each, view)) {
+        each.missed = each.givenFor;
+        each.misses++;
+        if (forwarding && view.isAfter(made)) {
+          add(each);
+        }
       }
     }
   }

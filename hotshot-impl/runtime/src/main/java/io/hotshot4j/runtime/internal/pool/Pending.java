@@ -19,6 +19,12 @@ final class Pending {
   /** Whether it was forwarded then; what is in a block of its own a node knows. */
   boolean forwarded;
 
+  /** The last view that it was forwarded for and whose block is known to lack it. */
+  long missed;
+
+  /** How many such views there were. */
+  byte misses;
+
   /** Who has had it to propose, as far as that matters: see {@link Proposers}. */
   long proposers;
 

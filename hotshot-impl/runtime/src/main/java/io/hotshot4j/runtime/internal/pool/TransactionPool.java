@@ -390,6 +390,9 @@ public final class TransactionPool {
       }
     }
     over.forEach(this::release);
+    if (!decided.transactions().isEmpty()) { // The empty one may stand for one still to come.
+      forwards.onMissed(view);
+    }
     publishCount();
   }
 
@@ -469,7 +472,7 @@ public final class TransactionPool {
 
   /** The block of a view has no transactions. */
   public synchronized void onEmptyBlock(View view) {
-    forwards.onEmptyBlock(view);
+    forwards.onMissed(view);
   }
 
   /** What was forwarded and still waits is to be forwarded again. */
