@@ -122,6 +122,10 @@
         <configuration>
           <!-- For Aeron's client. -->
           <argLine>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</argLine>
+          <environmentVariables>
+            <!-- The tests start dozens of JVMs for seconds each: the optimizing compiler would take most of that. -->
+            <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS>
+          </environmentVariables>
           <systemPropertyVariables>
             <bench.peers>${project.build.directory}/peers</bench.peers>
           </systemPropertyVariables>

@@ -13,7 +13,8 @@
   <description>Consensus storage in memory and on disk.</description>
 
   <properties>
-    <argLine>${test.jvm}</argLine>
+    <!-- The tests cause thousands of faults, whose log lines would bury a failure. -->
+    <argLine>${test.jvm} -Dorg.slf4j.simpleLogger.log.io.hotshot4j.storage.internal=off</argLine>
   </properties>
 
   <dependencies>

@@ -10,7 +10,10 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,10 +48,16 @@ class DifferentialTest {
 
   /** What is said to be true. */
   private record Claim(PublicKey key, Bytes message, Bytes signature) {
+    private static final Map<PublicKey, Optional<PublicPoint>> POINTS = new HashMap<>();
+
+    private static Optional<PublicPoint> decode(PublicKey key) {
+      return Optional.ofNullable(
+          org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyFullExport(
+              key.encoded().toByteArray(), 0));
+    }
+
     boolean isTrue() {
-      byte[] encoded = key.encoded().toByteArray();
-      PublicPoint point =
-          org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyFullExport(encoded, 0);
+      PublicPoint point = POINTS.computeIfAbsent(key, Claim::decode).orElse(null);
       byte[] text = message.toByteArray();
       return point != null
           && org.bouncycastle.math.ec.rfc8032.Ed25519.verify(
@@ -129,7 +138,14 @@ class DifferentialTest {
   @Property(tries = 10)
   void aBatchSaysOfEachWhatBouncyCastleSays(@ForAll long seed) {
     Random random = new Random(seed);
-    Ed25519Verifier verifier = new Ed25519Verifier(new KeyCache());
+    KeyCache keys = new KeyCache();
+    // One signer gets the last large table, the others small ones.
+    for (int i = 1; i < KeyCache.LARGE_TABLES; i++) {
+      keys.newTable(KEYS.get(0).encoded());
+    }
+    Ed25519Verifier verifier = new Ed25519Verifier(keys);
+    long compared = 0;
+    long valid = 0;
     for (int round = Integer.getInteger("ed25519.batches", 15); round > 0; round--) {
       List<Batch.Signed> batch = new ArrayList<>();
       BitSet expected = new BitSet();
@@ -147,7 +163,10 @@ class DifferentialTest {
       }
       assertEquals(
           expected, verifier.valid(batch, untilInvalid), () -> "seed " + seed + ": " + batch);
+      compared += untilInvalid ? expected.length() : batch.size();
+      valid += expected.cardinality();
     }
+    System.out.println("seed " + seed + ": " + compared + " signatures, " + valid + " valid");
   }
 
   /** Otherwise a defect would hide behind BouncyCastle, and only cost time. */
