@@ -69,9 +69,9 @@ class AlertsTest {
     open.add(network);
     disk = new SmallDisk(directory.resolve("small"));
     observer = observer("observer", network.cdnPort(), directory.resolve("small"));
-    observer.start();
     open.add(observer::stopIfAlive);
     network.start();
+    observer.start(); // Not sooner: the first four that connect are the members.
     NodeApi api = new NodeApi(HttpClient.newHttpClient(), MEMBERS + 1, observerPort);
     Eventually.until("the observer is ready", api::isReady);
     Thread load = new Thread(this::submit, "alerts-load");
