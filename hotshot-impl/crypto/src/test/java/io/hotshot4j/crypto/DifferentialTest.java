@@ -17,9 +17,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import org.bouncycastle.math.ec.rfc8032.Ed25519.PublicPoint;
 
 /**
@@ -134,9 +137,15 @@ class DifferentialTest {
     }
   }
 
+  /** The usual ones favour small numbers and edges, so long runs would repeat each other. */
+  @Provide
+  Arbitrary<Long> seeds() {
+    return Arbitraries.randomValue(Random::nextLong);
+  }
+
   /** With {@code -Ded25519.batches=N} for each of ten seeds, of 12 signatures on average. */
   @Property(tries = 10)
-  void aBatchSaysOfEachWhatBouncyCastleSays(@ForAll long seed) {
+  void aBatchSaysOfEachWhatBouncyCastleSays(@ForAll("seeds") long seed) {
     Random random = new Random(seed);
     KeyCache keys = new KeyCache();
     // One signer gets the last large table, the others small ones.
