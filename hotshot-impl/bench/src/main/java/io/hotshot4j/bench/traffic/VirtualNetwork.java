@@ -66,6 +66,11 @@ public final class VirtualNetwork {
       return MemoryStorage.create(STORAGE_BYTES);
     }
 
+    /** The node's signatures and checks, as it is to see them. */
+    default CryptoSuite crypto(int node, CryptoSuite crypto) {
+      return crypto;
+    }
+
     /** The node's lanes, as it is to see them. */
     default Scheduling scheduling(int node, Scheduling scheduling) {
       return scheduling;
@@ -102,7 +107,7 @@ public final class VirtualNetwork {
       NodeComponents parts =
           new NodeComponents(
               genesis,
-              new CryptoSuite(Ed25519.signer(keys.get(i)), crypto, crypto),
+              probe.crypto(i, new CryptoSuite(Ed25519.signer(keys.get(i)), crypto, crypto)),
               wire.endpoint(i),
               probe.storage(i, universe),
               probe.application(i, blocks),
