@@ -410,7 +410,7 @@ public final class Replica implements Input.Visitor {
         giveUp();
         if (state.self.isEmpty() && schedule.pending() > 0) {
           leader.passOver();
-          state.setTimer(TimerKind.VIEW, state.now + schedule.patienceNanos());
+          schedule.onPassedOver();
         }
       }
       case RESEND -> {

@@ -30,6 +30,9 @@ final class ViewSchedule {
   /** Since when the leader of this view has had something to do, as it was seen last. */
   private OptionalLong busySinceNanos = OptionalLong.empty();
 
+  /** Until when an observer waits for the later leader that it has turned to in this view. */
+  private OptionalLong passedOverUntilNanos = OptionalLong.empty();
+
   /** Whether this member has yet to show the others that it leads again. */
   private boolean restarted;
 
@@ -51,6 +54,7 @@ final class ViewSchedule {
   // ---------------------------------------------------------------- what happened
 
   void onViewEntered() {
+    passedOverUntilNanos = OptionalLong.empty();
     hurriedSinceNanos = OptionalLong.empty();
     changed = true;
   }
@@ -69,6 +73,13 @@ final class ViewSchedule {
       hurriedSinceNanos = OptionalLong.of(state.now);
       changed = true;
     }
+  }
+
+  /** An observer cannot give a view up. It has turned to the next leader, who gets as long. */
+  void onPassedOver() {
+    long until = state.now + patienceNanos();
+    passedOverUntilNanos = OptionalLong.of(until);
+    state.setTimer(TimerKind.VIEW, until);
   }
 
   /** A view was certified, the current one or a later one. */
@@ -152,7 +163,7 @@ final class ViewSchedule {
     if (busySinceNanos.isPresent()) {
       at = Math.min(at, busySinceNanos.getAsLong() + patienceNanos());
     }
-    state.setTimer(TimerKind.VIEW, at);
+    state.setTimer(TimerKind.VIEW, Math.max(at, passedOverUntilNanos.orElse(at)));
   }
 
   /** Whether the current view is to be given up because its leader cannot be reached. */

@@ -263,4 +263,27 @@ class PipelineTest {
     List<Effect.NextProposer> all = all(Effect.NextProposer.class);
     return all.get(all.size() - 1);
   }
+
+  @Test
+  void anObserverGivesTheNextLeaderItsTimeWhateverHappensMeanwhile() {
+    replica = fixture.replica(new PublicKey(Bytes.ofUtf8("observer")), Fixture.fastTiming());
+    effects.addAll(replica.step(0, new Input.Started()));
+    effects.addAll(replica.step(0, new Input.PoolChanged(1)));
+    long now = lastViewTimer();
+    effects.addAll(replica.step(now, new Input.TimerFired(TimerKind.VIEW)));
+    assertEquals(new Effect.NextProposer(TWO, LEADER), lastProposer());
+    long next = lastViewTimer();
+
+    effects.addAll(
+        replica.step(
+            now, new Input.PeerChanged(genesis.committee().member(OTHER).key().toPeerId(), true)));
+
+    assertEquals(next, lastViewTimer());
+  }
+
+  private long lastViewTimer() {
+    List<Effect.SetTimer> set =
+        all(Effect.SetTimer.class).stream().filter(each -> each.timer() == TimerKind.VIEW).toList();
+    return set.get(set.size() - 1).atNanos();
+  }
 }

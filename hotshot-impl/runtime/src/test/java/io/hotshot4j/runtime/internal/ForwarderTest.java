@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ForwarderTest {
   private static final PeerId SELF = PeerId.of(new byte[] {0});
@@ -220,17 +222,19 @@ class ForwarderTest {
     assertEquals(List.of(forward(NEXT, 1), forward(OTHER, 1), forward(NEXT, 1)), sent);
   }
 
-  @Test
-  void whoGetsPayloadsLateForwardsWhatTheyLack() {
+  /** From view 5 on, the leader that was given it may lead again and would propose it, too. */
+  @ParameterizedTest
+  @CsvSource({"3, true", "4, true", "5, false"})
+  void whoGetsPayloadsLateForwardsWhatTheyLack(int open, boolean atOnce) {
     TransactionPool late = pool(false);
     late.onNextProposer(new View(1), true);
     late.submit(tx(1));
     late.submit(tx(2));
     assertEquals(List.of(tx(1), tx(2)), late.takeForwards());
-    late.onNextProposer(new View(3), true);
+    late.onNextProposer(new View(open), true);
     late.onDecided(new View(1), Payload.EMPTY);
     assertEquals(List.of(), late.takeForwards(), "the payload has not come");
     late.onDecided(new View(1), Payload.of(List.of(tx(1))));
-    assertEquals(List.of(tx(2)), late.takeForwards());
+    assertEquals(atOnce ? List.of(tx(2)) : List.of(), late.takeForwards());
   }
 }

@@ -22,8 +22,8 @@ final class ForwardQueue {
   /** More often, and what no leader takes could keep empty blocks coming at full speed. */
   private static final int MOST_MISSES = 2;
 
-  /** A network with nothing to do stops so many views above its last block of transactions. */
-  private static final int VIEWS_UNTIL_IDLE = 2;
+  /** Any later, and the leader who was given it may have its next turn and propose it, too. */
+  private static final int MOST_VIEWS_AFTER_MISS = 3;
 
   private final int viewsOnTheWay;
   private final @Nullable Proposers proposers;
@@ -38,6 +38,9 @@ final class ForwardQueue {
 
   /** What was given for this view or one before is not trusted to be in a block. */
   private long lastFailed;
+
+  /** Nothing was forwarded for a later view, so catching up need not look through the pool. */
+  private long lastForwarded;
 
   private volatile boolean isWaiting;
 
@@ -114,7 +117,8 @@ final class ForwardQueue {
    */
   void onMissed(View made) {
     if (proposers != null
-        || view.value() - made.value() > Math.min(viewsOnTheWay, VIEWS_UNTIL_IDLE)) {
+        || made.value() > lastForwarded
+        || view.value() - made.value() > Math.min(viewsOnTheWay, MOST_VIEWS_AFTER_MISS)) {
       return;
     }
     for (Pending each = order.first(); each != null; each = each.after) {
@@ -186,6 +190,7 @@ final class ForwardQueue {
         }
         each.givenFor = view.value();
         each.forwarded = true;
+        lastForwarded = Math.max(lastForwarded, each.givenFor);
         order.remove(each);
         order.addLast(each);
         taken.add(each.transaction);
