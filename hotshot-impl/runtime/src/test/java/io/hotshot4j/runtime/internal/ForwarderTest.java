@@ -222,9 +222,9 @@ class ForwarderTest {
     assertEquals(List.of(forward(NEXT, 1), forward(OTHER, 1), forward(NEXT, 1)), sent);
   }
 
-  /** From view 5 on, the leader that was given it may lead again and would propose it, too. */
+  /** The leader that was given it may lead view 5 without having seen the payload of view 4. */
   @ParameterizedTest
-  @CsvSource({"3, true", "4, true", "5, false"})
+  @CsvSource({"3, true", "4, false"})
   void whoGetsPayloadsLateForwardsWhatTheyLack(int open, boolean atOnce) {
     TransactionPool late = pool(false);
     late.onNextProposer(new View(1), true);

@@ -22,8 +22,11 @@ final class ForwardQueue {
   /** More often, and what no leader takes could keep empty blocks coming at full speed. */
   private static final int MOST_MISSES = 2;
 
-  /** Any later, and the leader who was given it may have its next turn and propose it, too. */
-  private static final int MOST_VIEWS_AFTER_MISS = 3;
+  /**
+   * A network with nothing to do stops so many views above its last block of transactions. One that
+   * goes on soon comes back to the leader who was given it, and both might propose it.
+   */
+  private static final int VIEWS_UNTIL_IDLE = 2;
 
   private final int viewsOnTheWay;
   private final @Nullable Proposers proposers;
@@ -118,7 +121,7 @@ final class ForwardQueue {
   void onMissed(View made) {
     if (proposers != null
         || made.value() > lastForwarded
-        || view.value() - made.value() > Math.min(viewsOnTheWay, MOST_VIEWS_AFTER_MISS)) {
+        || view.value() - made.value() > Math.min(viewsOnTheWay, VIEWS_UNTIL_IDLE)) {
       return;
     }
     for (Pending each = order.first(); each != null; each = each.after) {
