@@ -4,8 +4,6 @@ import io.hotshot4j.bench.load.LoadTransaction;
 import io.hotshot4j.bench.load.Target;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -182,8 +180,7 @@ final class Generator implements AutoCloseable {
     final int node;
     final Target target;
     final SingleWriterRecorder latencies = new SingleWriterRecorder(3);
-    final AtomicLongArray submittedAt = new AtomicLongArray(RING);
-    final AtomicLong next = new AtomicLong();
+    final InFlight waiting = new InFlight(RING);
     final AtomicInteger refused = new AtomicInteger();
 
     Lane(int node, Target target) {
@@ -196,22 +193,21 @@ final class Generator implements AutoCloseable {
         return;
       }
       long[] ids = new long[count];
+      long first = waiting.add(count, planned);
       for (int i = 0; i < count; i++) {
-        long sequence = next.getAndIncrement();
-        submittedAt.set((int) (sequence % RING), planned);
-        ids[i] = LoadTransaction.id(node, sequence);
+        ids[i] = LoadTransaction.id(node, first + i);
       }
       submitted.add(count);
       target.submit(ids);
     }
 
     void addWaiting(Histogram sum, long now, long atLeast) {
-      for (int i = 0; i < RING; i++) {
-        long planned = submittedAt.get(i);
-        if (planned != 0 && now - planned > atLeast) {
-          sum.recordValue(now - planned);
-        }
-      }
+      waiting.forEach(
+          planned -> {
+            if (now - planned > atLeast) {
+              sum.recordValue(now - planned);
+            }
+          });
     }
 
     @Override
@@ -219,8 +215,8 @@ final class Generator implements AutoCloseable {
       long now = System.nanoTime();
       int fresh = 0;
       for (long id : ids) {
-        long planned = submittedAt.getAndSet((int) (LoadTransaction.sequence(id) % RING), 0);
-        if (planned != 0) {
+        long planned = waiting.remove(LoadTransaction.sequence(id));
+        if (planned != InFlight.NONE) {
           latencies.recordValue(Math.max(0, now - planned));
           fresh++;
         }
@@ -243,7 +239,7 @@ final class Generator implements AutoCloseable {
     }
 
     private void forget(long id) {
-      submittedAt.set((int) (LoadTransaction.sequence(id) % RING), 0);
+      waiting.remove(LoadTransaction.sequence(id));
     }
 
     /** At the pace of ticks: a pool that is full is not asked as fast as it can answer. */

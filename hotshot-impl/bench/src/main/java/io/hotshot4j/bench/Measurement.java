@@ -32,7 +32,7 @@ final class Measurement implements AutoCloseable {
   void warmUp() throws InterruptedException {
     progress("warming up for " + settings.warmup + " s");
     settings.warm(generator);
-    pass("warm-up", settings.warmup);
+    pass("warm-up", settings.warmup, this::rehearse);
     if (generator.isClosed() && settings.window() < settings.warmupWindow) {
       generator.drain();
       settings.load(generator);
@@ -40,6 +40,15 @@ final class Measurement implements AutoCloseable {
     if (settings.dead > 0 && cluster instanceof ProcessCluster processes) {
       processes.killTheIdle();
     }
+  }
+
+  /**
+   * Reads what a window reads. The first readings load classes in every replica, and its JVM then
+   * compiles hot code anew. That must not fall into the first window.
+   */
+  private void rehearse() {
+    generator.takeLatencies();
+    sample();
   }
 
   /** The load; whoever changes it measures something else from then on. */
@@ -51,7 +60,7 @@ final class Measurement implements AutoCloseable {
   Figures window(String name, int seconds) throws InterruptedException {
     generator.takeLatencies();
     Figures.Sample before = sample();
-    pass(name, seconds);
+    pass(name, seconds, () -> {});
     Figures.Sample after = sample();
     return Figures.of(settings, before, after, generator.takeLatencies(), cluster.rssMegabytes());
   }
@@ -70,10 +79,16 @@ final class Measurement implements AutoCloseable {
         cluster.counters());
   }
 
-  private void pass(String what, int seconds) throws InterruptedException {
+  /** Lets the load run. The task is left out in a second that the one before has used up. */
+  private void pass(String what, int seconds, Runnable eachSecond) throws InterruptedException {
+    long start = System.nanoTime();
     long before = generator.decidedCount();
     for (int i = 1; i <= seconds; i++) {
-      TimeUnit.SECONDS.sleep(1);
+      long end = start + TimeUnit.SECONDS.toNanos(i);
+      if (end - System.nanoTime() > 0) {
+        eachSecond.run();
+      }
+      TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
       long decided = generator.decidedCount();
       progress(what + " " + i + "/" + seconds + ": " + (decided - before) + " transactions/s");
       before = decided;
