@@ -10,9 +10,9 @@ final class InFlight {
 
   private final AtomicLongArray planned;
 
-  // Guarded by this. Nothing before the oldest is in flight.
-  private long oldest;
-  private long next;
+  // Written under the lock. Nothing before the oldest is in flight.
+  private volatile long oldest;
+  private volatile long next;
 
   /** Remembers the last so many transactions. */
   InFlight(int capacity) {
@@ -22,9 +22,16 @@ final class InFlight {
   /** Adds transactions with numbers in a row, and returns the first of these. */
   synchronized long add(int count, long plannedNanos) {
     long first = next;
-    while (next < first + count) {
-      planned.set(slot(next++), plannedNanos);
+    long end = first + count;
+    for (long sequence = first; sequence < end; sequence++) {
+      planned.set(slot(sequence), plannedNanos);
     }
+    long from = Math.max(oldest, end - planned.length());
+    while (from < first && planned.get(slot(from)) == NONE) {
+      from++;
+    }
+    oldest = from;
+    next = end;
     return first;
   }
 
@@ -34,17 +41,15 @@ final class InFlight {
   }
 
   /**
-   * Tells when each was planned. Begins at the oldest: the load goes on meanwhile, and a look at
-   * every slot would show in its latency.
+   * Tells when each was planned. Begins at the oldest and takes no lock: the load goes on
+   * meanwhile, and any delay would show in its latency.
    */
-  synchronized void forEach(LongConsumer plannedNanos) {
-    oldest = Math.max(oldest, next - planned.length());
-    for (long sequence = oldest; sequence < next; sequence++) {
+  void forEach(LongConsumer plannedNanos) {
+    long end = next;
+    for (long sequence = oldest; sequence < end; sequence++) {
       long moment = planned.get(slot(sequence));
       if (moment != NONE) {
         plannedNanos.accept(moment);
-      } else if (sequence == oldest) {
-        oldest++;
       }
     }
   }

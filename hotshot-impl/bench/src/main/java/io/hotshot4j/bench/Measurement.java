@@ -79,14 +79,17 @@ final class Measurement implements AutoCloseable {
         cluster.counters());
   }
 
-  /** Lets the load run. The task is left out in a second that the one before has used up. */
-  private void pass(String what, int seconds, Runnable eachSecond) throws InterruptedException {
+  /**
+   * Lets the load run. The task runs once a second in the first half, so a slow one has time to
+   * end.
+   */
+  private void pass(String what, int seconds, Runnable task) throws InterruptedException {
     long start = System.nanoTime();
     long before = generator.decidedCount();
     for (int i = 1; i <= seconds; i++) {
       long end = start + TimeUnit.SECONDS.toNanos(i);
-      if (end - System.nanoTime() > 0) {
-        eachSecond.run();
+      if (2 * i <= seconds && end - System.nanoTime() > 0) {
+        task.run();
       }
       TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
       long decided = generator.decidedCount();
