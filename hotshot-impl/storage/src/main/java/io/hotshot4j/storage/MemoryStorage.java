@@ -33,35 +33,45 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryStorage implements ConsensusStorage {
   private static final long DEFAULT_DECIDED_BYTES = 256L << 20;
 
-  /** A block: undecided, in its parts; decided, in the history. */
+  /** A block: undecided, in its parts; decided, in the history with its proof behind it. */
   private record Held(
       Hash leaf,
       View view,
       List<Bytes> parts,
       long position,
       int length,
-      @Nullable Bytes proof,
+      int proofLength,
       int beside) {
+    private static final int NO_PROOF = -1;
+
     static Held undecided(WriteBatch.BlockRecord block) {
       List<Bytes> parts = List.copyOf(block.parts());
       int length = parts.stream().mapToInt(Bytes::length).reduce(0, Math::addExact);
-      return new Held(block.leaf(), block.view(), parts, 0, length, null, 0);
+      return new Held(block.leaf(), block.view(), parts, 0, length, NO_PROOF, 0);
     }
 
     Held decided(long at, Bytes why) {
-      return new Held(leaf, view, List.of(), at, length, why, 0);
+      return new Held(leaf, view, List.of(), at, length, why.length(), 0);
+    }
+
+    boolean isDecided() {
+      return proofLength != NO_PROOF;
+    }
+
+    long proofPosition() {
+      return position + length;
     }
 
     /** What takes the place of a decided block in the history stays beside it. */
     Held superseded(WriteBatch.BlockRecord block) {
       Held later = undecided(block);
-      return proof == null
-          ? later
-          : new Held(leaf, view, later.parts, position, length, proof, later.length);
+      return isDecided()
+          ? new Held(leaf, view, later.parts, position, length, proofLength, later.length)
+          : later;
     }
 
     long bytes() {
-      return (long) length + beside + (proof == null ? 0L : proof.length());
+      return (long) length + beside + (isDecided() ? proofLength : 0);
     }
   }
 
@@ -159,9 +169,10 @@ public final class MemoryStorage implements ConsensusStorage {
   public synchronized Optional<StoredBlock> decided(BlockHeight height) {
     Hash leaf = decided.get(height);
     Held held = leaf == null ? null : blocks.get(leaf);
-    return held == null || held.proof() == null
+    return held == null || !held.isDecided()
         ? Optional.empty()
-        : Optional.of(new StoredBlock(bytesOf(held), held.proof()));
+        : Optional.of(
+            new StoredBlock(bytesOf(held), history.read(held.proofPosition(), held.proofLength())));
   }
 
   @Override
@@ -222,16 +233,16 @@ public final class MemoryStorage implements ConsensusStorage {
     } else if (block.supersedes()) {
       Held now = before.superseded(block);
       keep(now);
-      decidedBytes += now.proof() == null ? 0 : now.bytes() - before.bytes();
+      decidedBytes += now.isDecided() ? now.bytes() - before.bytes() : 0;
     }
   }
 
   private void keep(Held held) {
     blocks.put(held.leaf(), held);
-    if (held.proof() == null) {
-      undecided.put(held.leaf(), held);
-    } else {
+    if (held.isDecided()) {
       undecided.remove(held.leaf());
+    } else {
+      undecided.put(held.leaf(), held);
     }
   }
 
@@ -244,6 +255,7 @@ public final class MemoryStorage implements ConsensusStorage {
       throw new IllegalStateException("decided without a block: " + record.leaf());
     }
     Held now = held.decided(history.append(held.parts()), record.proof());
+    history.append(List.of(record.proof()));
     keep(now);
     decided.put(record.height(), record.leaf());
     decidedBytes += now.bytes();
@@ -260,12 +272,12 @@ public final class MemoryStorage implements ConsensusStorage {
     Held oldest = blocks.remove(decided.pollFirstEntry().getValue());
     if (oldest != null) {
       decidedBytes -= oldest.bytes();
-      history.forgetBefore(oldest.position() + oldest.length());
+      history.forgetBefore(oldest.proofPosition() + oldest.proofLength());
     }
   }
 
   private Bytes bytesOf(Held held) {
-    return held.proof() != null && held.parts().isEmpty()
+    return held.isDecided() && held.parts().isEmpty()
         ? history.read(held.position(), held.length())
         : join(held.parts());
   }

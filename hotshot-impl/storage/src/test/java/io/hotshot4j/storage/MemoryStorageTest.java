@@ -125,6 +125,23 @@ class MemoryStorageTest {
     assertEquals(Optional.of(Batches.safety(3)), storage.recover().safetyRecord());
   }
 
+  /** The array around a proof can be much larger than the bytes that count against the limit. */
+  @Test
+  void theArrayOfAProofIsNotKept() throws IOException {
+    byte[] array = {1, 2, 3, 4};
+    storage.recover();
+    append(Batches.vote(1));
+    var decision =
+        new WriteBatch.DecidedRecord(new BlockHeight(1), Batches.leaf(1), Bytes.wrap(array, 1, 2));
+    append(new WriteBatch(Optional.empty(), List.of(), List.of(decision)));
+
+    array[1] = 0;
+
+    assertEquals(
+        Optional.of(new StoredBlock(Batches.blockBytes(1), Bytes.wrap(new byte[] {2, 3}))),
+        storage.decided(new BlockHeight(1)));
+  }
+
   private void append(WriteBatch batch) {
     CompletableFuture<Void> done = storage.append(batch, Durability.SYNCED).toCompletableFuture();
     assertTrue(done.isDone());
