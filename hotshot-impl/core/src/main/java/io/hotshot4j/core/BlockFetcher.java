@@ -102,6 +102,11 @@ final class BlockFetcher {
     return wants.size();
   }
 
+  /** Whether nothing is wanted and no answer is awaited. */
+  boolean isIdle() {
+    return wants.isEmpty() && resting.isEmpty();
+  }
+
   /** Whether an answer about this block is one to a request. */
   boolean wants(Hash leaf) {
     return wants.containsKey(leaf) || resting.containsKey(leaf);

@@ -16,6 +16,9 @@ import java.util.Optional;
 
 /** Decides: a leaf is final once a child of it in the very next view is certified. */
 final class Committer {
+  private static final Comparator<Entry> HIGHEST_FIRST =
+      Comparator.comparing((Entry entry) -> entry.block().height()).reversed();
+
   private final ReplicaState state;
   private final Synchronizer synchronizer;
 
@@ -28,9 +31,10 @@ final class Committer {
   void decideWhatCanBe() {
     state.forkDetector.check();
     state.storeCertified();
-    List<Entry> children = state.tree.entries();
-    children.removeIf(child -> child.certificate().isEmpty() || parentItDecides(child).isEmpty());
-    children.sort(Comparator.comparing((Entry child) -> child.block().height()).reversed());
+    List<Entry> children =
+        state.tree.entries(
+            child -> child.certificate().isPresent() && parentItDecides(child).isPresent());
+    children.sort(HIGHEST_FIRST);
     long known = Long.MAX_VALUE;
     for (Entry child : children) {
       Entry parent = parentItDecides(child).orElseThrow();

@@ -225,6 +225,10 @@ final class Synchronizer {
 
   /** Makes the requests that are due and sees to the next. */
   void flush() {
+    if (fetcher.isIdle()) {
+      state.cancelTimer(TimerKind.FETCH);
+      return; // As after almost every step.
+    }
     fetcher.forgetIf(this::isOfNoUse);
     for (BlockFetcher.Request request : fetcher.due(state.now, this::isPresent)) {
       state.send(Recipients.only(request.peer()), request.message());

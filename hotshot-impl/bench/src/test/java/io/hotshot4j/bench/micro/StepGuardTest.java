@@ -17,24 +17,24 @@ class StepGuardTest {
   /** For what the compiler leaves out in one case and not in the other. */
   private static final long SLACK = 1_024;
 
-  /** What a step allocates in the interpreter of JDK 17 ({@code -Xint}), and a fifth more. */
+  /** What a step allocates in the interpreter of JDK 17 ({@code -Xint}), and up to a fifth more. */
   private static final Map<StepKind, Long> LIMITS =
       Map.ofEntries(
-          Map.entry(StepKind.PROPOSAL, 3_400L),
-          Map.entry(StepKind.VOTE, 1_800L),
-          Map.entry(StepKind.LAST_VOTE, 5_900L),
-          Map.entry(StepKind.PAYLOAD, 2_000L),
-          Map.entry(StepKind.VALIDATED, 3_000L),
-          Map.entry(StepKind.BUILT, 3_600L),
-          Map.entry(StepKind.OWN_PROPOSAL, 3_400L),
-          Map.entry(StepKind.OWN_VOTE, 2_300L),
-          Map.entry(StepKind.TIMER, 2_100L),
-          Map.entry(StepKind.TIMEOUT, 2_600L),
-          Map.entry(StepKind.LAST_TIMEOUT, 6_200L),
-          Map.entry(StepKind.CERTIFICATES, 2_200L),
-          Map.entry(StepKind.BLOCK, 4_500L),
+          Map.entry(StepKind.PROPOSAL, 2_800L),
+          Map.entry(StepKind.VOTE, 1_300L),
+          Map.entry(StepKind.LAST_VOTE, 5_700L),
+          Map.entry(StepKind.PAYLOAD, 1_500L),
+          Map.entry(StepKind.VALIDATED, 2_500L),
+          Map.entry(StepKind.BUILT, 3_000L),
+          Map.entry(StepKind.OWN_PROPOSAL, 3_000L),
+          Map.entry(StepKind.OWN_VOTE, 1_900L),
+          Map.entry(StepKind.TIMER, 1_600L),
+          Map.entry(StepKind.TIMEOUT, 2_000L),
+          Map.entry(StepKind.LAST_TIMEOUT, 6_000L),
+          Map.entry(StepKind.CERTIFICATES, 1_700L),
+          Map.entry(StepKind.BLOCK, 4_300L),
           Map.entry(StepKind.RANGE, 10_100L),
-          Map.entry(StepKind.REPORT_REQUEST, 2_300L),
+          Map.entry(StepKind.REPORT_REQUEST, 1_800L),
           Map.entry(StepKind.REPORT, 5_300L));
 
   private static long allocated(StepKind kind, int transactions) {

@@ -29,8 +29,8 @@ class ReplicaThreadGuardTest {
    */
   private static final long MOST_PER_TRANSACTION = 360;
 
-  /** 43,000 bytes there, a good part of it the wire's. */
-  private static final long MOST_PER_VIEW = 52_000;
+  /** 39,500 bytes there, a good part of it the wire's. */
+  private static final long MOST_PER_VIEW = 47_400;
 
   private static final class Meter implements VirtualNetwork.Probe {
     private long bytes;

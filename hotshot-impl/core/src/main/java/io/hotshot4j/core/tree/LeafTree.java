@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The last decided block and the undecided blocks known above it; the ancestors of one may be
@@ -62,6 +63,17 @@ public final class LeafTree {
   /** All undecided blocks, in the order they became known. */
   public List<Entry> entries() {
     return new ArrayList<>(entries.values());
+  }
+
+  /** Those of them for which a condition holds. */
+  public List<Entry> entries(Predicate<Entry> condition) {
+    List<Entry> found = new ArrayList<>();
+    for (Entry entry : entries.values()) {
+      if (condition.test(entry)) {
+        found.add(entry);
+      }
+    }
+    return found;
   }
 
   /**

@@ -6,10 +6,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * What the proposals of the others show of their clocks, so that a member whose clock is wrong can
@@ -142,26 +139,32 @@ final class NetworkTime {
 
   /** The latest time that the clock of an honest member has reached for certain. */
   private long reached() {
-    return ofOneHonest(atLeast, Comparator.reverseOrder());
+    return ofOneHonest(atLeast, -1);
   }
 
   /** The earliest time that the clock of an honest member has not passed for certain. */
   private long notPassed() {
-    return ofOneHonest(atMost, Comparator.naturalOrder());
+    return ofOneHonest(atMost, 1);
   }
 
-  /** The first difference in this order with which members of whom one is honest are counted. */
-  private long ofOneHonest(long[] differences, Comparator<Long> order) {
-    List<Integer> members =
-        IntStream.range(0, differences.length)
-            .boxed()
-            .sorted(Comparator.comparing(member -> differences[member], order))
-            .toList();
-    long weight = 0;
-    int counted = 0;
-    while (weight < committee.oneHonest()) {
-      weight += committee.member(members.get(counted++)).stake();
+  /**
+   * The first difference with which members of whom one is honest are counted.
+   *
+   * @param step 1 to count from the least, -1 from the greatest
+   */
+  private long ofOneHonest(long[] differences, int step) {
+    long[] sorted = differences.clone();
+    Arrays.sort(sorted);
+    long[] stakes = new long[sorted.length];
+    for (int member = 0; member < differences.length; member++) {
+      stakes[Arrays.binarySearch(sorted, differences[member])] += committee.member(member).stake();
     }
-    return differences[members.get(counted - 1)];
+    int at = step > 0 ? 0 : sorted.length - 1;
+    long weight = stakes[at];
+    while (weight < committee.oneHonest()) {
+      at += step;
+      weight += stakes[at];
+    }
+    return sorted[at];
   }
 }

@@ -33,6 +33,10 @@ final class PoolRecheck {
     }
     another = false;
     failed = false;
+    if (!context.pool().hasPassedOver()) {
+      round = Collections.emptyIterator();
+      return;
+    }
     round = context.pool().passedOver().iterator();
     if (round.hasNext()) {
       context.lane().execute(this::askSome);

@@ -25,6 +25,7 @@ public record StoredSafety(
   private static final int NONE = 0;
   private static final int PRESENT = 1;
   private static final int LOST = 2;
+  private static final int FIXED_BYTES = 1 + Hash.LENGTH + Integer.BYTES + 1;
 
   /** Nothing was discarded. */
   public StoredSafety(Hash genesis, PublicKey key, Optional<SafetyRecord> record) {
@@ -33,11 +34,15 @@ public record StoredSafety(
 
   /** The stored form. */
   public Bytes encoded() {
-    CanonicalWriter writer =
-        new CanonicalWriter(1024).u8(VERSION).hash(genesis).bytes(key.encoded());
-    record.ifPresentOrElse(
-        present -> writer.u8(PRESENT).raw(present.encoded()), () -> writer.u8(lost ? LOST : NONE));
-    return writer.toBytes();
+    Bytes rest = record.map(SafetyRecord::encoded).orElse(Bytes.EMPTY);
+    int absence = lost ? LOST : NONE;
+    return new CanonicalWriter(FIXED_BYTES + key.encoded().length() + rest.length())
+        .u8(VERSION)
+        .hash(genesis)
+        .bytes(key.encoded())
+        .u8(record.isPresent() ? PRESENT : absence)
+        .raw(rest)
+        .toBytes();
   }
 
   /** Reads what {@link #encoded} gave. */

@@ -9,14 +9,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Limits;
+import io.hotshot4j.core.rules.LeaderSchedule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -179,5 +182,33 @@ class NetworkTimeTest {
             "the clock of this node is 300 s behind those of other members; set it right",
             "the clock of this node agrees with those of other members again"),
         news);
+  }
+
+  /** Stakes 6, 1, 1, 2 and 2: it takes 5 to be more than a third. Two clocks are the same. */
+  @Test
+  void clocksCountByTheStakeOfTheirMembers() {
+    long now = 1_800_000_000_001L;
+    assertEquals(now + 2 * MINUTE, heard(now, 0, 1, 4, 2, 2).present(0, now));
+    assertEquals(now + 3 * MINUTE, heard(now, 0, 1, 3, 4, 5).present(0, now));
+    assertEquals(
+        now - 1 - 3 * MINUTE, heard(now, 0, -1, -3, -4, -5).timestamp(new View(1), 0, now));
+  }
+
+  /** What member 0 knows of clocks that are so many minutes ahead of its own. */
+  private static NetworkTime heard(long now, long... minutes) {
+    long[] stakes = {6, 1, 1, 2, 2};
+    Genesis genesis =
+        Genesis.of(
+            Committee.of(
+                IntStream.range(0, stakes.length)
+                    .mapToObj(
+                        i -> new Member(new PublicKey(Bytes.ofUtf8("member " + i)), stakes[i]))
+                    .toList()));
+    NetworkTime time = new NetworkTime(genesis, 0, View.GENESIS);
+    LeaderSchedule leaders = LeaderSchedule.of(genesis);
+    for (View view = new View(1); view.value() < VIEWS; view = view.next()) {
+      time.hear(view, now + minutes[leaders.leader(view)] * MINUTE, 0, now);
+    }
+    return time;
   }
 }
