@@ -35,24 +35,29 @@ final class Committer {
         state.tree.entries(
             child -> child.certificate().isPresent() && parentItDecides(child).isPresent());
     children.sort(HIGHEST_FIRST);
-    long known = Long.MAX_VALUE;
+    long highestPossible = Long.MAX_VALUE;
     for (Entry child : children) {
       Entry parent = parentItDecides(child).orElseThrow();
-      if (parent.block().height().value() > known) {
-        continue; // It sits on the same gap; a node far behind has thousands of these.
+      if (parent.block().height().value() > highestPossible) {
+        continue; // It waits for the same block or payload; far behind, thousands do.
       }
       Path way = state.tree.pathTo(parent);
       if (way instanceof Path.Missing missing) {
-        known = missing.height().value();
+        highestPossible = missing.height().value();
       }
       List<Entry> path = synchronizer.pathIfKnown(parent);
-      if (!path.isEmpty() && synchronizer.holdsPayloads(path)) {
+      if (path.isEmpty()) {
+        continue;
+      }
+      if (synchronizer.holdsPayloads(path)) {
         decide(
             path.stream().map(Entry::block).toList(),
             child.block().leaf(),
             child.certificate().orElseThrow());
         return;
       }
+      Entry lacking = path.stream().filter(entry -> !entry.payloadHeld()).findFirst().orElseThrow();
+      highestPossible = lacking.block().height().value() - 1;
     }
   }
 
