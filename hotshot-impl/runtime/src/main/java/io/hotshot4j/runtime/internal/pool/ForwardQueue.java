@@ -91,6 +91,11 @@ final class ForwardQueue {
 
   private void begin() {
     budget = BUDGET_BYTES;
+    clear();
+  }
+
+  private void clear() {
+    waiting.forEach(each -> each.queued = false);
     waiting = new ArrayList<>();
     isWaiting = false;
   }
@@ -167,7 +172,8 @@ final class ForwardQueue {
 
   private void add(Pending pending) {
     int length = Payload.encodedLength(pending.transaction);
-    if (length <= budget || budget == BUDGET_BYTES) {
+    if (!pending.queued && (length <= budget || budget == BUDGET_BYTES)) {
+      pending.queued = true;
       waiting.add(pending);
       budget -= length;
       isWaiting = true;
@@ -199,8 +205,7 @@ final class ForwardQueue {
         taken.add(each.transaction);
       }
     }
-    waiting = new ArrayList<>();
-    isWaiting = false;
+    clear();
     return taken;
   }
 }

@@ -19,6 +19,9 @@ final class Pending {
   /** Whether it was forwarded then; what is in a block of its own a node knows. */
   boolean forwarded;
 
+  /** Whether it waits for the next forward. */
+  boolean queued;
+
   /** The last view that it was forwarded for and whose block is known to lack it. */
   long missed;
 

@@ -83,6 +83,29 @@ class ForwardingTurnsTest {
     throw new AssertionError("it was forwarded once only, in " + view + " views");
   }
 
+  @Test
+  void whatIsRepeatedAndMissedGoesOnceAndTakesItsRoomOnce() {
+    TransactionPool pool = observer(4, true);
+    Transaction first = Transaction.ofUtf8("1".repeat(ForwardQueue.BUDGET_BYTES / 3));
+    Transaction second = Transaction.ofUtf8("2".repeat(ForwardQueue.BUDGET_BYTES / 2));
+    pool.submit(first);
+    assertEquals(List.of(first), forwarded(pool, 1));
+    assertEquals(List.of(), forwarded(pool, 2));
+    pool.repeatForwards();
+    pool.onEmptyBlock(new View(1));
+    pool.submit(second);
+    assertEquals(List.of(first, second), pool.takeForwards());
+  }
+
+  @Test
+  void whatWasNotSentInItsViewWaitsInTheNext() {
+    TransactionPool pool = observer(4, true);
+    Transaction one = Transaction.ofUtf8("one");
+    pool.submit(one);
+    pool.onNextProposer(new View(1), true);
+    assertEquals(List.of(one), forwarded(pool, 2));
+  }
+
   /** More than a third of the members had it, each while its view did not fail. */
   @Test
   void whoNeverLearnsWhatIsInBlocksLetsGoOnceAnHonestProposerHadIt() {
