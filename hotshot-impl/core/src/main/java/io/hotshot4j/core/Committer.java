@@ -31,9 +31,7 @@ final class Committer {
   void decideWhatCanBe() {
     state.forkDetector.check();
     state.storeCertified();
-    List<Entry> children =
-        state.tree.entries(
-            child -> child.certificate().isPresent() && parentItDecides(child).isPresent());
+    List<Entry> children = decidingChildren();
     children.sort(HIGHEST_FIRST);
     long highestPossible = Long.MAX_VALUE;
     for (Entry child : children) {
@@ -49,15 +47,38 @@ final class Committer {
       if (path.isEmpty()) {
         continue;
       }
+      List<Block> chain = path.stream().map(Entry::block).toList();
+      checkNoneBeside(chain, children);
       if (synchronizer.holdsPayloads(path)) {
-        decide(
-            path.stream().map(Entry::block).toList(),
-            child.block().leaf(),
-            child.certificate().orElseThrow());
+        emitDecide(chain, List.of(), child.block().leaf(), child.certificate().orElseThrow());
         return;
       }
       Entry lacking = path.stream().filter(entry -> !entry.payloadHeld()).findFirst().orElseThrow();
       highestPossible = lacking.block().height().value() - 1;
+    }
+  }
+
+  /** The certified blocks that make their parents final. */
+  private List<Entry> decidingChildren() {
+    return state.tree.entries(
+        child -> child.certificate().isPresent() && parentItDecides(child).isPresent());
+  }
+
+  /**
+   * Stops the replica if one of these children makes another block final at a height of a final
+   * chain. That block may only wait for its payload, and deciding the chain would forget it.
+   */
+  private void checkNoneBeside(List<Block> chain, List<Entry> children) {
+    long lowest = chain.get(0).height().value();
+    for (Entry child : children) {
+      Block parent = parentItDecides(child).orElseThrow().block();
+      long index = parent.height().value() - lowest;
+      if (index >= 0 && index < chain.size()) {
+        Block other = chain.get((int) index);
+        if (!other.commitment().equals(parent.commitment())) {
+          throw state.forkDetector.fork(parent + " and " + other + " are both proven final");
+        }
+      }
     }
   }
 
@@ -92,6 +113,7 @@ final class Committer {
       throw state.forkDetector.fork(
           blocks.get(0) + " is proven final and does not extend " + state.tree.decided());
     }
+    checkNoneBeside(blocks, decidingChildren());
     for (Block block : blocks) {
       Optional<Entry> known = state.tree.find(block.commitment());
       if (known.filter(Entry::isStored).isEmpty()) {
@@ -101,10 +123,6 @@ final class Committer {
     CommitProof proof = response.proof().orElseThrow();
     List<Leaf> beyond = proof.path().subList(1, proof.path().size());
     emitDecide(blocks, beyond, proof.child(), proof.childQc());
-  }
-
-  private void decide(List<Block> path, Leaf child, QuorumCertificate childQc) {
-    emitDecide(path, List.of(), child, childQc);
   }
 
   private void emitDecide(
@@ -125,6 +143,7 @@ final class Committer {
     if (!block.view().isAfter(decided.view())) {
       throw state.forkDetector.fork(block + " is proven final and cannot descend from " + decided);
     }
+    checkNoneBeside(List.of(block), decidingChildren());
     settle(block, proof.path().subList(1, proof.path().size()), proof.child(), proof.childQc());
   }
 

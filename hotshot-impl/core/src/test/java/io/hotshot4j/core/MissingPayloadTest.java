@@ -1,89 +1,214 @@
 package io.hotshot4j.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.BlockRequest;
+import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.verify.Verification;
 import io.hotshot4j.transport.PeerId;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A replica lacks one payload, and the others go on certifying blocks on top of it. */
+/** A replica lacks payloads, and the others go on certifying blocks on top of them. */
 class MissingPayloadTest {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-  private static final Payload MISSING = Payload.of(List.of(Transaction.ofUtf8("late")));
+  private static final long SECOND_NANOS = 1_000_000_000L;
 
   private final Fixture fixture = new Fixture(1, 1, 1, 1);
   private final Genesis genesis = fixture.genesis;
 
   @Test
-  void allBelowItIsDecided() {
-    assertEquals(4, decidedHeight(replica(5, 20)));
-  }
-
-  @Test
-  void allAboveItIsDecidedWhenItComes() {
-    Replica replica = replica(5, 20);
-    replica.step(0, Fixture.available(new View(5), MISSING, Hash.ZERO));
+  void allBelowTheLowestMissingOneIsDecided() {
+    Replica replica = replicaWith(chain(1, 20, Set.of(3, 5)));
+    assertEquals(2, decidedHeight(replica));
+    replica.step(0, Fixture.available(new View(3), payload(3), Hash.ZERO));
+    assertEquals(4, decidedHeight(replica));
+    replica.step(0, Fixture.available(new View(5), payload(5), Hash.ZERO));
     assertEquals(18, decidedHeight(replica));
   }
 
-  /** A look at the way down from each of the blocks costs 256 times as much. */
+  @Test
+  void allAreAskedForAtOnce() {
+    List<Block> chain = chain(1, 8, Set.of(3, 5));
+    List<Message> sent = new ArrayList<>();
+    for (Effect effect : replicaWith(chain).step(SECOND_NANOS, new Input.PoolChanged(0))) {
+      if (effect instanceof Effect.Send send) {
+        sent.add(send.message());
+      }
+    }
+    assertEquals(
+        List.of(
+            new BlockRequest(chain.get(2).commitment(), true),
+            new BlockRequest(chain.get(4).commitment(), true)),
+        sent);
+  }
+
+  /** Walking down from each block would cost up to 256 times as much. */
   @Test
   void aStepCostsInProportionToTheBlocksThatWait() {
-    long few = bytesOfAStep(replica(1, 25));
-    long many = bytesOfAStep(replica(1, 16 * 25));
+    long few = bytesOfAStep(25);
+    long many = bytesOfAStep(16 * 25);
     assertTrue(many < 32 * few, () -> few + " bytes, and " + many + " for 16 times the blocks");
   }
 
-  private static long bytesOfAStep(Replica replica) {
+  @Test
+  void aFinalBlockThatWaitsIsNotPassedOverForAnotherBranch() {
+    Replica replica = replicaWithFirstBlockFinal();
+    List<Block> other = chain(3, 5, Set.of());
+    assertForks(() -> propose(replica, other));
+  }
+
+  @Test
+  void aForkIsSeenWhileBothBranchesWait() {
+    Replica replica = replicaWithFirstBlockFinal();
+    List<Block> other = chain(3, 5, Set.of(3));
+    assertForks(() -> propose(replica, other));
+  }
+
+  @Test
+  void aFinalBlockThatWaitsIsNotPassedOverForARange() {
+    Replica replica = replicaWithFirstBlockFinal();
+    List<Block> other = chain(3, 4, Set.of());
+    Block first = other.get(0);
+    Message range =
+        new RangeResponse(
+            first.height(),
+            List.of(new RangeResponse.Entry(first, Bytes.EMPTY)),
+            Optional.of(proofOfFirst(other)));
+    assertThrows(ForkException.class, () -> tell(replica, range));
+  }
+
+  @Test
+  void aFinalBlockThatWaitsIsNotPassedOverForASnapshotOfItsHeight() {
+    Replica replica = replicaWithFirstBlockFinal();
+    List<Block> other = chain(3, 4, Set.of());
+    Input restored = new Input.SnapshotRestored(other.get(0), proofOfFirst(other));
+    assertThrows(ForkException.class, () -> replica.step(0, restored));
+  }
+
+  /** Without a certified child it was never final. */
+  @Test
+  void aCertifiedBlockThatWaitsMayBeLost() {
+    List<Block> lost = chain(1, 1, Set.of(1));
+    Replica replica = replicaWith(lost);
+    tell(replica, new Certificates(qc(lost.get(0)), Optional.empty()));
+    List<Block> other = chain(3, 5, Set.of());
+    propose(replica, other);
+    assertEquals(other.get(0), replica.status().decided());
+  }
+
+  private static void assertForks(Runnable steps) {
+    assertFalse(assertThrows(ForkException.class, steps::run).evidence().accusations().isEmpty());
+  }
+
+  private Replica replicaWithFirstBlockFinal() {
+    List<Block> chain = chain(1, 2, Set.of(1));
+    Replica replica = replicaWith(chain);
+    tell(replica, new Certificates(qc(chain.get(1)), Optional.empty()));
+    assertEquals(0, decidedHeight(replica));
+    return replica;
+  }
+
+  private long bytesOfAStep(int blocks) {
+    Replica replica = replicaWith(chain(1, blocks, Set.of(1)));
     replica.step(0, new Input.PoolChanged(0)); // Loads the classes.
     long before = THREADS.getCurrentThreadAllocatedBytes();
     replica.step(0, new Input.PoolChanged(0));
-    return THREADS.getCurrentThreadAllocatedBytes() - before;
+    long bytes = THREADS.getCurrentThreadAllocatedBytes() - before;
+    assertEquals(blocks, replica.footprint().blocks());
+    return bytes;
   }
 
   private static long decidedHeight(Replica replica) {
     return replica.status().decided().height().value();
   }
 
-  /** One that has the proposals of so many views in a row. That of one view has a payload. */
-  private Replica replica(int withPayload, int views) {
+  private static Payload payload(int view) {
+    return Payload.of(List.of(Transaction.ofUtf8("of view " + view)));
+  }
+
+  /** Blocks of views in a row, on top of the genesis. Those of some views have a payload. */
+  private List<Block> chain(int first, int last, Set<Integer> withPayload) {
+    List<Block> chain = new ArrayList<>();
+    Block block = genesis.block();
+    for (int view = first; view <= last; view++) {
+      BlockHeader header =
+          withPayload.contains(view)
+              ? Fixture.header(payload(view), Hash.ZERO, 0)
+              : genesis.header();
+      block = Block.extending(block.leaf(), new View(view), Epoch.FIRST, header);
+      chain.add(block);
+    }
+    return chain;
+  }
+
+  private Replica replicaWith(List<Block> chain) {
     Replica replica = fixture.replica(genesis.committee().member(0).key(), Timing.defaults());
     replica.step(0, new Input.Started());
-    PeerId from = genesis.committee().member(1).key().toPeerId();
-    Block block = genesis.block();
-    QuorumCertificate justify = genesis.quorumCertificate();
-    for (int view = 1; view <= views; view++) {
-      BlockHeader header =
-          view == withPayload ? Fixture.header(MISSING, Hash.ZERO, 0) : genesis.header();
-      block = Block.extending(block.leaf(), new View(view), Epoch.FIRST, header);
-      var passed = (Verification.Passed) fixture.verifier().check(from, proposal(block, justify));
-      replica.step(0, new Input.Received(passed.message()));
-      justify = fixture.qc(block.commitment(), view, 1, 2, 3);
-    }
+    propose(replica, chain);
     return replica;
   }
 
+  private void propose(Replica replica, List<Block> chain) {
+    QuorumCertificate justify = genesis.quorumCertificate();
+    for (Block block : chain) {
+      tell(replica, proposal(block, justify));
+      justify = qc(block);
+    }
+  }
+
+  private void tell(Replica replica, Message message) {
+    PeerId from = genesis.committee().member(1).key().toPeerId();
+    var passed = (Verification.Passed) fixture.verifier().check(from, message);
+    replica.step(0, new Input.Received(passed.message()));
+  }
+
+  private CommitProof proofOfFirst(List<Block> chain) {
+    return new CommitProof(List.of(chain.get(0).leaf()), chain.get(1).leaf(), qc(chain.get(1)));
+  }
+
+  private QuorumCertificate qc(Block block) {
+    return fixture.qc(block.commitment(), block.view().value(), 1, 2, 3);
+  }
+
+  /** If it skips views, a quorum has given up the one before and named no higher certificate. */
   private Proposal proposal(Block block, QuorumCertificate justify) {
     View view = block.view();
+    long before = view.value() - 1;
+    Optional<TimeoutCertificate> tc =
+        view.follows(justify.view())
+            ? Optional.empty()
+            : Optional.of(
+                Fixture.tc(
+                    before, justify, fixture.group(before, justify.view().value(), 1, 2, 3)));
     Statement said = Statement.proposal(genesis.domain(), Epoch.FIRST, view, block.commitment());
     int leader = (int) (view.value() % genesis.committee().size());
-    return new Proposal(view, block, justify, Optional.empty(), fixture.sign(leader, said));
+    return new Proposal(view, block, justify, tc, fixture.sign(leader, said));
   }
 }
