@@ -65,21 +65,33 @@ final class Committer {
   }
 
   /**
-   * Stops the replica if one of these children makes another block final at a height of a final
-   * chain. That block may only wait for its payload, and deciding the chain would forget it.
+   * Stops the replica if one of these children makes a block final that cannot lie on one line with
+   * a final chain. That block may only wait for its payload, and deciding the chain would forget
+   * it.
    */
   private void checkNoneBeside(List<Block> chain, List<Entry> children) {
-    long lowest = chain.get(0).height().value();
     for (Entry child : children) {
       Block parent = parentItDecides(child).orElseThrow().block();
-      long index = parent.height().value() - lowest;
-      if (index >= 0 && index < chain.size()) {
-        Block other = chain.get((int) index);
-        if (!other.commitment().equals(parent.commitment())) {
-          throw state.forkDetector.fork(parent + " and " + other + " are both proven final");
-        }
+      if (isBeside(chain, parent)) {
+        throw state.forkDetector.fork(
+            parent + " is final beside " + chain.get(chain.size() - 1) + ", which is final too");
       }
     }
+  }
+
+  /** The same for blocks that come with a proof, whose certificate may be the evidence. */
+  private void checkNoneBeside(List<Block> chain, CommitProof proof) {
+    state.forkDetector.onCertificate(proof.childQc());
+    checkNoneBeside(chain, decidingChildren());
+  }
+
+  /** Whether the chain has another block of its height, or ends below it in no earlier view. */
+  private static boolean isBeside(List<Block> chain, Block block) {
+    long index = block.height().value() - chain.get(0).height().value();
+    if (index >= chain.size()) {
+      return !block.view().isAfter(chain.get(chain.size() - 1).view());
+    }
+    return index >= 0 && !chain.get((int) index).commitment().equals(block.commitment());
   }
 
   private Optional<Entry> parentItDecides(Entry child) {
@@ -113,14 +125,14 @@ final class Committer {
       throw state.forkDetector.fork(
           blocks.get(0) + " is proven final and does not extend " + state.tree.decided());
     }
-    checkNoneBeside(blocks, decidingChildren());
+    CommitProof proof = response.proof().orElseThrow();
+    checkNoneBeside(blocks, proof);
     for (Block block : blocks) {
       Optional<Entry> known = state.tree.find(block.commitment());
       if (known.filter(Entry::isStored).isEmpty()) {
         state.emit(new Effect.StoreBlock(block, known.map(Entry::justify), !state.dispersed()));
       }
     }
-    CommitProof proof = response.proof().orElseThrow();
     List<Leaf> beyond = proof.path().subList(1, proof.path().size());
     emitDecide(blocks, beyond, proof.child(), proof.childQc());
   }
@@ -143,7 +155,7 @@ final class Committer {
     if (!block.view().isAfter(decided.view())) {
       throw state.forkDetector.fork(block + " is proven final and cannot descend from " + decided);
     }
-    checkNoneBeside(List.of(block), decidingChildren());
+    checkNoneBeside(List.of(block), proof);
     settle(block, proof.path().subList(1, proof.path().size()), proof.child(), proof.childQc());
   }
 

@@ -94,14 +94,32 @@ class MissingPayloadTest {
   @Test
   void aFinalBlockThatWaitsIsNotPassedOverForARange() {
     Replica replica = replicaWithFirstBlockFinal();
-    List<Block> other = chain(3, 4, Set.of());
-    Block first = other.get(0);
-    Message range =
-        new RangeResponse(
-            first.height(),
-            List.of(new RangeResponse.Entry(first, Bytes.EMPTY)),
-            Optional.of(proofOfFirst(other)));
-    assertThrows(ForkException.class, () -> tell(replica, range));
+    assertThrows(ForkException.class, () -> tell(replica, rangeOfFirst(chain(3, 4, Set.of()))));
+  }
+
+  /** The first block is final only as an ancestor of the second, which lies above the range. */
+  @Test
+  void norIsAFinalBlockAboveARangeOfALaterView() {
+    List<Block> chain = chain(1, 1, Set.of(1));
+    chain.add(fixture.child(chain.get(0).leaf(), 3));
+    chain.add(fixture.child(chain.get(1).leaf(), 4));
+    Replica replica = replicaWith(chain);
+    tell(replica, new Certificates(qc(chain.get(2)), Optional.empty()));
+    assertThrows(ForkException.class, () -> tell(replica, rangeOfFirst(chain(5, 6, Set.of()))));
+  }
+
+  @Test
+  void aRangeBelowFinalBlocksOfItsOwnChainIsDecided() {
+    List<Block> chain = chain(1, 8, Set.of(1, 2));
+    Replica replica = replicaWith(chain);
+    tell(replica, rangeOfFirst(chain));
+    assertEquals(1, decidedHeight(replica));
+  }
+
+  @Test
+  void theCertificateOfARangeIsEvidence() {
+    Replica replica = replicaWithFirstBlockFinal();
+    assertForks(() -> tell(replica, rangeOfFirst(chain(1, 2, Set.of()))));
   }
 
   @Test
@@ -187,6 +205,18 @@ class MissingPayloadTest {
     PeerId from = genesis.committee().member(1).key().toPeerId();
     var passed = (Verification.Passed) fixture.verifier().check(from, message);
     replica.step(0, new Input.Received(passed.message()));
+  }
+
+  private Message rangeOfFirst(List<Block> chain) {
+    Block first = chain.get(0);
+    Bytes payload =
+        first.header().payloadLength() == 0
+            ? Bytes.EMPTY
+            : payload((int) first.view().value()).encoded();
+    return new RangeResponse(
+        first.height(),
+        List.of(new RangeResponse.Entry(first, payload)),
+        Optional.of(proofOfFirst(chain)));
   }
 
   private CommitProof proofOfFirst(List<Block> chain) {
