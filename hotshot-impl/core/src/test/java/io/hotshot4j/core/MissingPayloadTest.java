@@ -35,7 +35,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A replica lacks payloads, and the others go on certifying blocks on top of them. */
+/**
+ * A replica lacks payloads, and the others go on certifying blocks on top of them. B-46: or on
+ * another branch, which it must not choose for that.
+ */
 class MissingPayloadTest {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final long SECOND_NANOS = 1_000_000_000L;
