@@ -36,6 +36,7 @@ final class Figures {
       double generatorCpu,
       double cdnCpu,
       double machineCpu,
+      double stolenCpu,
       List<Counters> counters) {}
 
   static Figures of(
@@ -78,6 +79,7 @@ final class Figures {
     values.put(
         "cdnCpuSecondsPer10k", ofHotShot(peer, (after.cdnCpu() - before.cdnCpu()) / tenThousands));
     values.put("otherCpuSeconds", Math.max(0, after.machineCpu() - before.machineCpu() - ours));
+    values.put("stolenCpuSeconds", after.stolenCpu() - before.stolenCpu());
     values.put(
         "bytesOnWirePerDecidedByte",
         ofHotShot(peer, delta(before, after, Counters::wireBytes) / Math.max(1, bytes)));

@@ -76,6 +76,7 @@ final class Measurement implements AutoCloseable {
         cluster.generatorCpuSeconds(),
         cluster.cdnCpuSeconds(),
         OperatingSystem.machineCpuSeconds(),
+        OperatingSystem.stolenCpuSeconds(),
         cluster.counters());
   }
 

@@ -34,6 +34,7 @@ class BenchTest {
           "generatorCpuSecondsPer10k",
           "cdnCpuSecondsPer10k",
           "otherCpuSeconds",
+          "stolenCpuSeconds",
           "bytesOnWirePerDecidedByte",
           "viewsPerSecond",
           "emptyBlocks",

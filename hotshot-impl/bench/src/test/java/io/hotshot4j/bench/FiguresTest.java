@@ -35,7 +35,17 @@ class FiguresTest {
       double machine,
       List<Counters> counters) {
     return new Figures.Sample(
-        nanos, 2 * decided, decided, full, failed, cpu, cpu / 4, cpu / 8, machine, counters);
+        nanos,
+        2 * decided,
+        decided,
+        full,
+        failed,
+        cpu,
+        cpu / 4,
+        cpu / 8,
+        machine,
+        machine / 16,
+        counters);
   }
 
   private static Figures hotshot(long decided) {
@@ -53,6 +63,7 @@ class FiguresTest {
     assertEquals(0.5, figures.number("generatorCpuSecondsPer10k"));
     assertEquals(0.25, figures.number("cdnCpuSecondsPer10k"));
     assertEquals(8 - 5.5, figures.number("otherCpuSeconds"));
+    assertEquals(0.5, figures.number("stolenCpuSeconds"));
     assertEquals(1.05, figures.number("bytesOnWirePerDecidedByte"));
     assertEquals(10, figures.number("viewsPerSecond"));
     assertEquals(2, figures.number("emptyBlocks"));

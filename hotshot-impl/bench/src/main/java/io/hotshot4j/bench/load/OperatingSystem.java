@@ -21,12 +21,17 @@ public final class OperatingSystem {
 
   /** Time all processors spent working. */
   public static double machineCpuSeconds() {
+    return machineSeconds(List.of(1, 2, 3, 6, 7));
+  }
+
+  /** Time the processors of a virtual machine had work, and its host ran something else. */
+  public static double stolenCpuSeconds() {
+    return machineSeconds(List.of(8));
+  }
+
+  private static double machineSeconds(List<Integer> columns) {
     String[] fields = read(Path.of("/proc/stat")).lines().findFirst().orElse("").split(" +", -1);
-    long busy = 0;
-    for (int i : List.of(1, 2, 3, 6, 7)) {
-      busy += Long.parseLong(fields[i]);
-    }
-    return busy / TICKS_PER_SECOND;
+    return columns.stream().mapToLong(i -> Long.parseLong(fields[i])).sum() / TICKS_PER_SECOND;
   }
 
   /** Resident memory of a process, in millions of bytes. */
