@@ -33,19 +33,29 @@ class OptionsTest {
           .withViewTimeout(Duration.ofSeconds(120))
           .withProposeTimes(Duration.ZERO, Duration.ofSeconds(60));
 
+  /** A network that needs four decides them meanwhile, so there was time to propose. */
   @Test
   void aLeaderWaitsForTheMinimumOfTransactions() {
-    try (TestNetwork network =
-        TestNetwork.of(1).with(timing(LONG.withMinTransactions(5))).startAll()) {
+    try (TestNetwork network = founded(timing(LONG.withMinTransactions(5)))) {
       network.submit(0, "first ", 4);
+      try (TestNetwork other = founded(timing(LONG.withMinTransactions(4)))) {
+        other.submit(0, "first ", 4);
+        other.awaitTransactions(4);
+      }
       assertEquals(4, network.node(0).status().poolTransactions());
       assertEquals(BlockHeight.GENESIS, network.node(0).status().decidedHeight());
       network.submit(0, "fifth ", 1);
       network.awaitTransactions(5);
-      assertTrue(
-          network.node(0).decided(new BlockHeight(1)).orElseThrow().transactions().size() == 5,
-          "all of them in one block");
+      assertEquals(
+          5, network.node(0).decided(new BlockHeight(2)).orElseThrow().transactions().size());
     }
+  }
+
+  /** A lone founder gives up view 1, so it proposes in view 2 at once, with whatever is there. */
+  private static TestNetwork founded(NodeOptions options) {
+    TestNetwork network = TestNetwork.of(1).with(options).startAll();
+    Await.until("the first block", () -> network.node(0).status().view().value() > 2);
+    return network;
   }
 
   @Test
@@ -83,7 +93,7 @@ class OptionsTest {
     //
     NodeOptions small =
         timing(LONG.withMinTransactions(100)).withPool(new PoolLimits(2, 1000, 100));
-    try (TestNetwork network = TestNetwork.of(1).with(small).startAll()) {
+    try (TestNetwork network = founded(small)) {
       assertEquals(SubmitResult.ACCEPTED, submit(network, "a"));
       assertEquals(SubmitResult.DUPLICATE, submit(network, "a"));
       assertEquals(SubmitResult.ACCEPTED, submit(network, "b"));
