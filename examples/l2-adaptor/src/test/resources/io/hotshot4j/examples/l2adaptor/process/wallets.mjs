@@ -27,7 +27,8 @@ async function withViem() {
 }
 
 async function withEthers() {
-  const provider = new ethers.JsonRpcProvider(url)
+  // ethers keeps answers for 250 ms. A transaction may be executed sooner, and the next would get its nonce.
+  const provider = new ethers.JsonRpcProvider(url, undefined, { cacheTimeout: -1 })
   const path = "m/44'/60'/0'/0/5"
   const wallet = ethers.HDNodeWallet.fromPhrase(mnemonic, undefined, path).connect(provider)
   const contract = await new ethers.ContractFactory(abi, bytecode, wallet).deploy(...values)
