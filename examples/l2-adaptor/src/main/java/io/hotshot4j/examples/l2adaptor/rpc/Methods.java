@@ -227,11 +227,10 @@ public final class Methods {
 
   /** Wallets take a transaction for lost that nobody knows. */
   private JsonNode transaction(String method, JsonNode parameters) throws RpcError {
+    // Looked up first: it may be executed while the rollup node says that it knows nothing of it.
+    Optional<SignedTransaction> waits = inOutbox(parameters);
     JsonNode known = ask(method, parameters);
-    if (!known.isNull()) {
-      return known;
-    }
-    return inOutbox(parameters).<JsonNode>map(PendingTransaction::json).orElse(known);
+    return known.isNull() ? waits.<JsonNode>map(PendingTransaction::json).orElse(known) : known;
   }
 
   private Optional<SignedTransaction> inOutbox(JsonNode parameters) {

@@ -22,6 +22,10 @@ final class FakeRollup implements AutoCloseable {
 
   final List<String> called = new CopyOnWriteArrayList<>();
   volatile @Nullable String receipt;
+
+  /** What happens after an answer is made and before it is sent. */
+  volatile Runnable meanwhile = () -> {};
+
   private final HttpServer server;
 
   FakeRollup() throws IOException {
@@ -49,6 +53,7 @@ final class FakeRollup implements AutoCloseable {
     } else {
       answer = answerTo(request);
     }
+    meanwhile.run();
     byte[] body = JSON.writeValueAsBytes(answer);
     exchange.sendResponseHeaders(200, body.length);
     exchange.getResponseBody().write(body);

@@ -206,6 +206,16 @@ class RpcServerTest {
     assertEquals(-32000, again.path("error").path("code").intValue());
   }
 
+  @Test
+  void transactionsThatAreExecutedDuringTheQuestionAreKnown() throws Exception {
+    SignedTransaction transaction = WALLET.transfer(5);
+    call("eth_sendRawTransaction", raw(transaction));
+    rollup.meanwhile = () -> outbox.ordered(transaction, Optional.empty());
+    JsonNode found =
+        call("eth_getTransactionByHash", "[\"" + transaction.hash() + "\"]").path("result");
+    assertEquals(transaction.hash().toString(), found.path("hash").asText());
+  }
+
   /** While it waits, no answer says that there is none. */
   @Test
   void receiptsThatAreComingAreWaitedFor() throws Exception {
