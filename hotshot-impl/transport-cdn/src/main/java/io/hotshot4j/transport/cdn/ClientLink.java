@@ -61,7 +61,8 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
         new SendQueue(
             channel,
             options.signer().publicKey().encoded().toByteArray(),
-            options.queues().bytes(lane));
+            options.queues().bytes(lane),
+            System::nanoTime);
     int ahead = SendQueue.AHEAD_BYTES;
     channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(ahead / 2, ahead));
   }

@@ -4,12 +4,12 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -20,6 +20,8 @@ import java.util.function.Function;
 /** Connects to a host by trying all of its addresses in turn. */
 final class Dialer {
   private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+  private static final ChannelFactory<Channel> SOCKETS =
+      () -> new SharedSocket(SendQueue.Shortcut.MAX_BYTES);
 
   /** Gives the addresses of a host; may take seconds. */
   interface Resolver {
@@ -76,7 +78,7 @@ final class Dialer {
     ChannelFuture connecting =
         new Bootstrap()
             .group(loop)
-            .channel(NioSocketChannel.class)
+            .channelFactory(SOCKETS)
             // Resolved above. Netty's would listen for the loop's end on a thread of the JVM's.
             .disableResolver()
             // The adaptive one takes large buffers from the system each time.

@@ -232,10 +232,10 @@ final class RelayClient implements AutoCloseable {
       registered = true;
       backoff.reset();
       lastNotice = "";
+      sendSubscription(); // First, or the server would drop answers to what the engine sends now.
       transport.connected(Lane.CONTROL, link.queue());
       transport.problem(Optional.empty());
       connectBulk(session);
-      sendSubscription();
       listener.onConnected(options.address());
     }
     if (!started) {

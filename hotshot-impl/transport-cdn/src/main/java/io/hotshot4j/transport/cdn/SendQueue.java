@@ -7,14 +7,18 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The way out of a client on one connection, for any thread. What waits stays on the heap, where it
  * is shared with the engine: only what the socket takes soon is copied to direct memory, in pieces
  * of a size that is pooled. Many small frames share a piece, and cost one wake-up of the event loop
- * and one flush.
+ * and one flush. A small frame that comes alone is written by its sender: waking the loop for a
+ * vote costs as much as sending it.
  */
 final class SendQueue {
   /** The channel takes frames until so much is ahead of the socket, one frame more at most. */
@@ -22,31 +26,74 @@ final class SendQueue {
 
   private static final int PIECE_BYTES = 64 << 10;
 
+  /** A frame that follows another so soon is part of a burst, which the loop writes at once. */
+  static final long BURST_NANOS = 20_000;
+
+  /** A channel that can be written to without its event loop. */
+  interface Shortcut {
+    /** The longest frame that goes this way. */
+    int MAX_BYTES = RelayHeader.MAX_BYTES + Wire.MAX_CONTROL_PAYLOAD;
+
+    /** Has a whole frame put into a buffer and sends it, or does neither. Never blocks. */
+    boolean tryWrite(Consumer<ByteBuf> frame);
+  }
+
   private record Outgoing(int type, byte[] target, ByteBuffer payload) {}
 
   private final Channel channel;
   private final byte[] self;
   private final int limit;
+  private final LongSupplier nanoClock;
   private final Queue<Outgoing> queue = new ConcurrentLinkedQueue<>();
   private final AtomicLong queuedBytes = new AtomicLong();
   private final AtomicBoolean scheduled = new AtomicBoolean();
+
+  /** Frames that were queued and are not flushed; the shortcut would overtake them. */
+  private final AtomicInteger unflushed = new AtomicInteger();
+
+  private volatile long lastOfferNanos;
   private @Nullable ByteBuf piece; // Touched by the event loop only.
 
   /** With the most bytes that wait. */
-  SendQueue(Channel channel, byte[] self, int limit) {
+  SendQueue(Channel channel, byte[] self, int limit, LongSupplier nanoClock) {
     this.channel = channel;
     this.self = self;
     this.limit = limit;
+    this.nanoClock = nanoClock;
+    this.lastOfferNanos = nanoClock.getAsLong() - BURST_NANOS;
   }
 
   /** Takes a frame, or not for want of room. */
   boolean offer(int type, byte[] target, ByteBuffer payload) {
     int size = RelayHeader.frameLength(self, target, payload.remaining());
+    Outgoing frame = new Outgoing(type, target, payload.duplicate());
+    boolean taken = writeAlone(frame) || enqueue(frame, size);
+    lastOfferNanos = nanoClock.getAsLong();
+    return taken;
+  }
+
+  private boolean writeAlone(Outgoing frame) {
+    ByteBuffer payload = frame.payload();
+    if (!(channel instanceof Shortcut shortcut)
+        || Lane.of(payload.remaining()) != Lane.CONTROL
+        || unflushed.get() > 0
+        || nanoClock.getAsLong() - lastOfferNanos < BURST_NANOS) {
+      return false;
+    }
+    return shortcut.tryWrite(
+        out -> {
+          RelayHeader.write(out, frame.type(), self, frame.target(), payload.remaining());
+          out.writeBytes(payload);
+        });
+  }
+
+  private boolean enqueue(Outgoing frame, int size) {
     if (queuedBytes.addAndGet(size) > limit) {
       queuedBytes.addAndGet(-size);
       return false;
     }
-    queue.add(new Outgoing(type, target, payload.duplicate()));
+    unflushed.incrementAndGet();
+    queue.add(frame);
     if (!scheduled.getAndSet(true)) {
       try {
         channel.eventLoop().execute(this::drain);
@@ -66,15 +113,18 @@ final class SendQueue {
   /** Writes what the channel takes now; to be called again when it takes more. Event loop only. */
   void drain() {
     scheduled.set(false);
+    int written = 0;
     while (channel.isWritable()) {
       Outgoing next = queue.poll();
       if (next == null) {
         break;
       }
       write(next);
+      written++;
     }
     endPiece();
     channel.flush();
+    unflushed.addAndGet(-written);
   }
 
   /** A frame is written in one go: whatever else is sent on the channel comes before or after. */

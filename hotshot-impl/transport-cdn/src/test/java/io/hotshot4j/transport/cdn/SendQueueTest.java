@@ -35,7 +35,7 @@ class SendQueueTest {
           }
         }
       };
-  private final SendQueue queue = new SendQueue(channel, SELF, 5 * BLOCK);
+  private final SendQueue queue = new SendQueue(channel, SELF, 5 * BLOCK, () -> 0);
 
   SendQueueTest() {
     int ahead = SendQueue.AHEAD_BYTES;

@@ -4,11 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.transport.ReportingTransport;
 import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.Topic;
+import io.netty.buffer.ByteBufUtil;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** N-11: the server goes and comes back with an empty memory. */
@@ -120,5 +132,37 @@ class ServerRestartTest extends CdnTestBase {
     server(server.port(), 1, options -> options.withGenesis(own.withMaxTransactions(3)));
     node.awaitHeardPart("but the CDN server serves the network");
     assertEquals(own, node.network().genesis());
+  }
+
+  /** The server would drop the answers to a frame that came before the subscription. */
+  @Test
+  void theSubscriptionGoesAheadOfWhatIsSentOnConnecting() throws IOException {
+    try (ServerSocket listener = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+      Node node = closing(Node.connect(1, new CdnAddress("127.0.0.1", listener.getLocalPort())));
+      ReportingTransport transport = (ReportingTransport) node.client.transport();
+      Topic all = new Topic("all");
+      transport.start(Set.of(all), new Inbox());
+      transport.reportTo(problem -> transport.broadcast(all, ByteBuffer.allocate(1)));
+      try (Socket socket = listener.accept()) {
+        socket.setSoTimeout(30_000);
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        say(socket, Wire.CHALLENGE, new Messages.Challenge(Wire.VERSION, Hash.ZERO).encoded());
+        assertEquals(Wire.HELLO, nextType(in));
+        say(socket, Wire.ACCEPTED, new Messages.Accepted(1).encoded());
+        assertEquals(Wire.REGISTER, nextType(in));
+        say(socket, Wire.PROGRESS, new Messages.Progress(1, 2).encoded());
+        assertEquals(List.of(Wire.SUBSCRIBE, Wire.BROADCAST), List.of(nextType(in), nextType(in)));
+      }
+    }
+  }
+
+  private static void say(Socket socket, int type, Bytes body) throws IOException {
+    socket.getOutputStream().write(ByteBufUtil.getBytes(Wire.frame(type, body)));
+  }
+
+  /** Of the next frame that is no ping. */
+  private static int nextType(DataInputStream in) throws IOException {
+    int type = in.readNBytes(in.readInt())[0];
+    return type == Wire.PING ? nextType(in) : type;
   }
 }
