@@ -98,6 +98,7 @@ final class Figures {
     values.put("tls", false);
     values.put("window", settings.window());
     values.put("rate", settings.rate);
+    values.put("spinWaitMillis", settings.spinWait);
     values.put("warmupSeconds", settings.warmup);
     values.put("jdk", System.getProperty("java.version"));
     values.put("jvmOptions", String.join(" ", jvmOptions(settings)));

@@ -41,13 +41,8 @@ final class ProcessCluster implements Cluster {
     try {
       String port = Integer.toString(cdn.readPort());
       for (int i = 0; i < settings.nodes(); i++) {
-        List<String> arguments =
-            new ArrayList<>(
-                List.of(
-                    Integer.toString(i),
-                    port,
-                    Integer.toString(settings.payload),
-                    Boolean.toString(settings.withoutVid)));
+        List<String> arguments = new ArrayList<>(List.of(Integer.toString(i), port));
+        arguments.addAll(settings.replica().arguments());
         if (settings.isDurable()) {
           arguments.add(workspace.directory(i).toString());
         }

@@ -7,6 +7,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.transport.cdn.CdnClient;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,15 +18,14 @@ final class ReplicaProcess {
   private ReplicaProcess() {}
 
   /**
-   * Arguments: index, CDN port, payload bytes, whether shares are empty, and a directory if the
+   * Arguments: index, CDN port, the three of {@link ReplicaSettings}, and a directory if the
    * storage is durable.
    */
   public static void main(String[] arguments) throws Exception {
     int index = Integer.parseInt(arguments[0]);
-    int payload = Integer.parseInt(arguments[2]);
+    ReplicaSettings settings = ReplicaSettings.parse(List.of(arguments).subList(2, 5));
     Optional<Path> directory =
-        arguments.length > 4 ? Optional.of(Path.of(arguments[4])) : Optional.empty();
-    boolean withoutVid = Boolean.parseBoolean(arguments[3]);
+        arguments.length > 5 ? Optional.of(Path.of(arguments[5])) : Optional.empty();
     KeyPair key = Ed25519.insecureKeyPair(index);
     Outbox outbox = new Outbox();
     try (LoadServer server = new LoadServer();
@@ -33,8 +33,8 @@ final class ReplicaProcess {
       var genesis = client.network().toCompletableFuture().get().genesis();
       try (ReplicaUnderTest replica =
           new ReplicaUnderTest(
-              index, key, genesis, client.transport(), directory, payload, withoutVid, outbox)) {
-        server.serve(replica, outbox, LoadTransaction.ID_BYTES + payload);
+              index, key, genesis, client.transport(), directory, settings, outbox)) {
+        server.serve(replica, outbox, LoadTransaction.ID_BYTES + settings.payload());
       }
     }
   }

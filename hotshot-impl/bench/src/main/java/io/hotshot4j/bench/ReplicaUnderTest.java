@@ -47,20 +47,19 @@ final class ReplicaUnderTest implements Loaded, AutoCloseable {
       Genesis genesis,
       Transport transport,
       Optional<Path> directory,
-      int payload,
-      boolean withoutVid,
+      ReplicaSettings settings,
       Outcomes outcomes)
       throws IOException {
     this.outcomes = outcomes;
     this.transport = new CountingTransport(transport);
-    this.application = new LoadApplication(index, payload, outcomes::decided);
+    this.application = new LoadApplication(index, settings.payload(), outcomes::decided);
     ConsensusStorage storage =
         directory.isPresent()
             ? FileStorage.open(directory.get())
             : MemoryStorage.create(RETAINED_BYTES);
     NodeOptions options = NodeOptions.defaults().withRetainedBlocks(RETAINED_BLOCKS).withPool(POOL);
     node =
-        withoutVid
+        settings.withoutVid()
             ? NodeRuntime.start(
                 new NodeComponents(
                     genesis,
@@ -70,13 +69,14 @@ final class ReplicaUnderTest implements Loaded, AutoCloseable {
                     application,
                     options,
                     new BareCustody(genesis, key.publicKey())),
-                new SystemScheduling(key.publicKey().toPeerId().toString()))
+                new SystemScheduling(key.publicKey().toPeerId().toString(), settings.spinWait()))
             : HotShot.node(genesis)
                 .crypto(Ed25519.suite(key))
                 .transport(this.transport)
                 .storage(storage)
                 .application(application)
                 .options(options)
+                .spinWait(settings.spinWait())
                 .start();
   }
 

@@ -2,6 +2,8 @@ package io.hotshot4j.bench;
 
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.bench.peer.Peer;
+import io.hotshot4j.runtime.NodeBuilder;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -79,6 +81,16 @@ final class Settings {
       names = "--without-vid",
       description = "With --da-committee: shares are empty. Not safe, for comparison alone.")
   boolean withoutVid;
+
+  @Option(
+      names = "--spin-wait",
+      paramLabel = "MS",
+      defaultValue = "0",
+      description = {
+        "How long a replica's thread stays awake for the next message, 0 to 10 (${DEFAULT-VALUE}).",
+        "That time counts as CPU time."
+      })
+  int spinWait;
 
   @Option(
       names = "--storage",
@@ -181,6 +193,11 @@ final class Settings {
         daCommittee == null || peer == null && daCommittee >= 1 && daCommittee <= nodes(),
         "--da-committee is " + daCommittee + ", not 1 to " + nodes() + ", and excludes --peer");
     require(!withoutVid || daCommittee != null, "--without-vid needs --da-committee");
+    long longest = NodeBuilder.LONGEST_SPIN_WAIT.toMillis();
+    require(
+        spinWait >= 0 && spinWait <= longest,
+        "--spin-wait is " + spinWait + ", not 0 to " + longest);
+    require(spinWait == 0 || peer == null, "--spin-wait excludes --peer");
     int tolerated = (nodes() - 1) / 3;
     require(
         dead >= 0 && dead <= tolerated,
@@ -194,6 +211,11 @@ final class Settings {
       return nodes;
     }
     return peer == null ? 4 : 3;
+  }
+
+  /** What each replica is told. */
+  ReplicaSettings replica() {
+    return new ReplicaSettings(payload, withoutVid, Duration.ofMillis(spinWait));
   }
 
   /** Who keeps payloads. */

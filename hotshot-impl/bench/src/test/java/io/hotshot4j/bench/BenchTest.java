@@ -126,8 +126,9 @@ class BenchTest {
 
   @Test
   void goesOnWithADeadReplica() {
-    String json = measured("--processes", "--dead", "1", "--window", "8");
+    String json = measured("--processes", "--dead", "1", "--window", "8", "--spin-wait", "2");
     assertMeasured(json, 4);
+    assertEquals(2, number(json, "spinWaitMillis"));
     assertEquals(1, number(json, "dead"));
   }
 
@@ -191,6 +192,8 @@ class BenchTest {
     assertEquals(2, run("--nodes", "0").exitCode());
     assertEquals(2, run("--peer", "aeron", "--transport", "cdn").exitCode());
     assertEquals(2, run("--peer", "zab").exitCode());
+    assertEquals(2, run("--spin-wait", "11").exitCode());
+    assertEquals(2, run("--peer", "aeron", "--spin-wait", "1").exitCode());
     assertEquals(2, run("--dead", "1").exitCode());
     assertEquals(2, run("--processes", "--dead", "2").exitCode());
     assertEquals(2, run("--peer", "aeron", "--payload", "100000").exitCode());

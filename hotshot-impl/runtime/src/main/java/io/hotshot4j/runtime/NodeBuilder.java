@@ -10,6 +10,7 @@ import io.hotshot4j.runtime.internal.NodeComponents;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.transport.Transport;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,12 +18,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the parts of a node. Not thread-safe; good for one node. */
 public final class NodeBuilder {
+  /** The most that {@link #spinWait} takes. */
+  public static final Duration LONGEST_SPIN_WAIT = Duration.ofMillis(10);
+
   private final Genesis genesis;
   private @Nullable CryptoSuite crypto;
   private @Nullable Transport transport;
   private @Nullable ConsensusStorage storage;
   private @Nullable Application application;
   private NodeOptions options = NodeOptions.defaults();
+  private Duration spinWait = Duration.ZERO;
   private boolean started;
 
   NodeBuilder(Genesis genesis) {
@@ -60,6 +65,24 @@ public final class NodeBuilder {
   }
 
   /**
+   * How long the replica's thread stays awake for the next message before it parks; zero unless
+   * given. It trades processor time for latency, most of all in a virtual machine: up to one
+   * processor is busy for as long as messages follow each other within this time. The thread gives
+   * way to others meanwhile. It begins to spin after several such waits in a row and stops after
+   * one or two longer ones, so an idle network costs nothing.
+   *
+   * @param limit from zero to {@link #LONGEST_SPIN_WAIT}
+   */
+  public NodeBuilder spinWait(Duration limit) {
+    if (limit.isNegative() || limit.compareTo(LONGEST_SPIN_WAIT) > 0) {
+      throw new IllegalArgumentException(
+          "spin wait is " + limit + ", not 0 to " + LONGEST_SPIN_WAIT.toMillis() + " ms");
+    }
+    spinWait = limit;
+    return this;
+  }
+
+  /**
    * Starts the node; returns once it has recovered, the application has caught up with its storage
    * and the transport listens. If that fails, transport and storage are closed and no thread is
    * left.
@@ -86,7 +109,7 @@ public final class NodeBuilder {
     String name = suite.signer().publicKey().toPeerId().toString();
     return NodeRuntime.start(
         new NodeComponents(genesis, suite, frames, memory, stateMachine, options),
-        new SystemScheduling(name));
+        new SystemScheduling(name, spinWait));
   }
 
   private String missing() {

@@ -1,8 +1,10 @@
 package io.hotshot4j.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.PoolLimits;
@@ -14,7 +16,9 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.storage.MemoryStorage;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,6 +52,42 @@ class OptionsTest {
       network.awaitTransactions(5);
       assertEquals(
           5, network.node(0).decided(new BlockHeight(2)).orElseThrow().transactions().size());
+    }
+  }
+
+  @Test
+  void aReplicaThatIsToldToSpinsBetweenQuickViews() {
+    Timing quick = LONG.withProposeTimes(Duration.ZERO, Duration.ofMillis(1));
+    try (TestNetwork network = TestNetwork.of(1).with(timing(quick));
+        HotShotNode node =
+            network
+                .builder(0)
+                .application(new Ledger())
+                .storage(MemoryStorage.create())
+                .spinWait(NodeBuilder.LONGEST_SPIN_WAIT)
+                .start()) {
+      Await.until(() -> "a spinning thread, " + node.status(), OptionsTest::isAnyThreadSpinning);
+    }
+  }
+
+  private static boolean isAnyThreadSpinning() {
+    return Thread.getAllStackTraces().values().stream()
+        .flatMap(Arrays::stream)
+        .anyMatch(
+            frame ->
+                frame.getClassName().endsWith(".SpinWait") && frame.getMethodName().equals("spin"));
+  }
+
+  @Test
+  void aSpinWaitOutOfRangeIsRefused() {
+    try (TestNetwork network = TestNetwork.of(1)) {
+      NodeBuilder builder = network.builder(0);
+      for (Duration wrong : List.of(Duration.ofNanos(-1), Duration.ofMillis(10).plusNanos(1))) {
+        assertEquals(
+            "spin wait is " + wrong + ", not 0 to 10 ms",
+            assertThrows(IllegalArgumentException.class, () -> builder.spinWait(wrong))
+                .getMessage());
+      }
     }
   }
 

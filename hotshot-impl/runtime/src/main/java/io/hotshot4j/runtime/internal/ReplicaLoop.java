@@ -53,7 +53,7 @@ final class ReplicaLoop implements Executor {
     this.replica = replica;
     this.peers = peers;
     this.status = replica.status();
-    this.loop = scheduling.loop("replica", this::turn, onFailure);
+    this.loop = scheduling.urgentLoop("replica", this::turn, onFailure);
     publish();
   }
 

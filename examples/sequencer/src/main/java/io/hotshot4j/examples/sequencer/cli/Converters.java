@@ -7,6 +7,7 @@ import io.hotshot4j.examples.sequencer.http.PageOrigins;
 import io.hotshot4j.examples.sequencer.http.TrustedProxies;
 import io.hotshot4j.examples.sequencer.log.LogOutput;
 import io.hotshot4j.examples.sequencer.query.Retention;
+import io.hotshot4j.runtime.NodeBuilder;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -104,7 +105,7 @@ public final class Converters {
   public static final class Wait implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
-      return duration(value, Duration.ZERO);
+      return duration(value, Duration.ZERO, LONGEST);
     }
   }
 
@@ -112,7 +113,15 @@ public final class Converters {
   public static final class Timeout implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
-      return duration(value, Duration.ofMillis(1));
+      return duration(value, Duration.ofMillis(1), LONGEST);
+    }
+  }
+
+  /** How long a thread may stay awake. */
+  public static final class Spin implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String value) {
+      return duration(value, Duration.ZERO, NodeBuilder.LONGEST_SPIN_WAIT);
     }
   }
 
@@ -260,10 +269,10 @@ public final class Converters {
     }
   }
 
-  private static Duration duration(String value, Duration least) {
+  private static Duration duration(String value, Duration least, Duration most) {
     try {
       Duration duration = Durations.parse(value);
-      if (duration.compareTo(least) >= 0 && duration.compareTo(LONGEST) <= 0) {
+      if (duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0) {
         return duration;
       }
     } catch (IllegalArgumentException e) {
@@ -275,7 +284,7 @@ public final class Converters {
             + "' is not between "
             + Durations.format(least)
             + " and "
-            + Durations.format(LONGEST));
+            + Durations.format(most));
   }
 
   private static long number(String value, long least, long most) {

@@ -4,6 +4,7 @@ import io.hotshot4j.examples.sequencer.http.PageOrigins;
 import io.hotshot4j.examples.sequencer.http.TrustedProxies;
 import io.hotshot4j.examples.sequencer.query.Retention;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ final class SequencerArguments {
               Map.entry("--genesis", "ESPRESSO_SEQUENCER_GENESIS"),
               Map.entry("--rejoin", "ESPRESSO_SEQUENCER_REJOIN"),
               Map.entry("--retrieval", "ESPRESSO_SEQUENCER_RETRIEVAL"),
+              Map.entry("--spin-wait", "ESPRESSO_SEQUENCER_SPIN_WAIT"),
               Map.entry("--retain", "ESPRESSO_SEQUENCER_RETAIN"),
               Map.entry("--query-db", "ESPRESSO_SEQUENCER_QUERY_DB")));
 
@@ -151,6 +153,16 @@ final class SequencerArguments {
               + " where a committee keeps them: true or false. Without, queries about their"
               + " transactions find nothing here. [default: true]")
   boolean retrieval;
+
+  @Option(
+      names = "--spin-wait",
+      defaultValue = "0s",
+      paramLabel = "DURATION",
+      converter = Converters.Spin.class,
+      description =
+          "How long to stay awake for the next message, up to 10ms. Lowers latency where views take"
+              + " less than that, and keeps up to one processor busy then. [default: 0s]")
+  Duration spinWait = Duration.ZERO;
 
   @Option(
       names = "--retain",

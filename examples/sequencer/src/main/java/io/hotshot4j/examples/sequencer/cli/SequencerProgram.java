@@ -110,6 +110,7 @@ public final class SequencerProgram implements Callable<Integer> {
         Optional.ofNullable(arguments.genesis),
         arguments.rejoin,
         arguments.retrieval,
+        arguments.spinWait,
         arguments.retention,
         Version.current(),
         Optional.ofNullable(arguments.queryDb).map(this::queryServer));

@@ -144,6 +144,7 @@ final class Participation implements AutoCloseable {
                 .storage(storage())
                 .application(application(backlog))
                 .options(options(network))
+                .spinWait(settings.spinWait())
                 .start());
     if (settings.queryServer().isPresent()) {
       backlog.readFrom(height -> node.decided(new BlockHeight(height)));

@@ -8,6 +8,7 @@ import io.hotshot4j.examples.sequencer.query.DatabaseAddress;
 import io.hotshot4j.examples.sequencer.query.Retention;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -27,6 +28,7 @@ import java.util.OptionalLong;
  * @param genesis genesis file; absent to learn it from the CDN server
  * @param rejoin whether to discard the record of what this member has signed
  * @param retrieval whether to fetch payloads that this node does not keep anyway
+ * @param spinWait how long the replica stays awake for the next message
  * @param retention which blocks to keep
  * @param version of the program
  * @param queryServer the query database on a server; absent for one in the storage directory
@@ -45,6 +47,7 @@ public record SequencerSettings(
     Optional<Path> genesis,
     boolean rejoin,
     boolean retrieval,
+    Duration spinWait,
     Retention retention,
     String version,
     Optional<DatabaseAddress> queryServer) {
@@ -78,6 +81,7 @@ public record SequencerSettings(
         genesis,
         rejoin,
         retrieval,
+        Duration.ZERO,
         retention,
         version,
         Optional.empty());
@@ -99,6 +103,7 @@ public record SequencerSettings(
         genesis,
         false,
         retrieval,
+        spinWait,
         retention,
         version,
         queryServer);

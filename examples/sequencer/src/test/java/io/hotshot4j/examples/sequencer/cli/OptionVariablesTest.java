@@ -65,6 +65,7 @@ class OptionVariablesTest {
           Map.entry("--retain", List.of("1000", "30d")),
           Map.entry("--retrieval", List.of("true", "false")),
           Map.entry("--round-start-delay", List.of("7s", "8s")),
+          Map.entry("--spin-wait", List.of("7ms", "8ms")),
           Map.entry("--start-delay", List.of("7s", "8s")),
           Map.entry("--storage", List.of("a", "b")),
           Map.entry("--submit-tokens", List.of("a", "b")),

@@ -14,6 +14,7 @@ import io.hotshot4j.examples.sequencer.node.StateDirectory;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,12 @@ class SequencerProgramTest {
     environment.put("ESPRESSO_SEQUENCER_RETRIEVAL", "False");
     assertFalse(settings(environment).retrieval());
     assertTrue(settings(environment, "--retrieval", "true").retrieval());
+  }
+
+  @Test
+  void theReplicaSpinsOnlyIfToldTo() {
+    assertEquals(Duration.ZERO, settings(environment()).spinWait());
+    assertEquals(Duration.ofMillis(2), settings(environment(), "--spin-wait=2ms").spinWait());
   }
 
   @Test
@@ -97,6 +104,7 @@ class SequencerProgramTest {
         "--cdn-url | http://localhost:50000 | tcp://localhost:50000",
         "--cdn-url | tcp://localhost | tcp://localhost:50000",
         "--retrieval | maybe | true or false",
+        "--spin-wait | 11ms | and 10ms",
         "--log-level | loud | error, warn, info, debug or trace",
       })
   void wrongValuesGiveOneLineAndExitCode2(String option, String value, String allowed) {

@@ -6,15 +6,21 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A loop on a thread of its own, parked while there is nothing to do. */
-final class LoopThread implements Loop {
+final class LoopThread implements Loop, SpinWait.Waiter {
   private final Thread thread;
   private final Turn turn;
   private final Consumer<Throwable> onFailure;
+  private final SpinWait waiting;
   private final AtomicBoolean signalled = new AtomicBoolean();
   private volatile boolean parked;
   private volatile boolean closed;
 
-  LoopThread(Function<Runnable, Thread> threads, Turn turn, Consumer<Throwable> onFailure) {
+  LoopThread(
+      Function<Runnable, Thread> threads,
+      Turn turn,
+      Consumer<Throwable> onFailure,
+      long spinNanos) {
+    this.waiting = new SpinWait(spinNanos, this);
     this.turn = turn;
     this.onFailure = onFailure;
     this.thread = threads.apply(this::runTurns);
@@ -38,7 +44,13 @@ final class LoopThread implements Loop {
     try {
       while (!closed) {
         signalled.set(false);
-        pause(turn.run());
+        long nanos = turn.run();
+        if (nanos > 0) {
+          waiting.await(nanos);
+          // Nobody ends this thread by an interrupt, and left pending it would keep it from
+          // parking.
+          Thread.interrupted();
+        }
       }
     } catch (Throwable e) {
       // Failure policy: whatever comes out of a lane, errors included, stops the node. The handler
@@ -47,12 +59,25 @@ final class LoopThread implements Loop {
     }
   }
 
-  private void pause(long nanos) {
-    if (nanos <= 0) {
-      return;
-    }
+  @Override
+  public long nanoTime() {
+    return System.nanoTime();
+  }
+
+  @Override
+  public boolean isWoken() {
+    return signalled.get() || closed;
+  }
+
+  @Override
+  public void giveWay() {
+    Thread.yield();
+  }
+
+  @Override
+  public void park(long nanos) {
     parked = true;
-    if (!signalled.get() && !closed) {
+    if (!isWoken()) {
       if (nanos == Turn.IDLE) {
         LockSupport.park(this);
       } else {
@@ -60,8 +85,6 @@ final class LoopThread implements Loop {
       }
     }
     parked = false;
-    // Nobody ends this thread by an interrupt, and left pending it would keep it from parking.
-    Thread.interrupted();
   }
 
   @Override

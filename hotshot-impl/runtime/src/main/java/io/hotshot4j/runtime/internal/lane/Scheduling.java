@@ -32,6 +32,11 @@ public interface Scheduling {
    */
   Loop loop(String name, Turn turn, Consumer<Throwable> onFailure);
 
+  /** The same for the loop that every message waits for. It may stay awake between its turns. */
+  default Loop urgentLoop(String name, Turn turn, Consumer<Throwable> onFailure) {
+    return loop(name, turn, onFailure);
+  }
+
   /** An ordered lane, running from now on; failures as in {@link #loop}. */
   default Lane lane(String name, Consumer<Throwable> onFailure) {
     return new QueueLane(this, name, onFailure);

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.lane;
 
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,6 +12,7 @@ public final class SystemScheduling implements Scheduling {
   private static final long CALLBACK_MILLIS = 1_000;
 
   private final String node;
+  private final long spinNanos;
 
   /** The JVM's clock may begin anywhere, and overflow while the node runs. */
   private final long originNanos = System.nanoTime();
@@ -19,7 +21,13 @@ public final class SystemScheduling implements Scheduling {
 
   /** For a node whose threads are called {@code hotshot-<lane>-<node>}. */
   public SystemScheduling(String node) {
+    this(node, Duration.ZERO);
+  }
+
+  /** The same with the longest time that an urgent loop stays awake for its next turn. */
+  public SystemScheduling(String node, Duration spinWait) {
     this.node = node;
+    this.spinNanos = spinWait.toNanos();
   }
 
   @Override
@@ -34,7 +42,12 @@ public final class SystemScheduling implements Scheduling {
 
   @Override
   public Loop loop(String name, Turn turn, Consumer<Throwable> onFailure) {
-    return new LoopThread(body -> thread(name, body), turn, onFailure);
+    return new LoopThread(body -> thread(name, body), turn, onFailure, 0);
+  }
+
+  @Override
+  public Loop urgentLoop(String name, Turn turn, Consumer<Throwable> onFailure) {
+    return new LoopThread(body -> thread(name, body), turn, onFailure, spinNanos);
   }
 
   @Override
