@@ -9,12 +9,6 @@ final class SpinWait {
   /** So many short waits in a row begin the spinning; a long one counts against as many. */
   static final int SHORT_WAITS = 8;
 
-  /** A yield that takes longer shows that others need the processor, and keep it awake. */
-  static final long SLOW_YIELD_NANOS = 1_000_000;
-
-  /** The most waits that are parked after a slow yield. */
-  static final int LONGEST_PAUSE = 1024;
-
   /** The thread that waits. */
   interface Waiter {
     long nanoTime();
@@ -35,11 +29,6 @@ final class SpinWait {
   /** From 0 to twice {@link #SHORT_WAITS}, so that one long wait among short ones ends nothing. */
   private int credit;
 
-  /** Waits that are still to be parked after a slow yield, and how many after the next. */
-  private int pause;
-
-  private int nextPause = SHORT_WAITS;
-
   /** With the longest time that one wait stays awake; 0 for a thread that always parks. */
   SpinWait(long limitNanos, Waiter waiter) {
     this.limitNanos = limitNanos;
@@ -56,12 +45,7 @@ final class SpinWait {
       return; // No wait, and so no sign that waits are short.
     }
     long began = waiter.nanoTime();
-    long spun = 0;
-    if (pause > 0) {
-      pause--;
-    } else if (credit >= SHORT_WAITS) {
-      spun = spin(began, Math.min(nanos, limitNanos));
-    }
+    long spun = credit >= SHORT_WAITS ? spin(began, Math.min(nanos, limitNanos)) : 0;
     if (spun < nanos && !waiter.isWoken()) {
       waiter.park(nanos == Turn.IDLE ? nanos : nanos - spun);
     }
@@ -76,16 +60,8 @@ final class SpinWait {
     long spun = 0;
     while (spun < most && !waiter.isWoken()) {
       waiter.giveWay();
-      long before = spun;
       spun = waiter.nanoTime() - began;
-      if (spun - before > SLOW_YIELD_NANOS) {
-        // A parked thread gets a busy processor back sooner than one that yields.
-        pause = nextPause;
-        nextPause = Math.min(2 * nextPause, LONGEST_PAUSE);
-        return spun;
-      }
     }
-    nextPause = Math.max(nextPause - 1, SHORT_WAITS);
     return spun;
   }
 }

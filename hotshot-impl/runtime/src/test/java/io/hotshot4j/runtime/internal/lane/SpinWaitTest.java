@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 /** How much of a wait is spent awake, in virtual time. */
 class SpinWaitTest {
   private static final long LIMIT = 2_000_000;
+  private static final long YIELD = 1_000;
   private static final long SHORT = 300_000;
   private static final long LONG = 50_000_000;
 
   private static final class VirtualWaiter implements SpinWait.Waiter {
-    long yieldNanos = 1_000;
     long now;
     long wokenAt;
     long awake;
@@ -29,8 +29,8 @@ class SpinWaitTest {
 
     @Override
     public void giveWay() {
-      now += yieldNanos;
-      awake += yieldNanos;
+      now += YIELD;
+      awake += YIELD;
     }
 
     @Override
@@ -84,26 +84,6 @@ class SpinWaitTest {
   void aFewQuickMessagesInEachSlowViewCostNothing() {
     for (int view = 0; view < 100; view++) {
       assertEquals(0, awake(1, LONG) + awake(SpinWait.SHORT_WAITS - 1, SHORT));
-    }
-  }
-
-  @Test
-  void aBusyProcessorIsLeftToOthers() {
-    awake(100, SHORT);
-    waiter.yieldNanos = SpinWait.SLOW_YIELD_NANOS + 1;
-    assertEquals(waiter.yieldNanos, awake(1 + SpinWait.SHORT_WAITS, SHORT));
-    awake(2 * SpinWait.LONGEST_PAUSE, SHORT);
-    assertEquals(10 * waiter.yieldNanos, awake(10 * (1 + SpinWait.LONGEST_PAUSE), SHORT));
-  }
-
-  @Test
-  void aProcessorThatWasBusyOnceIsForgiven() {
-    for (int round = 0; round < 10; round++) {
-      waiter.yieldNanos = 1_000;
-      awake(100, SHORT);
-      assertEquals(SHORT, awake(1, SHORT));
-      waiter.yieldNanos = SpinWait.SLOW_YIELD_NANOS + 1;
-      awake(1, SHORT);
     }
   }
 
