@@ -24,6 +24,8 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.DaVote;
+import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
@@ -31,6 +33,7 @@ import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.MessageVerifier;
+import io.hotshot4j.core.verify.Verification;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,6 +99,20 @@ public final class Fixture {
 
   public Signature sign(int member, Statement statement) {
     return ToyCrypto.sign(genesis.committee().member(member).key(), statement);
+  }
+
+  /** Signed by the leader of the block's view, where members of equal stake take turns. */
+  Proposal proposal(Block block, QuorumCertificate justify, Optional<TimeoutCertificate> tc) {
+    View view = block.view();
+    int leader = (int) (view.value() % genesis.committee().size());
+    Statement said = Statement.proposal(genesis.domain(), Epoch.FIRST, view, block.commitment());
+    return new Proposal(view, block, justify, tc, sign(leader, said));
+  }
+
+  /** A replica hears a valid message from member 1. */
+  void tell(Replica replica, Message message) {
+    var checked = verifier().check(genesis.committee().member(1).key().toPeerId(), message);
+    replica.step(0, new Input.Received(((Verification.Passed) checked).message()));
   }
 
   public Vote vote(int signer, long view, Hash leaf) {

@@ -17,7 +17,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
@@ -26,8 +25,6 @@ import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeResponse;
-import io.hotshot4j.core.verify.Verification;
-import io.hotshot4j.transport.PeerId;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +94,8 @@ class MissingPayloadTest {
   @Test
   void aFinalBlockThatWaitsIsNotPassedOverForARange() {
     Replica replica = replicaWithFirstBlockFinal();
-    assertThrows(ForkException.class, () -> tell(replica, rangeOfFirst(chain(3, 4, Set.of()))));
+    assertThrows(
+        ForkException.class, () -> fixture.tell(replica, rangeOfFirst(chain(3, 4, Set.of()))));
   }
 
   /** The first block is final only as an ancestor of the second, which lies above the range. */
@@ -107,22 +105,23 @@ class MissingPayloadTest {
     chain.add(fixture.child(chain.get(0).leaf(), 3));
     chain.add(fixture.child(chain.get(1).leaf(), 4));
     Replica replica = replicaWith(chain);
-    tell(replica, new Certificates(qc(chain.get(2)), Optional.empty()));
-    assertThrows(ForkException.class, () -> tell(replica, rangeOfFirst(chain(5, 6, Set.of()))));
+    fixture.tell(replica, new Certificates(qc(chain.get(2)), Optional.empty()));
+    assertThrows(
+        ForkException.class, () -> fixture.tell(replica, rangeOfFirst(chain(5, 6, Set.of()))));
   }
 
   @Test
   void aRangeBelowFinalBlocksOfItsOwnChainIsDecided() {
     List<Block> chain = chain(1, 8, Set.of(1, 2));
     Replica replica = replicaWith(chain);
-    tell(replica, rangeOfFirst(chain));
+    fixture.tell(replica, rangeOfFirst(chain));
     assertEquals(1, decidedHeight(replica));
   }
 
   @Test
   void theCertificateOfARangeIsEvidence() {
     Replica replica = replicaWithFirstBlockFinal();
-    assertForks(() -> tell(replica, rangeOfFirst(chain(1, 2, Set.of()))));
+    assertForks(() -> fixture.tell(replica, rangeOfFirst(chain(1, 2, Set.of()))));
   }
 
   @Test
@@ -138,7 +137,7 @@ class MissingPayloadTest {
   void aCertifiedBlockThatWaitsMayBeLost() {
     List<Block> lost = chain(1, 1, Set.of(1));
     Replica replica = replicaWith(lost);
-    tell(replica, new Certificates(qc(lost.get(0)), Optional.empty()));
+    fixture.tell(replica, new Certificates(qc(lost.get(0)), Optional.empty()));
     List<Block> other = chain(3, 5, Set.of());
     propose(replica, other);
     assertEquals(other.get(0), replica.status().decided());
@@ -151,7 +150,7 @@ class MissingPayloadTest {
   private Replica replicaWithFirstBlockFinal() {
     List<Block> chain = chain(1, 2, Set.of(1));
     Replica replica = replicaWith(chain);
-    tell(replica, new Certificates(qc(chain.get(1)), Optional.empty()));
+    fixture.tell(replica, new Certificates(qc(chain.get(1)), Optional.empty()));
     assertEquals(0, decidedHeight(replica));
     return replica;
   }
@@ -199,15 +198,9 @@ class MissingPayloadTest {
   private void propose(Replica replica, List<Block> chain) {
     QuorumCertificate justify = genesis.quorumCertificate();
     for (Block block : chain) {
-      tell(replica, proposal(block, justify));
+      fixture.tell(replica, proposal(block, justify));
       justify = qc(block);
     }
-  }
-
-  private void tell(Replica replica, Message message) {
-    PeerId from = genesis.committee().member(1).key().toPeerId();
-    var passed = (Verification.Passed) fixture.verifier().check(from, message);
-    replica.step(0, new Input.Received(passed.message()));
   }
 
   private Message rangeOfFirst(List<Block> chain) {
@@ -240,8 +233,6 @@ class MissingPayloadTest {
             : Optional.of(
                 Fixture.tc(
                     before, justify, fixture.group(before, justify.view().value(), 1, 2, 3)));
-    Statement said = Statement.proposal(genesis.domain(), Epoch.FIRST, view, block.commitment());
-    int leader = (int) (view.value() % genesis.committee().size());
-    return new Proposal(view, block, justify, tc, fixture.sign(leader, said));
+    return fixture.proposal(block, justify, tc);
   }
 }

@@ -12,15 +12,12 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
-import io.hotshot4j.core.verify.Verification;
-import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -99,11 +96,7 @@ class OvertakenBlocksTest {
   private Replica after(List<Message> messages) {
     Replica replica = fixture.replica(genesis.committee().member(0).key(), Timing.defaults());
     replica.step(0, new Input.Started());
-    PeerId from = genesis.committee().member(1).key().toPeerId();
-    for (Message message : messages) {
-      var passed = (Verification.Passed) fixture.verifier().check(from, message);
-      replica.step(0, new Input.Received(passed.message()));
-    }
+    messages.forEach(message -> fixture.tell(replica, message));
     return replica;
   }
 
@@ -112,9 +105,6 @@ class OvertakenBlocksTest {
   }
 
   private Proposal proposal(Block block, QuorumCertificate justify) {
-    View view = block.view();
-    Statement said = Statement.proposal(genesis.domain(), Epoch.FIRST, view, block.commitment());
-    return new Proposal(
-        view, block, justify, Optional.empty(), fixture.sign((int) view.value(), said));
+    return fixture.proposal(block, justify, Optional.empty());
   }
 }

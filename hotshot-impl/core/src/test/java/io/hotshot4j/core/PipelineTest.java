@@ -12,10 +12,8 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Message;
-import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
 import io.hotshot4j.core.safety.Unsigned.UnsignedVote;
@@ -80,9 +78,7 @@ class PipelineTest {
     step(new Input.PoolChanged(pending));
     BlockHeader header = header("one", bytes);
     Block block = block(1, header);
-    Statement statement =
-        Statement.proposal(genesis.domain(), Epoch.FIRST, ONE, block.commitment());
-    hear(1, new Proposal(ONE, block, root, Optional.empty(), fixture.sign(1, statement)));
+    hear(1, fixture.proposal(block, root, Optional.empty()));
     if (bytes > 0) {
       step(new Input.PayloadAvailable(ONE, header.payloadCommitment(), Hash.ZERO, bytes, 1));
     }

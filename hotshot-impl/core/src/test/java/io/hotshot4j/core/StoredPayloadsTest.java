@@ -10,11 +10,9 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Message;
-import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyRecord;
@@ -77,12 +75,7 @@ class StoredPayloadsTest {
   private void propose(
       Replica replica, Block block, QuorumCertificate justify, Optional<TimeoutCertificate> tc) {
     int leader = (int) block.view().value() % 4;
-    Statement statement =
-        Statement.proposal(genesis.domain(), Epoch.FIRST, block.view(), block.commitment());
-    hear(
-        replica,
-        leader,
-        new Proposal(block.view(), block, justify, tc, fixture.sign(leader, statement)));
+    hear(replica, leader, fixture.proposal(block, justify, tc));
   }
 
   private QuorumCertificate certify(Block block) {

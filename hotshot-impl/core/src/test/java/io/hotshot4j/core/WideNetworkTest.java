@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
@@ -39,10 +38,8 @@ class WideNetworkTest {
     Replica replica =
         fixture.replica(genesis.committee().member(COLLECTOR).key(), Fixture.fastTiming());
     Block block = Block.extending(genesis.block().leaf(), ONE, Epoch.FIRST, genesis.header());
-    Statement statement =
-        Statement.proposal(genesis.domain(), Epoch.FIRST, ONE, block.commitment());
     List<Message> messages = new ArrayList<>();
-    messages.add(new Proposal(ONE, block, root, Optional.empty(), fixture.sign(1, statement)));
+    messages.add(fixture.proposal(block, root, Optional.empty()));
     Hash leaf = block.commitment();
     for (int signer = members - 1; signer >= 0; signer--) {
       if (signer != COLLECTOR) {
