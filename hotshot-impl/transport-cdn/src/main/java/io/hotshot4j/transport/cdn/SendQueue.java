@@ -65,9 +65,8 @@ final class SendQueue {
 
   /** Takes a frame, or not for want of room. */
   boolean offer(int type, byte[] target, ByteBuffer payload) {
-    int size = RelayHeader.frameLength(self, target, payload.remaining());
     Outgoing frame = new Outgoing(type, target, payload.duplicate());
-    boolean taken = writeAlone(frame) || enqueue(frame, size);
+    boolean taken = writeAlone(frame) || enqueue(frame);
     lastOfferNanos = nanoClock.getAsLong();
     return taken;
   }
@@ -87,7 +86,8 @@ final class SendQueue {
         });
   }
 
-  private boolean enqueue(Outgoing frame, int size) {
+  private boolean enqueue(Outgoing frame) {
+    int size = RelayHeader.frameLength(self, frame.target(), frame.payload().remaining());
     if (queuedBytes.addAndGet(size) > limit) {
       queuedBytes.addAndGet(-size);
       return false;

@@ -126,15 +126,12 @@ class ManySendersTest {
   private void receive(DataInputStream in) throws IOException {
     int[] next = new int[SENDERS];
     while (Arrays.stream(next).sum() < SENDERS * FRAMES) {
-      int length = in.readInt();
-      int type = in.readByte();
-      if (type != Wire.PING) {
-        assertEquals(Wire.DIRECT, type);
-        byte[] names = in.readNBytes(4); // Of sender and target, each a length and a byte.
-        int sender = names[3];
-        assertArrayEquals(payload(next[sender]++), in.readNBytes(length - 1 - names.length));
-        turns.get(sender).release();
-      }
+      RawPeer.Frame frame = RawPeer.next(in);
+      assertEquals(Wire.DIRECT, frame.type());
+      byte[] body = frame.body().toByteArray();
+      int sender = body[3]; // Sender and target come first, each a length and a byte.
+      assertArrayEquals(payload(next[sender]++), Arrays.copyOfRange(body, 4, body.length));
+      turns.get(sender).release();
     }
   }
 }

@@ -56,6 +56,11 @@ final class RawPeer implements AutoCloseable {
 
   /** The next frame but pings. */
   Frame next() throws IOException {
+    return next(input);
+  }
+
+  /** The same at either end of any connection. */
+  static Frame next(DataInputStream input) throws IOException {
     while (true) {
       int length = input.readInt();
       int type = input.readUnsignedByte();
@@ -92,7 +97,11 @@ final class RawPeer implements AutoCloseable {
   }
 
   void send(int type, Bytes body) throws IOException {
-    sendRaw(ByteBufUtil.getBytes(Wire.frame(type, body)));
+    send(socket, type, body);
+  }
+
+  static void send(Socket socket, int type, Bytes body) throws IOException {
+    socket.getOutputStream().write(ByteBufUtil.getBytes(Wire.frame(type, body)));
   }
 
   Messages.Hello hello(Lane lane, long ofSession) {

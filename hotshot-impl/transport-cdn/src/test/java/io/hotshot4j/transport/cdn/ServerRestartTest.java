@@ -4,13 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.transport.ReportingTransport;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
-import io.netty.buffer.ByteBufUtil;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -146,23 +144,16 @@ class ServerRestartTest extends CdnTestBase {
       try (Socket socket = listener.accept()) {
         socket.setSoTimeout(30_000);
         DataInputStream in = new DataInputStream(socket.getInputStream());
-        say(socket, Wire.CHALLENGE, new Messages.Challenge(Wire.VERSION, Hash.ZERO).encoded());
-        assertEquals(Wire.HELLO, nextType(in));
-        say(socket, Wire.ACCEPTED, new Messages.Accepted(1).encoded());
-        assertEquals(Wire.REGISTER, nextType(in));
-        say(socket, Wire.PROGRESS, new Messages.Progress(1, 2).encoded());
-        assertEquals(List.of(Wire.SUBSCRIBE, Wire.BROADCAST), List.of(nextType(in), nextType(in)));
+        RawPeer.send(
+            socket, Wire.CHALLENGE, new Messages.Challenge(Wire.VERSION, Hash.ZERO).encoded());
+        assertEquals(Wire.HELLO, RawPeer.next(in).type());
+        RawPeer.send(socket, Wire.ACCEPTED, new Messages.Accepted(1).encoded());
+        assertEquals(Wire.REGISTER, RawPeer.next(in).type());
+        RawPeer.send(socket, Wire.PROGRESS, new Messages.Progress(1, 2).encoded());
+        assertEquals(
+            List.of(Wire.SUBSCRIBE, Wire.BROADCAST),
+            List.of(RawPeer.next(in).type(), RawPeer.next(in).type()));
       }
     }
-  }
-
-  private static void say(Socket socket, int type, Bytes body) throws IOException {
-    socket.getOutputStream().write(ByteBufUtil.getBytes(Wire.frame(type, body)));
-  }
-
-  /** Of the next frame that is no ping. */
-  private static int nextType(DataInputStream in) throws IOException {
-    int type = in.readNBytes(in.readInt())[0];
-    return type == Wire.PING ? nextType(in) : type;
   }
 }
