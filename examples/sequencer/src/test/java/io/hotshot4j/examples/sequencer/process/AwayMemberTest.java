@@ -49,6 +49,7 @@ class AwayMemberTest {
       }
       String first = network.node(AWAY).submit(1, "before");
       network.awaitTransaction(AWAY, first);
+      awaitHeight(network, 1, 2); // The other three may have begun without it.
       network.kill(ProcessNetwork.name(AWAY));
       long left = network.height(1);
       for (long height = left; height < HEIGHT; height += 50) {
