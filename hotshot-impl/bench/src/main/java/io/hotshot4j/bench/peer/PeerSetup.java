@@ -3,12 +3,12 @@ package io.hotshot4j.bench.peer;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 
 /**
@@ -67,15 +67,14 @@ public record PeerSetup(
     List<Integer> ports = new ArrayList<>();
     try {
       while (ports.size() < count) {
-        ServerSocket tcp = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        held.add(tcp);
-        DatagramSocket udp = new DatagramSocket(null);
-        held.add(udp);
+        // Below those that the system hands out: it could give one away before its replica starts.
+        int port = ThreadLocalRandom.current().nextInt(10_000, 20_000);
         try {
-          udp.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), tcp.getLocalPort()));
-          ports.add(tcp.getLocalPort());
+          held.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
+          held.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+          ports.add(port);
         } catch (java.net.BindException e) {
-          // Taken by somebody's UDP socket; the next one may not be.
+          // Taken; another one is tried.
         }
       }
     } finally {
