@@ -11,10 +11,11 @@ import java.util.Optional;
  * network has passed that view. If nobody has a record the network is new, and a quorum of its
  * members begins.
  *
- * @param reported the members that have told how far they are
+ * @param reported the members that have told how far they are, since the node was started
  * @param reportedStake their stake
  * @param quorumStake the stake it takes
- * @param floor once there are enough: it signs in later views than this one
+ * @param floor once there are enough, now or in an earlier start: it signs in later views than this
+ *     one
  * @param withoutRecord other members that have answered and have no record either
  */
 public record Rejoining(
@@ -37,6 +38,9 @@ public record Rejoining(
 
   @Override
   public String toString() {
+    if (floor.isPresent() && reportedStake < quorumStake) {
+      return "signs in views above " + floor.get(); // No report is awaited any more.
+    }
     boolean mayBeNew = reported.isEmpty() && !withoutRecord.isEmpty();
     String others = mayBeNew ? ", members without a record: " + withoutRecord.size() : "";
     return "%d of %d reports".formatted(reportedStake, quorumStake)

@@ -60,9 +60,13 @@ final class SafetyRecovery {
     return nonce.isPresent() && !complete;
   }
 
-  /** How far it is, unless there is nothing to come back from or the floor is behind. */
+  /**
+   * How far it is, unless there is nothing to come back from or the floor is behind. The floor may
+   * be of an earlier start, whose reports are gone.
+   */
   Optional<Homecoming> progress() {
-    if (nonce.isEmpty() || state.maySign()) {
+    boolean observes = nonce.isEmpty() && state.self.isEmpty();
+    if (observes || state.maySign()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -72,7 +76,7 @@ final class SafetyRecovery {
             SigningFloor.weight(state.committee, reports.values()),
             quorum(),
             state.committee.totalStake() - state.committee.member(self).stake(),
-            complete ? Optional.of(state.record.floor()) : Optional.empty()));
+            isOpen() ? Optional.empty() : Optional.of(state.record.floor())));
   }
 
   private long quorum() {

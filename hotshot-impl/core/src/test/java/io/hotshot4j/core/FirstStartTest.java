@@ -1,6 +1,7 @@
 package io.hotshot4j.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.View;
@@ -9,6 +10,7 @@ import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,6 +72,32 @@ class FirstStartTest {
     cluster.node(0).kill();
     decide(cluster);
     new Spoken(cluster).assertConsistent();
+  }
+
+  /** The others have to pass its floor without it, and one of them dies before they have. */
+  @Test
+  void aLateMemberThatIsRestartedBelowItsFloorStillSaysThatItIsNotBack() {
+    Cluster cluster = blank(4);
+    cluster.nodes.stream().limit(3).forEach(Cluster.Node::restart);
+    decide(cluster);
+    Cluster.Node late = cluster.node(3);
+    late.restart();
+    cluster.runUntil("it has a floor", () -> floorAwaitedBy(late).isPresent(), MINUTE);
+    Optional<View> floor = floorAwaitedBy(late);
+    cluster.node(0).kill();
+    cluster.run(MINUTE);
+    late.kill();
+    late.restart();
+    cluster.run(MINUTE);
+    assertFalse(late.replica.status().signs());
+    assertEquals(floor, floorAwaitedBy(late));
+    cluster.node(0).restart();
+    cluster.runUntil("it signs", () -> late.replica.status().signs(), MINUTE);
+    assertEquals(Optional.empty(), late.replica.status().homecoming());
+  }
+
+  private static Optional<View> floorAwaitedBy(Cluster.Node node) {
+    return node.replica.status().homecoming().flatMap(Homecoming::floor);
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Role;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.ConsensusStorage;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +50,17 @@ class RejoinTest {
         () -> "node " + node + " signs again, " + network,
         () -> network.node(node).status().role() == Role.MEMBER);
     assertTrue(network.node(node).status().rejoining().isEmpty());
+  }
+
+  /**
+   * It asks for no reports. If it was stopped before its first signature, it waits to hear once
+   * more that the network has passed its floor.
+   */
+  private static void assertHasItsRecord(TestNetwork network, int node) {
+    Optional<Rejoining> way = network.node(node).status().rejoining();
+    assertTrue(
+        way.map(left -> left.floor().isPresent() && left.reported().isEmpty()).orElse(true),
+        () -> "node " + node + " asks again: " + way);
   }
 
   /** Decides with the help of a member, so that its floor is behind it. */
@@ -87,7 +100,7 @@ class RejoinTest {
       network.stop(3);
       network.with(TestNetwork.OPTIONS);
       network.start(3, new Ledger(), storage(3, 1));
-      assertTrue(network.node(3).status().rejoining().isEmpty(), "its record is its own again");
+      assertHasItsRecord(network, 3);
       awaitMember(network, 3);
       network.with(TestNetwork.OPTIONS.withStartMode(StartMode.JOINING));
       network.stop(3);
@@ -180,7 +193,7 @@ class RejoinTest {
     network.stop(2);
     network.with(TestNetwork.OPTIONS.withStartMode(StartMode.JOINING));
     network.start(2, new Ledger(), storage(2, 0));
-    assertTrue(network.node(2).status().rejoining().isEmpty(), "it has its record again");
+    assertHasItsRecord(network, 2);
     awaitMember(network, 2);
   }
 
