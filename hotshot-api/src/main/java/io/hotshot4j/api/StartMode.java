@@ -6,9 +6,9 @@ package io.hotshot4j.api;
  */
 public enum StartMode {
   /**
-   * A member with an empty storage signs at once. Only right if the host knows that nobody has
-   * signed anything in this network yet: a member that is started like this after losing its
-   * storage may contradict itself. {@link #JOINING} needs no such knowledge.
+   * A member with an empty storage signs at once. Only right if the host knows that its key has
+   * never signed in this network: a member that is started like this after losing its storage may
+   * contradict itself. {@link #JOINING} needs no such knowledge.
    */
   FOUNDING,
   /**

@@ -42,6 +42,9 @@ public final class RuntimeSimulation {
   private static final long SECOND = 1_000 * VirtualTime.MILLI;
   private static final long RECOVERY_SECONDS = 120;
 
+  /** Members that can come in by themselves have done so by then. */
+  private static final long OPERATOR_SECONDS = 60;
+
   /** Small blocks and dead leaders take their time. */
   private static final long DELIVERY_SECONDS = 1_200;
 
@@ -53,6 +56,7 @@ public final class RuntimeSimulation {
   private final Universe universe;
   private final World world;
   private final List<Host> hosts = new ArrayList<>();
+  private final LateMembers late;
   private final Dice dice;
   private final long meanSubmitNanos;
   private boolean submitting = true;
@@ -73,6 +77,7 @@ public final class RuntimeSimulation {
     for (int i = 0; i < config.nodes(); i++) {
       hosts.add(new Host(world, i, root.split()));
     }
+    late = new LateMembers(world, hosts);
     dice = root.split();
     meanSubmitNanos = dice.pick(List.of(2L, 20L, 200L)) * VirtualTime.MILLI;
   }
@@ -116,6 +121,10 @@ public final class RuntimeSimulation {
   /** How often an application took the state of a snapshot in place of blocks. */
   long restored() {
     return world.watch().restored();
+  }
+
+  LateMembers late() {
+    return late;
   }
 
   private World world(Dice keys, UnaryOperator<NodeOptions> options) {
@@ -178,6 +187,7 @@ public final class RuntimeSimulation {
       return;
     }
     long height = world.watch().height();
+    universe.time.after(OPERATOR_SECONDS * SECOND, late::admitIfNeeded);
     run(() -> hasRecovered(height), RECOVERY_SECONDS * SECOND, "recovery to height " + height);
     run(
         () -> world.watch().delivery().outstanding() == 0,
@@ -225,16 +235,18 @@ public final class RuntimeSimulation {
     int deaths = dice.below(tolerated + 1);
     int lost = 0;
     for (Host host : hosts) {
-      if (world.watch().isTampered(host.index()) || isBehindAllHistory(host)) {
+      long applied = world.watch().delivery().height(host.index());
+      if (world.watch().isTampered(host.index()) || isBehindAllHistory(applied)) {
         host.bury();
         lost++;
       }
     }
     List<Host> sound = new ArrayList<>(hosts);
     sound.removeIf(Host::isDead);
-    lost += (int) sound.stream().filter(this::isAway).count();
-    deaths -= lost;
-    tooManyLost = lost > tolerated;
+    int away = (int) sound.stream().filter(this::isAway).count();
+    deaths -= lost + away;
+    // Whoever is away can begin anew as a founder, as long as it can get the chain from genesis.
+    tooManyLost = lost + (isBehindAllHistory(0) ? away : 0) > tolerated;
     for (; deaths > 0; deaths--) {
       Host host = dice.pick(sound);
       sound.remove(host);
@@ -270,8 +282,8 @@ public final class RuntimeSimulation {
     return !host.isBack() && hosts.stream().anyMatch(Host::isBack);
   }
 
-  /** What it misses has been pruned everywhere: it needs a snapshot, and nobody may make any. */
-  private boolean isBehindAllHistory(Host host) {
+  /** What follows a height is pruned everywhere: it takes a snapshot, and nobody may make any. */
+  private boolean isBehindAllHistory(long height) {
     if (world.options().snapshotEvery() > 0) {
       return false;
     }
@@ -281,7 +293,7 @@ public final class RuntimeSimulation {
             .mapToLong(other -> world.watch().delivery().height(other.index()))
             .max()
             .orElse(0);
-    return kept < highest - world.watch().delivery().height(host.index());
+    return kept < highest - height;
   }
 
   private void run(BooleanSupplier done, long nanos, String what) {

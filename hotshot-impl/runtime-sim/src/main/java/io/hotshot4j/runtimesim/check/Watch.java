@@ -36,6 +36,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -58,6 +59,7 @@ public final class Watch {
   private final CertificateChecker certificates;
   private final DeliveryWatch delivery;
   private final BitSet tampered = new BitSet();
+  private final BitSet signed = new BitSet();
   private final List<Set<Statement>> checked = new ArrayList<>();
   private final Map<Long, Leaf> leaves = new HashMap<>();
   private final long[] reported;
@@ -124,13 +126,32 @@ public final class Watch {
     if (tampered.get(node)) {
       return false;
     }
-    return DurableImage.open(platter.durable(), disks, "the disk of node " + node)
-        .safety()
+    return record(node, platter)
         .filter(
             record ->
                 record.lastTimeoutView().isAfter(record.floor())
                     || record.lastVote().filter(v -> v.view().isAfter(record.floor())).isPresent())
         .isPresent();
+  }
+
+  /** Whether the record of a node with a sound disk shows that the network has begun. */
+  public boolean knowsOfStart(int node, Platter platter) {
+    return !tampered.get(node)
+        && record(node, platter).filter(record -> !record.knowsNoStart()).isPresent();
+  }
+
+  private Optional<SafetyRecord> record(int node, Platter platter) {
+    return DurableImage.open(platter.durable(), disks, "the disk of node " + node).safety();
+  }
+
+  /** Whether the key of a node has signed anything but reports. */
+  public boolean hasSigned(int node) {
+    return signed.get(node);
+  }
+
+  /** The operator of a node has emptied its storage: it may resume below what it has told of. */
+  public void onEmptied(int node) {
+    reported[node] = 0;
   }
 
   /**
@@ -145,6 +166,7 @@ public final class Watch {
       signatures.onDenied(node);
       return;
     }
+    signed.set(node);
     if (statement.type() == StatementType.TIMEOUT) {
       String whose = "the disk of node " + node + ", which signs " + statement + ",";
       DurableImage.open(platter.durable(), disks, whose)

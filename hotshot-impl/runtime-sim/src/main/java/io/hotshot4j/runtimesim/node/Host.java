@@ -1,5 +1,7 @@
 package io.hotshot4j.runtimesim.node;
 
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
 import io.hotshot4j.runtimesim.disk.Platter;
@@ -27,6 +29,7 @@ public final class Host {
   private Platter platter = new Platter();
   private @Nullable Incarnation running;
   private TreeMap<String, byte[]> backup = new TreeMap<>();
+  private NodeOptions options;
   private boolean restarting;
   private boolean dead;
   private int burials;
@@ -38,6 +41,7 @@ public final class Host {
     this.universe = world.universe();
     this.index = index;
     this.dice = dice;
+    this.options = world.options();
     this.clock = new NodeClock(universe, dice.split());
     this.disk = new DiskFaults(universe, dice.split(), () -> crash(true));
     this.database = new Database(world.genesis().block().header().stateCommitment());
@@ -69,6 +73,15 @@ public final class Host {
   /** Whether the node signs, or has to ask the others how far they are. */
   public boolean isBack() {
     return world.watch().isBack(index, platter);
+  }
+
+  /** Whether its record shows that the network has begun. */
+  public boolean knowsOfStart() {
+    return world.watch().knowsOfStart(index, platter);
+  }
+
+  NodeOptions options() {
+    return options;
   }
 
   Platter platter() {
@@ -190,6 +203,16 @@ public final class Host {
   }
 
   // ---------------------------------------------------------------- somebody else's hands
+
+  /** Its operator empties storage and application, and says that the key has never signed. */
+  public void restartAsFounder() {
+    crash(false);
+    universe.log(() -> index + " is emptied and told to found");
+    platter = new Platter();
+    database.begin(0, world.genesis().block().header().stateCommitment());
+    world.watch().onEmptied(index);
+    options = options.withStartMode(StartMode.FOUNDING);
+  }
 
   /** While the node is down, its disk may be changed; at most f nodes have this happen to them. */
   private void tamper() {

@@ -82,7 +82,7 @@ public final class Incarnation implements SimTransport.Outgoing, SimApp.Witness 
             transport,
             storage,
             world.mutant().application(application),
-            world.options());
+            host.options());
     scheduling.onHostThread("start-" + host.index, () -> start(parts));
   }
 
