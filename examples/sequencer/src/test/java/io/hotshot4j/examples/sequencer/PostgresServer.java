@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.sequencer;
 
+import io.hotshot4j.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +98,7 @@ public final class PostgresServer implements AutoCloseable {
       Path access = data.resolve("pg_hba.conf");
       String rules = "host all " + GUARDED + " 127.0.0.1/32 scram-sha-256\n";
       Files.writeString(access, rules + Files.readString(access));
-      int port = freePort();
+      int port = FreePorts.next();
       List<String> command = new ArrayList<>(user.get());
       command.addAll(
           List.of(
@@ -267,17 +266,5 @@ public final class PostgresServer implements AutoCloseable {
         .onExit()
         .join()
         .exitValue();
-  }
-
-  /** Below the ports that the operating system gives to outgoing connections. */
-  private static int freePort() {
-    while (true) {
-      int port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
-      try (ServerSocket socket = new ServerSocket(port)) {
-        return socket.getLocalPort();
-      } catch (IOException e) {
-        // Taken; another one is tried.
-      }
-    }
   }
 }

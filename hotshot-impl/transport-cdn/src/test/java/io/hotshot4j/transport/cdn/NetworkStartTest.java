@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.SendResult;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -202,10 +203,7 @@ class NetworkStartTest extends CdnTestBase {
 
   @Test
   void clientMayBeThereBeforeTheServer() throws IOException {
-    int port;
-    try (ServerSocket reserved = new ServerSocket(0)) {
-      port = reserved.getLocalPort();
-    }
+    int port = FreePorts.next();
     Node early = closing(Node.connect(1, port));
     early.awaitHeardPart("no connection");
     server(port, 1, options -> options);

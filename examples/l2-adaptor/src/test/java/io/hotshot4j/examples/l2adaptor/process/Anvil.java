@@ -3,9 +3,8 @@ package io.hotshot4j.examples.l2adaptor.process;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,14 +14,11 @@ import java.util.List;
 /** An anvil of its own on loopback. */
 final class Anvil implements AutoCloseable {
   private final List<String> command = new ArrayList<>();
-  private final int port;
+  private final int port = FreePorts.next();
   private final JsonRpcClient rpc;
   private Process process;
 
   private Anvil(List<String> options) throws IOException, InterruptedException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
     command.add(Tools.anvil(Path.of("target", "tools")).toString());
     command.addAll(List.of("--host", "127.0.0.1", "--port", "" + port, "--silent"));
     command.addAll(options);

@@ -2,10 +2,9 @@ package io.hotshot4j.examples.sequencer.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /** A CDN server and sequencers as processes of their own; none outlives {@link #close}. */
@@ -23,7 +21,7 @@ final class ProcessNetwork implements AutoCloseable {
 
   private final Path directory;
   private final List<String> cdnArguments;
-  private final int cdnPort = freePort();
+  private final int cdnPort = FreePorts.next();
   private final Map<String, Process> processes = new TreeMap<>();
   private final Map<Integer, Integer> ports = new TreeMap<>();
 
@@ -48,7 +46,7 @@ final class ProcessNetwork implements AutoCloseable {
   }
 
   private NodeClient startNode(int number, String storage, String... more) {
-    int port = ports.computeIfAbsent(number, key -> freePort());
+    int port = ports.computeIfAbsent(number, key -> FreePorts.next());
     List<String> arguments =
         new ArrayList<>(
             List.of(
@@ -170,20 +168,6 @@ final class ProcessNetwork implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AssertionError(e);
-    }
-  }
-
-  /** Below the ports that the operating system gives to outgoing connections. */
-  private static int freePort() {
-    while (true) {
-      int port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
-      try (ServerSocket socket = new ServerSocket(port)) {
-        return socket.getLocalPort();
-      } catch (BindException e) {
-        // Taken; another one is tried.
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
     }
   }
 }
