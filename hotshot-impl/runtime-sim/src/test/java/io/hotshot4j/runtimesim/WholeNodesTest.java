@@ -26,7 +26,8 @@ class WholeNodesTest {
    * that was made up for after its view was given up; a payload that was in the storage's queue
    * only; a node that stayed down after all had healed; one that was killed while it sent and went
    * on sending to the end of its turn; a vote said again for a block that later decisions made
-   * useless; a member that came late, and another whose disk was damaged before it had come in.
+   * useless; a member that came late, and another whose disk was damaged before it had come in; a
+   * block to be judged while the decision on its parent waited for a payload.
    */
   private static final List<Long> REGRESSIONS =
       List.of(
@@ -36,7 +37,8 @@ class WholeNodesTest {
           955_941_550_310L,
           842_614_682_358L,
           1_567_829_876_007L,
-          1_615_346_693_056L);
+          1_615_346_693_056L,
+          7_000_003_704L);
 
   @Test
   void seedsOfAllFaultsViolateNothing() throws InterruptedException {

@@ -83,9 +83,13 @@ public final class ApplicationLane {
 
   /** Asks for a block. The answer may come late or never; the caller watches the clock. */
   public void build(Effect.Build effect, Consumer<Arrival> answer) {
+    Block parent = effect.parent();
     lane.execute(
         () ->
-            states.whenKnown(effect.parent().commitment(), state -> build(effect, state, answer)));
+            states.whenKnown(
+                parent.commitment(),
+                parent.height().value(),
+                state -> build(effect, state, answer)));
   }
 
   private void build(Effect.Build effect, States.State parent, Consumer<Arrival> answer) {
@@ -163,6 +167,7 @@ public final class ApplicationLane {
         () ->
             states.whenKnown(
                 effect.block().leaf().parent(),
+                effect.block().height().value() - 1,
                 parent -> {
                   if (effect.checkClock()) {
                     hear(effect.block(), parent.block(), cameMillis);

@@ -32,6 +32,7 @@ import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.verify.Arrival;
 import io.hotshot4j.storage.MemoryStorage;
 import java.util.ArrayList;
 import java.util.List;
@@ -188,6 +189,37 @@ class ApplicationLaneTest {
     tasks.run();
     assertEquals(List.of(), answers);
     assertEquals(List.of(), troubles);
+  }
+
+  /** A decision waits for a payload that cannot be read, and the replica goes on meanwhile. */
+  @Test
+  void aBlockIsJudgedThatComesBeforeTheDecisionOnItsParent() {
+    Block first = child(genesis.block(), 1);
+    Block second = child(first, 2);
+    Block third = child(second, 3);
+    lane.validate(new Effect.Validate(third, false), PAYLOAD, failures::incrementAndGet);
+    lane.validate(new Effect.Validate(child(first, 4), false), PAYLOAD, failures::incrementAndGet);
+    tasks.run();
+    decide(first, second);
+    tasks.run();
+    assertEquals(List.of(), asked, "the state after the second block is not there yet");
+    lane.onApplied(second.height());
+    tasks.run();
+    assertEquals(List.of(third), asked, "the other is decided over");
+    assertEquals(List.of(new Input.Validated(third.commitment(), true)), answers);
+  }
+
+  @Test
+  void aBlockIsBuiltThatIsAskedForBeforeTheDecisionOnItsParent() {
+    Block parent = child(genesis.block(), 1);
+    List<Arrival> built = new ArrayList<>();
+    lane.build(new Effect.Build(new View(2), parent, 1_000_000), built::add);
+    tasks.run();
+    decide(parent);
+    tasks.run();
+    lane.onApplied(parent.height());
+    tasks.run();
+    assertEquals(1, built.size());
   }
 
   /** An application that is far behind must not pile up what it was to judge meanwhile. */
