@@ -7,8 +7,8 @@ package io.hotshot4j.api;
 public enum StartMode {
   /**
    * A member with an empty storage signs at once. Only right if the host knows that its key has
-   * never signed in this network: a member that is started like this after losing its storage may
-   * contradict itself. {@link #JOINING} needs no such knowledge.
+   * never voted, proposed or given up a view in this network: a member that is started like this
+   * after losing its storage may contradict itself. {@link #JOINING} needs no such knowledge.
    */
   FOUNDING,
   /**

@@ -74,6 +74,26 @@ class FirstStartTest {
     new Spoken(cluster).assertConsistent();
   }
 
+  /**
+   * Two have told it that they knew of no start. The third, with whom they begin, it never hears.
+   */
+  @Test
+  void whoWasAnsweredBeforeTheStartComesInWithoutAQuorumOfOthers() {
+    Cluster cluster = blank(4);
+    cluster.lost = (from, to) -> from + to == 2 + 3;
+    cluster.nodes.stream().limit(3).forEach(Cluster.Node::restart);
+    cluster.run(2_900);
+    Cluster.Node late = cluster.node(3);
+    late.restart();
+    cluster.runUntil(
+        "it knows of the start", () -> !late.replica.status().record().knowsNoStart(), 2_000);
+    assertFalse(late.replica.status().signs());
+    cluster.node(2).kill();
+    cluster.runUntil("it signs", () -> late.replica.status().signs(), MINUTE);
+    decide(cluster);
+    new Spoken(cluster).assertConsistent();
+  }
+
   /** The others have to pass its floor without it, and one of them dies before they have. */
   @Test
   void aLateMemberThatIsRestartedBelowItsFloorStillSaysThatItIsNotBack() {

@@ -8,6 +8,7 @@ import io.hotshot4j.runtimesim.mutant.RuntimeMutant;
 import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -61,6 +62,23 @@ class LateMembersTest {
     simulation.late().admitIfNeeded();
     runUntil(late::isBack);
     assertEquals(1, late.starts());
+  }
+
+  @Test
+  void onceTheOthersHavePassedItsFloorItIsLeftToItself() {
+    start(early);
+    decide();
+    start(List.of(late));
+    runUntil(late::knowsOfStart);
+    late.turnOff(MINUTE / 2);
+    decide();
+    early.get(0).bury();
+    runUntil(() -> late.node() != null);
+    assertTrue(Objects.requireNonNull(late.node()).node().status().rejoining().isPresent());
+
+    simulation.late().admitIfNeeded();
+    decide();
+    assertEquals(2, late.starts());
   }
 
   @Test
