@@ -157,6 +157,9 @@ final class Decisions {
     if (waiting.size() == 1) {
       decideWaiting();
     }
+    if (!waiting.isEmpty()) {
+      application.decidedAhead(effect.blocks().get(effect.blocks().size() - 1).block());
+    }
   }
 
   private void decideWaiting() {

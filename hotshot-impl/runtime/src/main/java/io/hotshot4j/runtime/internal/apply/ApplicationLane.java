@@ -83,13 +83,9 @@ public final class ApplicationLane {
 
   /** Asks for a block. The answer may come late or never; the caller watches the clock. */
   public void build(Effect.Build effect, Consumer<Arrival> answer) {
-    Block parent = effect.parent();
     lane.execute(
         () ->
-            states.whenKnown(
-                parent.commitment(),
-                parent.height().value(),
-                state -> build(effect, state, answer)));
+            states.whenKnown(effect.parent().commitment(), state -> build(effect, state, answer)));
   }
 
   private void build(Effect.Build effect, States.State parent, Consumer<Arrival> answer) {
@@ -167,7 +163,6 @@ public final class ApplicationLane {
         () ->
             states.whenKnown(
                 effect.block().leaf().parent(),
-                effect.block().height().value() - 1,
                 parent -> {
                   if (effect.checkClock()) {
                     hear(effect.block(), parent.block(), cameMillis);
@@ -243,6 +238,14 @@ public final class ApplicationLane {
           }
           context.poolChanged().run();
         });
+  }
+
+  /**
+   * A block is final, and {@link #decided} comes later because a payload is missing. The replica
+   * goes on from it meanwhile, and asks for each verdict only once. Any thread.
+   */
+  public void decidedAhead(Block block) {
+    lane.execute(() -> states.reached(block));
   }
 
   /** The application has the payload of a block that it had applied without. On the lane. */

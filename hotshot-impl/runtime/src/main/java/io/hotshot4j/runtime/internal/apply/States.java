@@ -26,22 +26,16 @@ public final class States {
   /** Calls that need the last decided block applied, because it was not validated here. */
   private final List<Runnable> waiting = new ArrayList<>();
 
-  /**
-   * Calls about a block above the last decided one that was not validated here. The replica has
-   * decided it, and that decision waits for a payload.
-   */
-  private final List<Early> early = new ArrayList<>();
-
   /** What validation gave for decided blocks that are not applied yet. */
   private final TreeMap<BlockHeight, StateRef> unapplied = new TreeMap<>();
 
+  /** The last block that the replica has decided. */
   private Block decided;
+
   private BlockHeight applied;
 
   /** A block, and what the application is given as the state after it. */
   record State(Block block, StateRef reference) {}
-
-  private record Early(Hash leaf, long height, Consumer<State> call) {}
 
   /** After the last decided block, with an application that has come so far. */
   public States(Block decided, BlockHeight applied) {
@@ -53,12 +47,8 @@ public final class States {
     return decided.view();
   }
 
-  /**
-   * Continues with the state after a leaf once there is one; never if it is decided over.
-   *
-   * @param height the leaf's
-   */
-  void whenKnown(Hash leaf, long height, Consumer<State> call) {
+  /** Continues with the state after a leaf once there is one; never if it is decided over. */
+  void whenKnown(Hash leaf, Consumer<State> call) {
     State validated = byLeaf.get(leaf);
     if (validated != null) {
       call.accept(validated);
@@ -66,8 +56,6 @@ public final class States {
       State own = new State(decided, StateRef.of(decided.header().stateCommitment()));
       waiting.add(() -> call.accept(own));
       applied(applied);
-    } else if (height > decided.height().value()) {
-      early.add(new Early(leaf, height, call));
     }
   }
 
@@ -86,12 +74,14 @@ public final class States {
     if (unapplied.size() > MAX_UNAPPLIED) {
       unapplied.pollFirstEntry();
     }
-    decided = block;
-    waiting.clear();
-    if (!early.isEmpty()) {
-      List<Early> calls = List.copyOf(early);
-      early.clear();
-      calls.forEach(each -> whenKnown(each.leaf(), each.height(), each.call()));
+    reached(block);
+  }
+
+  /** The replica has decided up to this block: its next calls are about the state after it. */
+  void reached(Block block) {
+    if (block.height().isAfter(decided.height())) {
+      decided = block;
+      waiting.clear();
     }
   }
 

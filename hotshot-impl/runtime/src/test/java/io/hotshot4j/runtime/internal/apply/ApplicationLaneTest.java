@@ -197,15 +197,18 @@ class ApplicationLaneTest {
     Block first = child(genesis.block(), 1);
     Block second = child(first, 2);
     Block third = child(second, 3);
+    lane.decidedAhead(first);
+    lane.validate(new Effect.Validate(second, false), PAYLOAD, failures::incrementAndGet);
+    lane.decidedAhead(second);
     lane.validate(new Effect.Validate(third, false), PAYLOAD, failures::incrementAndGet);
-    lane.validate(new Effect.Validate(child(first, 4), false), PAYLOAD, failures::incrementAndGet);
     tasks.run();
     decide(first, second);
     tasks.run();
+    lane.onApplied(first.height());
     assertEquals(List.of(), asked, "the state after the second block is not there yet");
     lane.onApplied(second.height());
     tasks.run();
-    assertEquals(List.of(third), asked, "the other is decided over");
+    assertEquals(List.of(third), asked, "the second needs no verdict any more");
     assertEquals(List.of(new Input.Validated(third.commitment(), true)), answers);
   }
 
@@ -213,6 +216,7 @@ class ApplicationLaneTest {
   void aBlockIsBuiltThatIsAskedForBeforeTheDecisionOnItsParent() {
     Block parent = child(genesis.block(), 1);
     List<Arrival> built = new ArrayList<>();
+    lane.decidedAhead(parent);
     lane.build(new Effect.Build(new View(2), parent, 1_000_000), built::add);
     tasks.run();
     decide(parent);
