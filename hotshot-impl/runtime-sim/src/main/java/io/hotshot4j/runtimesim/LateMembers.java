@@ -2,7 +2,6 @@ package io.hotshot4j.runtimesim;
 
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.runtimesim.node.World;
 import java.util.List;
@@ -29,7 +28,7 @@ final class LateMembers {
   void admitIfNeeded() {
     List<Host> live = hosts.stream().filter(host -> !host.isDead()).toList();
     List<Host> late = live.stream().filter(this::isLockedOut).toList();
-    long quorum = Thresholds.of(world.genesis().committee()).quorum();
+    long quorum = world.genesis().committee().quorum();
     if (stake(live) - stake(late) < quorum && live.stream().anyMatch(Host::knowsOfStart)) {
       late.forEach(Host::restartAsFounder);
     }

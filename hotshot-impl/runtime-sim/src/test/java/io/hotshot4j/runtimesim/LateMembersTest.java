@@ -103,13 +103,11 @@ class LateMembersTest {
 
   private void runAMinute() {
     long end = time.nowNanos() + MINUTE;
-    runUntil(() -> time.nowNanos() >= end);
+    time.at(end, () -> {});
+    Runs.until(simulation, () -> time.nowNanos() >= end, 61);
   }
 
   private void runUntil(BooleanSupplier condition) {
-    long end = time.nowNanos() + MINUTE;
-    while (!condition.getAsBoolean()) {
-      assertTrue(time.nowNanos() < end && time.runNext(), "not in a minute");
-    }
+    Runs.until(simulation, condition, 60);
   }
 }

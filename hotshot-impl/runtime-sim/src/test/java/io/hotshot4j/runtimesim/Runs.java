@@ -1,17 +1,30 @@
 package io.hotshot4j.runtimesim;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.sim.kit.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 
-/** Simulations side by side. */
+/** Runs simulations: side by side, or one as far as a test says. */
 final class Runs {
   private static final int THREADS = 2;
 
   private Runs() {}
+
+  /** Fails unless the condition holds within so many virtual seconds. */
+  static void until(RuntimeSimulation simulation, BooleanSupplier condition, long seconds) {
+    VirtualTime time = simulation.universe().time;
+    long end = time.nowNanos() + seconds * 1_000 * VirtualTime.MILLI;
+    while (!condition.getAsBoolean()) {
+      assertTrue(time.runNext() && time.nowNanos() < end, "not in " + seconds + " s");
+    }
+  }
 
   static List<RunReport> inParallel(List<RunConfig> configs) throws InterruptedException {
     ExecutorService executor = Executors.newFixedThreadPool(THREADS);

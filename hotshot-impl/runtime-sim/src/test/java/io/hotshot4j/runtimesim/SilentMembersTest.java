@@ -37,20 +37,13 @@ class SilentMembersTest {
     return simulation.universe().time.nowNanos();
   }
 
-  private void runUntil(BooleanSupplier condition, long seconds) {
-    long end = now() + seconds * SECOND;
-    while (!condition.getAsBoolean()) {
-      assertTrue(simulation.universe().time.runNext() && now() < end, "not in " + seconds + " s");
-    }
-  }
-
   /** Submits to the first node and says how many milliseconds it takes until it is decided. */
   private long decide(int number) {
     long begun = now();
     Incarnation node = Objects.requireNonNull(hosts.get(0).node());
     node.submit(Transaction.ofUtf8("transaction " + number));
-    runUntil(() -> node.node().status().poolTransactions() == 1, 10);
-    runUntil(() -> node.node().status().poolTransactions() == 0, 3_600);
+    Runs.until(simulation, () -> node.node().status().poolTransactions() == 1, 10);
+    Runs.until(simulation, () -> node.node().status().poolTransactions() == 0, 3_600);
     return (now() - begun) / 1_000_000;
   }
 
@@ -58,7 +51,7 @@ class SilentMembersTest {
   @CsvSource({"5 6", "4 6", "1 2"})
   void onlyTheFirstTransactionsWaitForThem(String silent) {
     hosts.forEach(Host::start);
-    runUntil(() -> hosts.stream().allMatch(host -> host.node() != null), 60);
+    Runs.until(simulation, () -> hosts.stream().allMatch(host -> host.node() != null), 60);
     for (int i = 0; i < 20; i++) {
       decide(i);
     }
@@ -72,7 +65,7 @@ class SilentMembersTest {
     long later = 0;
     for (int i = 30; i < 60; i++) {
       later = Math.max(later, decide(i));
-      runUntil(everySecond(i), 10);
+      Runs.until(simulation, everySecond(i), 10);
     }
     simulation.hosts().forEach(Host::bury);
     assertTrue(first <= 5_000 && later <= 2_000, "took " + first + " ms, later " + later + " ms");
