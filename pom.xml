@@ -46,6 +46,8 @@
     <!-- For the JVMs that run tests. Most end before compiling well has paid; modules that compute for long use the first alone. -->
     <test.jvm>-XX:+UseSerialGC</test.jvm>
     <argLine>${test.jvm} -XX:TieredStopAtLevel=1</argLine>
+    <!-- The fast tier. The profiles "slow" and "full" select the others. -->
+    <excludedGroups>slow</excludedGroups>
 
     <guava.version>33.8.0-jre</guava.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -355,6 +357,22 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The slow tier only: tests tagged "slow". -->
+      <id>slow</id>
+      <properties>
+        <groups>slow</groups>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Both tiers. A test that is named with -Dtest runs whatever its tier. -->
+      <id>full</id>
+      <activation><property><name>test</name></property></activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <profile>
       <!-- What is not published is left out of "mvn -Dpublish"; hotshot-impl has the same. -->
       <id>unpublished</id>

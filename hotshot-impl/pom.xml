@@ -22,14 +22,16 @@
     <module>light</module>
     <module>micrometer</module>
     <module>runtime</module>
-    <module>runtime-sim</module>
-    <module>sim</module>
     <module>starter</module>
     <module>storage</module>
-    <module>testkit</module>
-    <module>transport-cdn</module>
-    <module>transport-memory</module>
     <module>vid</module>
+
+    <module>transport/cdn</module>
+    <module>transport/memory</module>
+
+    <module>testing/runtime-sim</module>
+    <module>testing/sim</module>
+    <module>testing/testkit</module>
   </modules>
 
   <profiles>
@@ -37,10 +39,10 @@
       <id>unpublished</id>
       <activation><property><name>!publish</name></property></activation>
       <modules>
-        <module>bench</module>
-        <module>checks</module>
-        <module>explore</module>
-        <module>fuzz</module>
+        <module>testing/bench</module>
+        <module>testing/checks</module>
+        <module>testing/explore</module>
+        <module>testing/fuzz</module>
       </modules>
     </profile>
   </profiles>

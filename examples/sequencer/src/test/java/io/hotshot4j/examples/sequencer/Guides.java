@@ -51,7 +51,7 @@ public final class Guides {
   /** The arguments of each call of a program in the shell blocks. */
   public static List<List<String>> calls(String program) throws Exception {
     Process script =
-        new ProcessBuilder("../../hotshot-impl/checks/guide-commands", program)
+        new ProcessBuilder("../../hotshot-impl/testing/checks/guide-commands", program)
             .redirectErrorStream(true)
             .start();
     List<String> lines = script.inputReader().lines().toList();

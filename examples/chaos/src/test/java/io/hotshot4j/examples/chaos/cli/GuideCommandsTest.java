@@ -20,7 +20,7 @@ class GuideCommandsTest {
 
   private static List<List<String>> calls(String program) throws Exception {
     Process script =
-        new ProcessBuilder("../../hotshot-impl/checks/guide-commands", program)
+        new ProcessBuilder("../../hotshot-impl/testing/checks/guide-commands", program)
             .redirectErrorStream(true)
             .start();
     List<String> lines = script.inputReader().lines().toList();

@@ -1,0 +1,82 @@
+package io.hotshot4j.checks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Every fenced block of the README and the guides is covered by the build. */
+class CodeBlocksTest {
+  private static final Path ROOT = SourceTree.root();
+  private static final String CHECKED = "<!-- checked: PageTest.java -->\n```json\n{}\n```\n";
+
+  @TempDir private Path tree;
+
+  private record Outcome(int exitCode, String output) {}
+
+  @Test
+  void everyBlockIsCovered() throws Exception {
+    List<String> complaints =
+        new ArrayList<>(CodeBlocks.uncovered(ROOT, ROOT.resolve("README.md")));
+    SourceTree.files(ROOT.resolve("doc/guide"), ".md")
+        .forEach(page -> complaints.addAll(CodeBlocks.uncovered(ROOT, page)));
+    assertEquals(List.of(), complaints);
+    Outcome shell = guideCommands("sequencer");
+    assertEquals(0, shell.exitCode(), shell.output());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "```\nport = 1\n```\n",
+        "~~~sh\nls\n~~~\n",
+        "> ```sh\n> ls\n> ```\n",
+        "```sh\nverify\n",
+        "```bash\nls\n```\n",
+        "```xml\n<a/>\n```\n",
+        "<!-- snippet: A.java a -->\n  ```java\n  int a;\n  ```\n",
+        "<!-- checked: MissingTest.java -->\n```sql\n```\n",
+        "<!-- checked: PageTest.java -->\n```yaml\n```\n",
+        CHECKED
+      })
+  void anUncoveredBlockIsFound(String block) throws IOException {
+    Files.writeString(tree.resolve("PageTest.java"), "block(\"page.md\", \"json\")");
+    assertEquals(List.of(), CodeBlocks.uncovered(tree, page(CHECKED)));
+    assertEquals(1, CodeBlocks.uncovered(tree, page(CHECKED + block)).size());
+  }
+
+  @Test
+  void callsAreExpandedByTheShell() throws Exception {
+    Path page =
+        page("```sh\nfor n in 1 2; do examples/bin/verify 'a b' \\\n $n | keygen; done\n```\n");
+    assertEquals(new Outcome(0, "a b\t1\na b\t2\n"), guideCommands("verify", page.toString()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"verify 'open", "ls", "ls &", "/bin/ls", "verify $UNSET", "ssh host ls"})
+  void aCommandThatNoTestKnowsIsFound(String command) throws Exception {
+    Path page = page("```sh\n" + command + "\nverify\n```\n");
+    assertEquals(1, guideCommands("verify", page.toString()).exitCode());
+  }
+
+  private Path page(String text) throws IOException {
+    return Files.writeString(tree.resolve("page.md"), text);
+  }
+
+  private static Outcome guideCommands(String... arguments) throws Exception {
+    ProcessBuilder script =
+        new ProcessBuilder(ROOT.resolve("hotshot-impl/testing/checks/guide-commands").toString());
+    script.command().addAll(List.of(arguments));
+    Process process = script.redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Outcome(process.waitFor(), output);
+  }
+}

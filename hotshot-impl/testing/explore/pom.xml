@@ -1,0 +1,26 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.hotshot4j</groupId>
+    <artifactId>hotshot-impl</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>hotshot-explore</artifactId>
+  <description>Explicit-state exploration of the consensus rules. Not published.</description>
+
+  <properties>
+    <argLine>${test.jvm}</argLine>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-core</artifactId>
+    </dependency>
+  </dependencies>
+</project>

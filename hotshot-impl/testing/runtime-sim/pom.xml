@@ -1,0 +1,69 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.hotshot4j</groupId>
+    <artifactId>hotshot-impl</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>hotshot-runtime-sim</artifactId>
+  <name>hotshot-runtime-sim</name>
+  <description>Seeded simulation of whole nodes: the real runtime and storage on a simulated network, disk and clock.</description>
+
+  <properties>
+    <argLine>${test.jvm}</argLine>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-storage</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-crypto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-sim</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <!-- For the checkers of the runtime itself, which run on the class path only. -->
+                <arg>--add-exports=io.hotshot4j.runtime/io.hotshot4j.runtime.internal.record=io.hotshot4j.runtimesim</arg>
+                <arg>--add-exports=io.hotshot4j.runtime/io.hotshot4j.runtime.internal.wire=io.hotshot4j.runtimesim</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Nodes that are made to fail say so; thousands of them are no news. -->
+            <org.slf4j.simpleLogger.defaultLogLevel>off</org.slf4j.simpleLogger.defaultLogLevel>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
