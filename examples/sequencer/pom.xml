@@ -91,6 +91,7 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-transport-memory</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>

@@ -4,7 +4,6 @@
   <!-- Until a program opens its log. Standard output belongs to what it prints as its result. -->
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <filter class="io.hotshot4j.examples.sequencer.node.RehearsalFilter"/>
     <encoder class="io.hotshot4j.examples.sequencer.log.TextLines"/>
   </appender>
   <root level="warn">

@@ -2,7 +2,6 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.sequencer.log.LogFile;
 import io.hotshot4j.examples.sequencer.log.LogOutput;
-import io.hotshot4j.examples.sequencer.node.JvmWarmupFilter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -98,8 +97,7 @@ public final class ServiceArguments {
     try {
       LogOutput.open(
           logFormat,
-          Optional.ofNullable(logFile).map(path -> new LogFile(path, logFileSize, logFiles)),
-          new JvmWarmupFilter());
+          Optional.ofNullable(logFile).map(path -> new LogFile(path, logFileSize, logFiles)));
     } catch (IOException | IllegalArgumentException e) {
       throw new ProgramException("--log-file " + logFile + " cannot be written: " + e, e);
     }

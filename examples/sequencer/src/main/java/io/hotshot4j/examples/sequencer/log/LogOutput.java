@@ -7,7 +7,6 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
-import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
@@ -42,11 +41,9 @@ public final class LogOutput {
    * Sends all that is logged from now on somewhere.
    *
    * @param file absent for standard error
-   * @param filter of what is no news
    * @throws IOException if the file cannot be written
    */
-  public static void open(Format format, Optional<LogFile> file, Filter<ILoggingEvent> filter)
-      throws IOException {
+  public static void open(Format format, Optional<LogFile> file) throws IOException {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     OutputStreamAppender<ILoggingEvent> output =
         file.isPresent() ? rolling(file.get(), context) : standardError();
@@ -57,10 +54,8 @@ public final class LogOutput {
         };
     lines.setContext(context);
     lines.start();
-    filter.start();
     output.setContext(context);
     output.setEncoder(lines);
-    output.addFilter(filter);
     output.start();
     root(context).detachAndStopAllAppenders();
     root(context).addAppender(output);

@@ -91,11 +91,6 @@ public final class Sequencer implements AutoCloseable {
         sequencer.identity.key().publicKey(),
         sequencer.api.port(),
         settings.cdn());
-    if (sequencer.identity.genesis().isEmpty()) {
-      // A node that comes back is needed at once and must not share the processors with a
-      // rehearsal.
-      JvmWarmup.begin();
-    }
     sequencer.participation().ifPresent(Participation::begin);
     sequencer.disk.ifPresent(DiskWatch::begin);
     return sequencer;

@@ -12,7 +12,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.examples.sequencer.node.JvmWarmupFilter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -119,18 +118,18 @@ class LogOutputTest {
     assertThrows(
         IllegalArgumentException.class, () -> new LogFile(directory.resolve("%d"), BOUND, 1));
     assertFalse(LogOutput.isFile());
-    LogOutput.open(LogOutput.Format.JSON, Optional.empty(), new JvmWarmupFilter());
+    LogOutput.open(LogOutput.Format.JSON, Optional.empty());
     assertTrue(LogOutput.isJsonOnStandardError());
   }
 
   private Path open(LogOutput.Format format, int kept) throws IOException {
     Path file = directory.resolve("node.log");
-    LogOutput.open(format, Optional.of(new LogFile(file, BOUND, kept)), new JvmWarmupFilter());
+    LogOutput.open(format, Optional.of(new LogFile(file, BOUND, kept)));
     return file;
   }
 
   private static void open(LogOutput.Format format, Path file) throws IOException {
-    LogOutput.open(format, Optional.of(new LogFile(file, BOUND, 1)), new JvmWarmupFilter());
+    LogOutput.open(format, Optional.of(new LogFile(file, BOUND, 1)));
   }
 
   private static BlockHeight height(long value) {
