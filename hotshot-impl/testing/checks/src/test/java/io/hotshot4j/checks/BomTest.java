@@ -36,8 +36,7 @@ class BomTest {
     Set<String> published = new TreeSet<>(Set.of("hotshot4j"));
     for (Part part : Part.values()) {
       if (part.isPresent()) {
-        Path pom = SourceTree.root().resolve(part.directory()).resolve("pom.xml");
-        published.add(ARTIFACT.matcher(SourceTree.text(pom)).results().toList().get(1).group(1));
+        published.add(part.artifact());
       }
     }
     assertEquals(published, listed);

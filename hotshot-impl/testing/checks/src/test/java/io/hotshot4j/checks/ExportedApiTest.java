@@ -8,9 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Nothing is exported by accident, since it has to stay. {@code -Dgolden.update=true} writes the
@@ -20,29 +19,25 @@ class ExportedApiTest {
   private static final Path LISTS =
       SourceTree.root().resolve("hotshot-impl/testing/checks/src/test/resources/api");
 
-  static Stream<Path> published() {
-    String bom = SourceTree.text(SourceTree.root().resolve("hotshot-impl/bom/pom.xml"));
-    return Stream.of(Part.values())
-        .map(Part::directory)
-        .filter(directory -> bom.contains(">" + directory.replace("-impl/", "-") + "<"))
-        .map(SourceTree.root()::resolve);
+  private static Path classes(Part part) {
+    return SourceTree.root().resolve(part.directory()).resolve("target/classes");
   }
 
   @ParameterizedTest
-  @MethodSource("published")
-  void isAModuleThatExportsNothingInternal(Path module) throws IOException {
+  @EnumSource(Part.class)
+  void isAModuleThatExportsNothingInternal(Part part) throws IOException {
     assertEquals(
         List.of(),
-        ExportedApi.packages(module.resolve("target/classes")).stream()
+        ExportedApi.packages(classes(part)).stream()
             .filter(name -> (name + ".").contains(".internal."))
             .toList());
   }
 
   @ParameterizedTest
-  @MethodSource("published")
-  void exportsWhatIsListed(Path module) throws Exception {
-    Path list = LISTS.resolve(module.getFileName() + ".txt");
-    List<String> exported = ExportedApi.lines(module.resolve("target/classes"));
+  @EnumSource(Part.class)
+  void exportsWhatIsListed(Part part) throws Exception {
+    Path list = LISTS.resolve(part.artifact().replaceFirst("^hotshot-(?!api)", "") + ".txt");
+    List<String> exported = ExportedApi.lines(classes(part));
     if (Boolean.getBoolean("golden.update")) {
       Files.writeString(list, String.join("\n", exported) + "\n");
     }

@@ -78,6 +78,12 @@ enum Part {
     return directory;
   }
 
+  /** Its Maven artifact: the second one that its pom names, after the parent. */
+  String artifact() {
+    String pom = SourceTree.text(SourceTree.root().resolve(directory).resolve("pom.xml"));
+    return pom.split("</?artifactId>", 5)[3];
+  }
+
   /** Its packages below a root package, as an ArchUnit pattern. */
   String packages(String root) {
     return root + "." + packages;
