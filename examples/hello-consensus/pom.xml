@@ -9,14 +9,14 @@
   </parent>
 
   <artifactId>hotshot-hello-consensus</artifactId>
-  <description>Four nodes in one JVM agree on a greeting: the smallest complete use of the library. Beside it, accounts with balances and the code of the guides.</description>
+  <description>The smallest complete example, in which four nodes in one JVM agree on a greeting. Also contains an application with account balances and the code shown in the guides.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot4j</artifactId>
     </dependency>
-    <!-- The greeting needs none of the following; the guides show them. -->
+    <!-- The remaining dependencies are for the guides; the greeting example does not need them. -->
     <!-- snippet:cdn -->
     <dependency>
       <groupId>io.hotshot4j</groupId>
@@ -59,7 +59,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <environmentVariables>
-            <!-- Keeps the tests away from the tokens of this machine. -->
+            <!-- Isolates the tests from any SoftHSM tokens on this machine. -->
             <SOFTHSM2_CONF>${project.build.directory}/softhsm2.conf</SOFTHSM2_CONF>
           </environmentVariables>
         </configuration>

@@ -22,26 +22,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Accounts that give each other money. They are kept in memory: a restart restores the last
- * snapshot, if there is one, and applies the blocks above it again.
+ * An application that transfers money between accounts. Its state is in memory: after a restart,
+ * the node restores the latest snapshot, if there is one, and replays the later blocks.
  */
 public final class Accounts implements SnapshotApplication {
-  /** After the last decided block. Read by any thread, which an immutable value allows. */
+  /** The state after the last decided block. It is immutable, so any thread can read it. */
   private volatile Book decided;
 
   private long height;
 
-  /** With what each account has before the first block. */
+  /** Creates the application with the given initial balances. */
   public Accounts(Map<String, Long> balances) {
     decided = Book.of(balances);
   }
 
-  /** For {@code Genesis.withInitialState}. */
+  /** Returns the state commitment to pass to {@code Genesis.withInitialState}. */
   public static Hash initialState(Map<String, Long> balances) {
     return Book.of(balances).commitment();
   }
 
-  /** What an account has. */
+  /** Returns the balance of an account, or 0 if the account does not exist. */
   public long balance(String name) {
     return decided.balance(name);
   }
@@ -53,18 +53,18 @@ public final class Accounts implements SnapshotApplication {
 
   // snippet:objections
   /**
-   * Refuses what can never be valid, or drops it if it is in the pool already. A transfer that
-   * lacks money or comes before its turn may wait.
+   * Rejects a transaction that can never become valid, or evicts it if it is already in the pool. A
+   * transfer with insufficient funds or a future sequence number may still succeed, so it stays.
    */
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
     Optional<Transfer> transfer = Transfer.of(transaction);
     return transfer.isEmpty()
-        ? Optional.of("a transfer reads like: alice 1 bob 70")
+        ? Optional.of("malformed transfer; expected a text such as 'alice 1 bob 70'")
         : decided.objectionTo(transfer.get());
   }
 
-  /** Whoever pays: one account's transfers that wait do not fill the pool. */
+  /** Charges each transfer to its sender's quota, so that one account cannot fill the pool. */
   @Override
   public long quotaKey(Transaction transaction) {
     return Transfer.of(transaction)
@@ -95,7 +95,7 @@ public final class Accounts implements SnapshotApplication {
     for (Transaction transaction : block.payload().transactions()) {
       Optional<Book> after = Transfer.of(transaction).flatMap(book::after);
       if (after.isEmpty()) {
-        return CompletableFuture.completedStage(Verdict.reject("it has a transfer that fails"));
+        return CompletableFuture.completedStage(Verdict.reject("a transfer is invalid"));
       }
       book = after.get();
     }
@@ -105,7 +105,7 @@ public final class Accounts implements SnapshotApplication {
   // snippet:decide
   @Override
   public CompletionStage<Void> onDecide(DecidedBlock block) {
-    if (block.height().value() > height) { // After a crash the last one may come again.
+    if (block.height().value() > height) { // After a crash, the last block may be repeated.
       decided = block.state().map(this::book).orElseGet(() -> execute(block));
       height = block.height().value();
     }
@@ -128,7 +128,7 @@ public final class Accounts implements SnapshotApplication {
     return CompletableFuture.completedStage(decided.encoded());
   }
 
-  /** The bytes may come from a faulty peer: decode them, compare, and only then replace. */
+  /** The snapshot may come from a faulty peer, so verify it before replacing the state. */
   @Override
   public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
     try {
@@ -151,7 +151,7 @@ public final class Accounts implements SnapshotApplication {
     return decided.toString();
   }
 
-  /** After a restart the engine knows the decided state by its commitment only. */
+  /** Resolves a state reference. After a restart, the decided state has only a commitment. */
   private Book book(StateRef state) {
     return state.reference() instanceof Book known ? known : decided;
   }

@@ -11,29 +11,25 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** All accounts at one moment. There are never others, and all their money stays the same. */
+/** An immutable state of all accounts. The set of accounts and their total balance never change. */
 final class Book {
   private final SortedMap<String, Account> accounts;
 
-  /**
-   * An account.
-   *
-   * @param transfers how many it has made
-   */
+  /** An account's balance and the number of transfers it has sent. */
   private record Account(long balance, long transfers) {}
 
   private Book(SortedMap<String, Account> accounts) {
     this.accounts = Collections.unmodifiableSortedMap(accounts);
   }
 
-  /** Before the first transfer. */
+  /** Returns the initial state for the given balances. */
   static Book of(Map<String, Long> balances) {
     SortedMap<String, Account> accounts = new TreeMap<>();
     balances.forEach((name, balance) -> accounts.put(name, new Account(balance, 0)));
     return new Book(accounts);
   }
 
-  /** The accounts after a transfer; none if it is not its turn or there is too little money. */
+  /** Returns the state after a transfer, or empty if the transfer is invalid in this state. */
   Optional<Book> after(Transfer transfer) {
     Account from = accounts.get(transfer.from());
     Account to = accounts.get(transfer.to());
@@ -50,25 +46,21 @@ final class Book {
     return Optional.of(new Book(after));
   }
 
-  /** Why a transfer can never be made from here on, if so. */
+  /** Returns the reason why a transfer can never become valid, or empty if it still can. */
   Optional<String> objectionTo(Transfer transfer) {
     Account from = accounts.get(transfer.from());
     if (from == null || !accounts.containsKey(transfer.to())) {
-      return Optional.of("the accounts are " + accounts.keySet());
+      return Optional.of("unknown account; the accounts are " + accounts.keySet());
     }
     if (transfer.from().equals(transfer.to())) {
-      return Optional.of("a transfer goes to another account");
+      return Optional.of("the sender and the recipient must be different accounts");
     }
     if (transfer.number() <= from.transfers()) {
-      return Optional.of(
-          transfer.from()
-              + " has made "
-              + from.transfers()
-              + " transfers, the next one comes after");
+      return Optional.of("sequence number already used; the next is " + (from.transfers() + 1));
     }
     long money = accounts.values().stream().mapToLong(Account::balance).sum();
     return transfer.amount() > money
-        ? Optional.of("there is no more than " + money + " in all accounts together")
+        ? Optional.of("the amount exceeds the total balance of all accounts, " + money)
         : Optional.empty();
   }
 
@@ -77,12 +69,12 @@ final class Book {
     return account == null ? 0 : account.balance();
   }
 
-  /** Reads what {@link #encoded} wrote. */
+  /** Decodes the output of {@link #encoded}. */
   static Book decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
     SortedMap<String, Account> accounts = new TreeMap<>();
     while (reader.remaining() > 0) {
-      String name = reader.bytes(reader.remaining(), "name of an account").utf8();
+      String name = reader.bytes(reader.remaining(), "account name").utf8();
       accounts.put(name, new Account(reader.i64(), reader.i64()));
     }
     return new Book(accounts);
@@ -92,7 +84,7 @@ final class Book {
     return written().toBytes();
   }
 
-  /** The hash of the encoding, so it covers everything that a snapshot holds. */
+  /** Returns the hash of the encoding, which covers everything in a snapshot. */
   Hash commitment() {
     return written().sha256();
   }

@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A transfer as text: {@code alice 1 bob 70} is the first one of alice and gives bob 70.
+ * A transfer, encoded as text: {@code alice 1 bob 70} is alice's first transfer and pays bob 70.
  *
- * @param number counts the transfers of the account that pays, from 1
+ * @param number the sender's sequence number, starting at 1
  */
 record Transfer(String from, long number, String to, long amount) {
   private static final Pattern FORM =

@@ -22,23 +22,23 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ExecutionException;
 
 /**
- * What it takes to start a node over the CDN, the first time and every later time.
+ * Starts a node that connects through a CDN server. The same code handles first start and restart.
  *
- * @param server the CDN server
- * @param configured the network to take part in
- * @param crypto this node's key
- * @param directory for its state
+ * @param server the address of the CDN server
+ * @param configured the genesis of the network to join
+ * @param crypto the crypto suite with this node's key
+ * @param directory the directory that holds this node's state
  */
 public record CdnNode(CdnAddress server, Genesis configured, CryptoSuite crypto, Path directory) {
-  /** Waits for the network and starts the node, which then owns storage and connection. */
+  /** Waits for the start signal, then starts a node that owns the storage and the connection. */
   public HotShotNode start(Application application, NodeOptions options)
       throws IOException, InterruptedException, ExecutionException {
     // snippet:start
-    FileStorage storage = FileStorage.open(directory.resolve("consensus")); // takes a lock
+    FileStorage storage = FileStorage.open(directory.resolve("consensus")); // locks the directory
     CdnClient client = null;
     try {
       client = CdnClient.create(clientOptions(), new CdnClientListener() {});
-      NetworkConfig network = client.network().toCompletableFuture().get(); // the start signal
+      NetworkConfig network = client.network().toCompletableFuture().get(); // waits for the start
       store(network.genesis());
       return HotShot.node(network.genesis())
           .crypto(crypto)
@@ -65,14 +65,14 @@ public record CdnNode(CdnAddress server, Genesis configured, CryptoSuite crypto,
       return options.withConfiguredGenesis(configured);
     }
     if (!Bytes.wrap(Files.readAllBytes(file)).equals(configured.encoded())) {
-      throw new IOException(directory + " belongs to another network than " + configured.hash());
+      throw new IOException(directory + " belongs to another network, not " + configured.hash());
     }
     return options.withStoredGenesis(configured);
   }
 
   // end:genesis
 
-  /** Writes under another name first, so that a crash leaves the whole file or none. */
+  /** Writes a temporary file and renames it, so that a crash cannot leave a partial genesis. */
   private void store(Genesis genesis) throws IOException {
     Path draft = Files.write(directory.resolve("genesis.new"), genesis.encoded().toByteArray());
     try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {

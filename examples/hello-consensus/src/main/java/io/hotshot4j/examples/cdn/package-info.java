@@ -1,6 +1,6 @@
 /**
- * A node with a directory of its own that reaches the others through a CDN server; {@code
- * doc/guide/embed.md} shows it. Threads: as the API says.
+ * A node that uses file storage and connects through a CDN server; see {@code doc/guide/embed.md}.
+ * Threads: starting a node blocks the calling thread.
  */
 @NullMarked
 package io.hotshot4j.examples.cdn;

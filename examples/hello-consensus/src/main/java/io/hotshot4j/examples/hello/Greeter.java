@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Accepts every block and passes on what is decided. */
+/** Accepts every block and passes each decided transaction to a consumer. */
 final class Greeter implements Application {
   private final Consumer<String> greetings;
 

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 public final class HelloConsensus {
   private HelloConsensus() {}
 
-  /** Prints the greeting as often as there are nodes. */
+  /** Prints the greeting once for each node. */
   public static void main(String[] arguments) throws InterruptedException {
     BlockingQueue<String> greetings = new LinkedBlockingQueue<>();
     List<HotShotNode> nodes = start(greetings::add);
@@ -37,9 +37,9 @@ public final class HelloConsensus {
   }
 
   /**
-   * A network of four, to which a greeting has been submitted.
+   * Starts a network of four nodes and submits a greeting to the first.
    *
-   * @param decided gets every decided transaction of every node, on the nodes' threads
+   * @param decided receives each decided transaction once per node, on that node's thread
    */
   static List<HotShotNode> start(Consumer<String> decided) {
     List<HotShotNode> nodes = new ArrayList<>();
@@ -54,7 +54,7 @@ public final class HelloConsensus {
               .storage(MemoryStorage.create())
               .application(new Greeter(decided))
               .options(NodeOptions.defaults().withViewTimeout(Duration.ofMillis(500)))
-              .start()); // returns once recovered and listening
+              .start()); // returns once the node is running
     }
     nodes.get(0).submit(Transaction.ofUtf8("hello, consensus"));
     return nodes;

@@ -1,6 +1,6 @@
 /**
- * The smallest complete use of the library: four nodes in one JVM agree on a greeting. {@code
- * README.md} shows {@link io.hotshot4j.examples.hello.HelloConsensus}. Threads: as the API says.
+ * The smallest complete example: four nodes in one JVM agree on a greeting. Start with {@link
+ * io.hotshot4j.examples.hello.HelloConsensus}. Threads: each node runs its own.
  */
 @NullMarked
 package io.hotshot4j.examples.hello;

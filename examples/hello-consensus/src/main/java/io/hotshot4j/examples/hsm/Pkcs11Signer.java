@@ -26,7 +26,7 @@ import org.xipki.pkcs11.wrapper.TokenException;
 public final class Pkcs11Signer implements Signer {
   private static final int KEY_BYTES = 32;
 
-  /** The object identifier 1.3.101.112 in DER. */
+  /** The DER encoding of Ed25519's object identifier, 1.3.101.112. */
   private static final Bytes ED25519 = Bytes.ofHex("06032b6570");
 
   private final PKCS11Token token;
@@ -35,9 +35,9 @@ public final class Pkcs11Signer implements Signer {
   private final PublicKey publicKey;
 
   /**
-   * Finds the key pair with a label.
+   * Creates a signer for the key pair with the given label.
    *
-   * @param executor waits for the token, so that no thread of the node has to
+   * @param executor runs the blocking calls to the token, so that they do not block the node
    */
   public Pkcs11Signer(PKCS11Token token, String label, Executor executor) throws TokenException {
     this.token = token;
@@ -45,14 +45,14 @@ public final class Pkcs11Signer implements Signer {
     privateKey = find(token, AttributeVector.newPrivateKey(CKK_EC_EDWARDS).label(label));
     long handle = find(token, AttributeVector.newPublicKey(CKK_EC_EDWARDS).label(label));
     byte[] point = token.getAttrValues(handle, CKA_EC_POINT).ecPoint();
-    // Some tokens put the two bytes of a DER header in front.
+    // Some tokens prefix the key with a 2-byte DER header.
     if (point.length != KEY_BYTES && point.length != KEY_BYTES + 2) {
       throw new TokenException("the key '" + label + "' is not an Ed25519 key");
     }
     publicKey = new PublicKey(Bytes.wrap(point, point.length - KEY_BYTES, KEY_BYTES));
   }
 
-  /** Logs in to the token with a label. */
+  /** Logs in to the token that has the given label. */
   public static PKCS11Token login(PKCS11Module module, String label, char[] pin)
       throws TokenException {
     for (Slot slot : module.getSlotList(true)) {
@@ -63,7 +63,7 @@ public final class Pkcs11Signer implements Signer {
     throw new TokenException("no token has the label '" + label + "'");
   }
 
-  /** Makes a key pair in the token, whose private half cannot be read. */
+  /** Generates a key pair on the token. The private key cannot be extracted. */
   public static void generate(PKCS11Token token, String label) throws TokenException {
     // snippet:generate
     KeyPairTemplate pair =
@@ -77,7 +77,8 @@ public final class Pkcs11Signer implements Signer {
   private static long find(PKCS11Token token, AttributeVector key) throws TokenException {
     long[] found = token.findAllObjects(key);
     if (found.length != 1) {
-      throw new TokenException(found.length + " keys have the label '" + key.label() + "', not 1");
+      throw new TokenException(
+          "expected 1 key labelled '" + key.label() + "', found " + found.length);
     }
     return found[0];
   }

@@ -1,4 +1,4 @@
-/** An Ed25519 key in a hardware security module; {@code doc/guide/hsm.md} shows it. Any thread. */
+/** Signs with a key in a hardware security module; see {@code doc/guide/hsm.md}. Thread-safe. */
 @NullMarked
 package io.hotshot4j.examples.hsm;
 

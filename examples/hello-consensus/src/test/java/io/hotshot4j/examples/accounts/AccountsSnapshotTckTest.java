@@ -28,7 +28,7 @@ class AccountsSnapshotTckTest extends SnapshotApplicationTck {
 
   @Override
   protected Object state(Application application) {
-    return application.toString(); // every account with its balance and number of transfers
+    return application.toString(); // lists each account's balance and transfer count
   }
 }
 // end:kit

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Four nodes with room for 200 transactions each. */
+/** Runs four nodes whose pools hold at most 200 transactions each. */
 class AccountsTest {
   private static final int ROOM = 200;
   private static final Map<String, Long> BALANCES = Map.of("alice", 100L, "bob", 0L, "carol", 0L);
@@ -63,7 +63,7 @@ class AccountsTest {
                   NodeOptions.defaults()
                       .withViewTimeout(Duration.ofSeconds(2))
                       .withPool(new PoolLimits(ROOM, 1 << 20, 1_000)));
-      // All at once, because each asks the others for a snapshot before it starts.
+      // Start in parallel, because each node first asks the others for a snapshot.
       starts.add(CompletableFuture.supplyAsync(builder::start, task -> new Thread(task).start()));
     }
     starts.forEach(start -> nodes.add(start.join()));
@@ -95,7 +95,7 @@ class AccountsTest {
 
   private void awaitEmptyPools() {
     await(
-        "nothing waits",
+        "all pools are empty",
         () -> nodes.stream().allMatch(node -> node.status().poolTransactions() == 0));
   }
 
@@ -103,31 +103,33 @@ class AccountsTest {
   void whatCanNeverBeValidTakesNobodysRoom() {
     for (int i = 0; i < ROOM; i++) {
       assertEquals(
-          "there is no more than 100 in all accounts together",
+          "the amount exceeds the total balance of all accounts, 100",
           refusal("bob 1 alice " + (101 + i)));
     }
-    assertEquals("a transfer reads like: alice 1 bob 70", refusal("all to bob"));
-    assertEquals("the accounts are [alice, bob, carol]", refusal("alice 1 dave 70"));
+    assertEquals(
+        "malformed transfer; expected a text such as 'alice 1 bob 70'", refusal("all to bob"));
+    assertEquals(
+        "unknown account; the accounts are [alice, bob, carol]", refusal("alice 1 dave 70"));
     assertEquals(SubmitResult.ACCEPTED, submit(0, "alice 1 bob 70"));
-    await("bob has his money", () -> accounts.get(0).balance("bob") == 70);
+    await("bob is paid", () -> accounts.get(0).balance("bob") == 70);
   }
 
-  /** Both may be valid when they come; the other one leaves the pools once one is decided. */
+  /** Both transfers may be valid on arrival. Once one is decided, the pools evict the other. */
   @Test
   void aDoubleSpendLeavesNothingBehind() {
     nodes.get(0).submit(Transaction.ofUtf8("alice 1 bob 70"));
     nodes.get(1).submit(Transaction.ofUtf8("alice 1 carol 60"));
-    await("one of them counts", () -> accounts.get(0).balance("alice") < 100);
+    await("one transfer is applied", () -> accounts.get(0).balance("alice") < 100);
     awaitEmptyPools();
     long others = accounts.get(0).balance("bob") + accounts.get(0).balance("carol");
-    assertTrue(others == 70 || others == 60, "others have " + others);
+    assertTrue(others == 70 || others == 60, "bob and carol have " + others);
   }
 
   @Test
   void whatMayBecomeValidWaits() {
     assertEquals(SubmitResult.ACCEPTED, submit(0, "bob 1 carol 50"));
     assertEquals(SubmitResult.ACCEPTED, submit(0, "alice 1 bob 70"));
-    await("carol has her money", () -> accounts.get(0).balance("carol") == 50);
+    await("carol is paid", () -> accounts.get(0).balance("carol") == 50);
     awaitEmptyPools();
   }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Four members with file storage and snapshots, over TCP. */
+/** Runs four members over TCP, with file storage and snapshots. */
 @Timeout(180)
 class CdnNodeTest {
   private final Path directory;
@@ -47,7 +47,7 @@ class CdnNodeTest {
     network.close();
   }
 
-  /** Without member 2, nothing is decided unless member 3 votes. */
+  /** Asserts that member 3 votes: with member 2 stopped, a quorum needs its vote. */
   private void assertThirdVotes() {
     network.awaitVoting();
     network.stop(2);

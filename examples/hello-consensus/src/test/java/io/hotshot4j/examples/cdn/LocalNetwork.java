@@ -35,7 +35,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** A CDN server on the loopback address, and members that run the accounts. */
+/** A CDN server on the loopback interface, with members that run {@link Accounts}. */
 public final class LocalNetwork implements AutoCloseable {
   static final Map<String, Long> BALANCES = Map.of("alice", 1_000_000L, "bob", 0L);
 
@@ -49,7 +49,7 @@ public final class LocalNetwork implements AutoCloseable {
 
   record Running(HotShotNode node, Accounts accounts) {}
 
-  /** Starts the server only. */
+  /** Starts the server, but no members. */
   public LocalNetwork(Path directory, List<CryptoSuite> suites) throws IOException {
     this.directory = directory;
     this.suites = suites;
@@ -93,7 +93,7 @@ public final class LocalNetwork implements AutoCloseable {
         CdnAddress.parse("tcp://127.0.0.1:" + server.port()), genesis, suites.get(index), state);
   }
 
-  /** Starts all members at once, since each waits for the others. */
+  /** Starts all members in parallel, because each waits for the others. */
   public void startAll() throws Exception {
     List<Callable<Running>> starts = new ArrayList<>();
     IntStream.range(0, suites.size())

@@ -1,4 +1,4 @@
-/** What the guides say of nodes on a CDN server. Threads: those of the nodes. */
+/** Tests the procedures in the guides on a CDN network. Threads: each node runs its own. */
 @NullMarked
 package io.hotshot4j.examples.cdn;
 

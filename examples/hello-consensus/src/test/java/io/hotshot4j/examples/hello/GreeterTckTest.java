@@ -3,7 +3,7 @@ package io.hotshot4j.examples.hello;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.testkit.ApplicationTck;
 
-/** The greeter keeps nothing: what it has printed, it may print again after a restart. */
+/** The greeter has no state, so it may print a greeting again after a restart. */
 class GreeterTckTest extends ApplicationTck {
   @Override
   protected Application application() {

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -39,7 +40,8 @@ import org.xipki.pkcs11.wrapper.PKCS11Module;
 import org.xipki.pkcs11.wrapper.PKCS11Token;
 import org.xipki.pkcs11.wrapper.TokenException;
 
-/** The kit for signature schemes and a whole network, on keys in a new SoftHSM token. */
+/** Runs the crypto suite test kit and a four-node network with keys on a new SoftHSM token. */
+@Tag("slow")
 @EnabledIf(value = "isInstalled", disabledReason = "SoftHSM is not installed (package softhsm2)")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class Pkcs11SignerTest extends CryptoSuiteTck {
@@ -60,9 +62,9 @@ class Pkcs11SignerTest extends CryptoSuiteTck {
 
   @BeforeAll
   void makeToken(@TempDir Path tokens) throws Exception {
-    // Only the file that the pom names is written, never the configuration of a developer.
+    // Write only the file named in the pom, never a developer's own SoftHSM configuration.
     Path config = Path.of(System.getenv().getOrDefault("SOFTHSM2_CONF", ""));
-    assumeTrue(config.endsWith("target/softhsm2.conf"), "SOFTHSM2_CONF is not set as in the pom");
+    assumeTrue(config.endsWith("target/softhsm2.conf"), "SOFTHSM2_CONF must be set as in pom.xml");
     Files.writeString(config, "directories.tokendir = " + tokens + "\nlog.level = ERROR\n");
     String random = UUID.randomUUID().toString();
     String command = "softhsm2-util --init-token --free --label hotshot --pin %s --so-pin %<s";
@@ -108,7 +110,7 @@ class Pkcs11SignerTest extends CryptoSuiteTck {
     }
   }
 
-  /** Every quorum has a key of each kind. */
+  /** Every quorum includes both an HSM key and a software key. */
   @Test
   void membersWithAndWithoutAnHsmDecideTogether(@TempDir Path directory) throws Exception {
     List<CryptoSuite> suites =
@@ -138,7 +140,7 @@ class Pkcs11SignerTest extends CryptoSuiteTck {
     CompletionStage<Signature> stage = signer.sign(Statement.transportChallenge(0, Hash.ZERO));
     assertThrows(CompletionException.class, stage.toCompletableFuture()::join);
     assertEquals(
-        "0 keys have the label 'gone', not 1",
+        "expected 1 key labelled 'gone', found 0",
         assertThrows(TokenException.class, () -> new Pkcs11Signer(token(), "gone", executor))
             .getMessage());
   }

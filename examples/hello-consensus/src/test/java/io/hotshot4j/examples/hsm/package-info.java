@@ -1,4 +1,4 @@
-/** The signer against SoftHSM. Threads: the test's and the signers'. */
+/** Tests the signer against SoftHSM. Threads: the test thread and the signers' executor. */
 @NullMarked
 package io.hotshot4j.examples.hsm;
 
