@@ -10,7 +10,7 @@
 
   <artifactId>hotshot-api</artifactId>
   <name>hotshot-api</name>
-  <description>Contract: node handle, options, value types and the application, storage and crypto SPIs.</description>
+  <description>The node API, its value types, and the application, storage and cryptography SPIs.</description>
 
   <dependencies>
     <dependency>

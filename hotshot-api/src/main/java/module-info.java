@@ -1,4 +1,4 @@
-/** Contract: node handle, options, value types; application, storage and crypto SPIs. */
+/** The node API, its value types, and the application, storage and cryptography SPIs. */
 module io.hotshot4j.api {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.transport;

@@ -7,21 +7,20 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import java.util.List;
 
 /**
- * Proof that members with a third or more of the stake are Byzantine, or lost their records and
- * signed again on what such a majority told them: for the others there is no difference. Every
- * certificate in it has been verified, and anybody who knows the genesis can verify it again.
+ * Proof that members holding at least a third of the stake are Byzantine. Members that lost their
+ * safety records and were misled by such a group into signing again are indistinguishable from
+ * Byzantine ones. Every certificate has been verified; anyone with the genesis can verify it again.
  *
- * @param what what was seen, in words
- * @param accusations who signed what no honest member signs; empty if this node does not hold the
- *     certificates that prove it
+ * @param what a description of the conflict
+ * @param accusations the conflicting statements; empty if this node lacks the certificates
  */
 public record ForkEvidence(String what, List<Accusation> accusations) {
-  /** Copies the list. */
+  /** Creates the evidence with a copy of the list. */
   public ForkEvidence {
     accusations = List.copyOf(accusations);
   }
 
-  /** Indices of all members that are proven to be Byzantine. */
+  /** Returns the indices of all members that are proven to be Byzantine. */
   public SignerSet culprits() {
     SignerSet all = SignerSet.NONE;
     for (Accusation accusation : accusations) {
@@ -30,17 +29,17 @@ public record ForkEvidence(String what, List<Accusation> accusations) {
     return all;
   }
 
-  /** Statements that exclude each other. */
+  /** Two statements that no honest member signs together. */
   public sealed interface Accusation {
-    /** Indices of the members that signed both. */
+    /** Returns the indices of the members that signed both statements. */
     SignerSet culprits();
   }
 
   /**
-   * Two blocks of one view are certified; who voted for both is Byzantine.
+   * Two blocks were certified in the same view. Members that voted for both are Byzantine.
    *
-   * @param first certifies one block
-   * @param second certifies another block of the same view
+   * @param first the certificate of one block
+   * @param second the certificate of a different block in the same view
    */
   public record DoubleCertificate(QuorumCertificate first, QuorumCertificate second)
       implements Accusation {
@@ -51,13 +50,13 @@ public record ForkEvidence(String what, List<Accusation> accusations) {
   }
 
   /**
-   * Whoever voted for a child knew the certificate of its parent, and may not sign a lower one when
-   * it gives up the child's view or a later one.
+   * Members voted for a block, so they knew its parent's quorum certificate, but they reported a
+   * lower certificate when they timed out in that view or a later one.
    *
-   * @param parent the leaf whose certificate was forgotten
-   * @param child a leaf on top of it
-   * @param childQc certifies the child
-   * @param timeouts of the child's view or a later one
+   * @param parent the leaf whose certificate was ignored
+   * @param child a leaf that extends the parent
+   * @param childQc the child's certificate
+   * @param timeouts a timeout certificate for the child's view or a later one
    */
   public record ForgottenLock(
       Leaf parent, Leaf child, QuorumCertificate childQc, TimeoutCertificate timeouts)

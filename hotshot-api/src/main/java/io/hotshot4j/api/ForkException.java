@@ -1,24 +1,24 @@
 package io.hotshot4j.api;
 
 /**
- * The node has seen a fork and has stopped: a third or more of the stake is Byzantine, so nothing
- * can be relied on until people have decided what to do.
+ * Signals that the node detected a fork and stopped. At least a third of the stake is Byzantine, so
+ * the chain cannot be trusted until the operators have agreed on how to proceed.
  */
 public final class ForkException extends HotShotException {
   private static final long serialVersionUID = 1L;
 
   private final transient ForkEvidence evidence;
 
-  /** With what was seen. */
+  /** Creates an exception for the given evidence. */
   public ForkException(ForkEvidence evidence) {
     super(
         evidence.what()
-            + "; a third or more of the stake is Byzantine, proven of members "
+            + "; a third or more of the stake is Byzantine, proven for members "
             + evidence.culprits());
     this.evidence = evidence;
   }
 
-  /** What was seen, and who is to blame. */
+  /** Returns the conflict and the members responsible for it. */
   public ForkEvidence evidence() {
     return evidence;
   }

@@ -1,15 +1,15 @@
 package io.hotshot4j.api;
 
-/** A node could not start; the message says what is wrong and what may be done about it. */
+/** Signals that a node cannot start or continue. The message gives the cause and a remedy. */
 public class HotShotException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** With a message for the operator. */
+  /** Creates an exception with a message for the operator. */
   public HotShotException(String message) {
     super(message);
   }
 
-  /** With a message for the operator and the cause. */
+  /** Creates an exception with a message for the operator and a cause. */
   public HotShotException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -12,74 +12,73 @@ import java.util.concurrent.Flow;
 /** A running node. Thread-safe. */
 public interface HotShotNode extends AutoCloseable {
   /**
-   * Offers a transaction to the pool; never blocks. The stage completes when the node has answered,
-   * which is before the transaction is decided. It fails if the node is not running, and with a
-   * {@link TransactionRefusedException} if the application says that the transaction can never be
-   * valid.
+   * Submits a transaction to the pool without blocking. The stage completes once the pool accepts
+   * or rejects it, before it is decided. The stage fails if the node is not running, or with a
+   * {@link TransactionRefusedException} if the application reports that it can never be valid.
    */
   CompletionStage<SubmitResult> submit(Transaction transaction);
 
   /**
-   * Submits a transaction and follows it; never blocks. The stage completes once the block that
-   * holds it is final, durable and applied on this node. It completes at once if the pool does not
-   * take the transaction or has seen it decided.
+   * Submits a transaction without blocking and tracks it. The stage completes once the block that
+   * contains it is final, durable and applied on this node. It completes immediately if the pool
+   * does not accept the transaction or knows that it is already decided.
    *
-   * <p>It fails as that of {@link #submit} does, also later: if the application objects to the
-   * waiting transaction, or if the node ends first. After the end other nodes may still decide it.
-   * A refusal may also mean that it was decided in a block that this node has skipped by a
-   * snapshot, or whose payload it is still applying late. Where payloads are dispersed, a node
-   * without {@linkplain NodeOptions#retrieval retrieval} gives no receipts, and fails with an
-   * {@link UnsupportedOperationException}.
+   * <p>The stage fails in the same cases as {@link #submit}. It also fails if the application
+   * rejects the pending transaction later, or if the node stops first; other nodes may then still
+   * decide it. A rejection can also mean that it was decided in a block that this node skipped by
+   * restoring a snapshot, or whose payload it has yet to apply. If payloads are dispersed and
+   * {@linkplain NodeOptions#retrieval retrieval} is off, the stage fails with an {@link
+   * UnsupportedOperationException}.
    *
-   * <p>At most 64 stages wait for one transaction; further calls get {@link
-   * SubmitResult#POOL_FULL}. Cancelling a stage frees its place and leaves the transaction in the
-   * pool. What is chained to the stage may run on the application's thread and must not block.
+   * <p>At most 64 stages can wait for one transaction; further calls get {@link
+   * SubmitResult#POOL_FULL}. Cancelling a stage frees its slot and leaves the transaction in the
+   * pool. Dependent actions may run on the application thread and must not block.
    */
   default CompletionStage<Receipt> submitForReceipt(Transaction transaction) {
     return CompletableFuture.failedStage(
-        new UnsupportedOperationException(getClass().getName() + " gives no receipts"));
+        new UnsupportedOperationException(getClass().getName() + " does not support receipts"));
   }
 
-  /** Whether a transaction waits in the pool of this node. Once decided it does not any more. */
+  /** Returns whether a transaction is in this node's pool, which it leaves when it is decided. */
   default boolean isPending(Hash transaction) {
     return false;
   }
 
   /**
-   * What happens, as it happens: numbered and lossy, see {@link NodeEvent}. Each subscriber is
-   * called on a thread of its own, one call at a time, and holds up nobody else; {@code onComplete}
-   * comes from the thread that ends the node. There may be 64 subscribers.
+   * Returns the node's event stream, which is numbered and lossy (see {@link NodeEvent}). Each of
+   * up to 64 subscribers is called on its own thread, one call at a time, and cannot delay the node
+   * or other subscribers. {@code onComplete} is called on the thread that stops the node.
    */
   Flow.Publisher<NodeEvent> events();
 
-  /** The node at this moment. */
+  /** Returns the node's current status. */
   NodeStatus status();
 
   /**
-   * The decided block at a height, if it is decided and still kept; where payloads are dispersed,
-   * if its payload is.
+   * Returns the decided block at a height, or empty if it is undecided or pruned. If payloads are
+   * dispersed, the result is also empty unless this node has the payload.
    *
-   * @throws java.io.UncheckedIOException if the storage cannot read it
+   * @throws java.io.UncheckedIOException if the storage cannot read the block
    */
   Optional<DecidedBlock> decided(BlockHeight height);
 
   /**
-   * This member's own share of the payload of a decided block, where payloads are dispersed: what
-   * it stores or, on a member that stores payloads whole, made of that. None of an empty payload.
+   * Returns this member's share of a decided block's dispersed payload. A member that stores the
+   * full payload computes its share from it. An empty payload has no shares.
    *
-   * @throws java.io.UncheckedIOException if the storage cannot read it
+   * @throws java.io.UncheckedIOException if the storage cannot read the block
    */
   default Optional<PayloadShare> share(BlockHeight height) {
     return Optional.empty();
   }
 
-  /** Completes when the node has ended, normally or not; it never fails. */
+  /** Returns a stage that completes normally when the node has stopped, even after a failure. */
   CompletionStage<Termination> termination();
 
   /**
-   * Ends the node: idempotent, from any thread. Returns after the last callback has and the threads
-   * of the node have ended; what is chained to {@link #termination} is awaited for a second at
-   * most. Called from a callback it returns at once, and the node ends right after.
+   * Stops the node. Idempotent and callable from any thread. Returns once the last callback has
+   * returned and the node's threads have ended; waits at most 1 s for actions that depend on {@link
+   * #termination}. If called from a callback, it returns immediately and the node then stops.
    */
   @Override
   void close();

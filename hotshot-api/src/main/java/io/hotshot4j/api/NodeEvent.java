@@ -7,11 +7,11 @@ import io.hotshot4j.api.types.View;
 import java.util.Optional;
 
 /**
- * Something worth watching. Telemetry: a slow subscriber misses events and sees it in the numbers;
- * what must not be missed comes through {@code Application.onDecide}.
+ * A telemetry event. A slow subscriber misses events, which shows as a gap in the sequence numbers.
+ * Use {@code Application.onDecide} for anything that must not be missed.
  */
 public sealed interface NodeEvent {
-  /** Position in this node's stream, from 1; a gap means events were dropped. */
+  /** Returns the position in this node's stream, from 1. A gap means that events were dropped. */
   long sequence();
 
   /**
@@ -21,27 +21,27 @@ public sealed interface NodeEvent {
   record ViewEntered(long sequence, View view, PublicKey leader, String reason)
       implements NodeEvent {}
 
-  /** The node gave up on a view. */
+  /** The node timed out in a view. */
   record ViewTimedOut(long sequence, View view) implements NodeEvent {}
 
-  /** A block became final here. */
+  /** A block became final on this node. */
   record BlockDecided(long sequence, BlockHeight height, View view, Hash leaf, int transactions)
       implements NodeEvent {}
 
-  /** A member signed two statements that exclude each other. */
+  /** A member signed two conflicting statements. */
   record Equivocation(long sequence, PublicKey culprit, View view, String what)
       implements NodeEvent {}
 
-  /** The node has seen a fork and stops; the last event of its stream. */
+  /** The node detected a fork and is stopping. This is the last event in the stream. */
   record ForkSeen(long sequence, ForkEvidence evidence) implements NodeEvent {}
 
   /**
-   * The node has lost the network or is back; {@code connected} and {@code problem} are those of
-   * {@link NodeStatus}. Also when the reason changes.
+   * The node lost or regained its connection to the network, or the cause of the problem changed.
+   * {@code connected} and {@code problem} have the same meaning as in {@link NodeStatus}.
    */
   record ConnectionChanged(long sequence, boolean connected, Optional<String> problem)
       implements NodeEvent {}
 
-  /** The application or a lane reported an error the node can live with. */
+  /** The application or one of the node's worker threads reported a non-fatal error. */
   record Trouble(long sequence, String what) implements NodeEvent {}
 }

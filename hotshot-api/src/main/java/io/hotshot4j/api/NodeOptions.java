@@ -3,20 +3,20 @@ package io.hotshot4j.api;
 import java.time.Duration;
 
 /**
- * A node's own settings; none of them is part of the network's genesis.
+ * The local settings of a node. None of them is part of the genesis.
  *
- * @param startMode what a member without a safety record may do
- * @param timing when it proposes and times out
- * @param pool how many transactions it keeps
- * @param verifyThreads threads that verify signatures; 0 verifies on the replica thread, which is
- *     fastest up to four cores
- * @param retainedBlocks decided blocks to keep below the last applied one; {@link #RETAIN_ALL} for
- *     all. With snapshots, all blocks above the latest one are kept as well
- * @param snapshotEvery blocks from one snapshot of the application to the next, 0 for no snapshots
- * @param maxSnapshotBytes longest snapshot that is taken, or restored from a peer; the heap has to
- *     have room for a few of them
- * @param retrieval whether payloads of decided blocks that this node does not hold are fetched from
- *     others, where payloads are dispersed
+ * @param startMode how a member without a safety record starts
+ * @param timing when the node proposes and times out
+ * @param pool the limits of the transaction pool
+ * @param verifyThreads the number of signature verification threads, 0 to 64; 0 verifies on the
+ *     replica thread, which is fastest on up to 4 cores
+ * @param retainedBlocks the number of decided blocks to keep below the last applied one, or {@link
+ *     #RETAIN_ALL}. With snapshots, all blocks above the latest snapshot are also kept
+ * @param snapshotEvery the number of blocks between application snapshots; 0 disables snapshots
+ * @param maxSnapshotBytes the size limit for snapshots taken or restored from a peer; the heap must
+ *     be able to hold a few snapshots of this size
+ * @param retrieval whether to fetch missing payloads of decided blocks from peers, if payloads are
+ *     dispersed
  */
 public record NodeOptions(
     StartMode startMode,
@@ -27,10 +27,10 @@ public record NodeOptions(
     long snapshotEvery,
     int maxSnapshotBytes,
     boolean retrieval) {
-  /** Keep every decided block. */
+  /** The value of {@link #retainedBlocks} that keeps every decided block. */
   public static final long RETAIN_ALL = Long.MAX_VALUE;
 
-  /** Longest snapshot that may be allowed: a GiB. */
+  /** The largest allowed value of {@link #maxSnapshotBytes}: 1 GiB. */
   public static final int MOST_SNAPSHOT_BYTES = 1 << 30;
 
   private static final int DEFAULT_SNAPSHOT_BYTES = 64 << 20;
@@ -46,32 +46,33 @@ public record NodeOptions(
           DEFAULT_SNAPSHOT_BYTES,
           true);
 
-  /** Checks the ranges. */
+  /** Throws an {@link IllegalArgumentException} if a value is out of range. */
   public NodeOptions {
     if (verifyThreads < 0 || verifyThreads > 64) {
-      throw new IllegalArgumentException("verify threads is " + verifyThreads + ", not 0 to 64");
+      throw new IllegalArgumentException("verify threads must be 0 to 64: " + verifyThreads);
     }
     if (retainedBlocks < 0) {
-      throw new IllegalArgumentException("retained blocks is negative: " + retainedBlocks);
+      throw new IllegalArgumentException("retained blocks must not be negative: " + retainedBlocks);
     }
     if (snapshotEvery < 0) {
-      throw new IllegalArgumentException("blocks between snapshots is negative: " + snapshotEvery);
+      throw new IllegalArgumentException(
+          "snapshot interval must not be negative: " + snapshotEvery);
     }
     if (maxSnapshotBytes < 1 || maxSnapshotBytes > MOST_SNAPSHOT_BYTES) {
       throw new IllegalArgumentException(
-          "longest snapshot is " + maxSnapshotBytes + " bytes, not 1 to " + MOST_SNAPSHOT_BYTES);
+          "snapshot limit must be 1 to " + MOST_SNAPSHOT_BYTES + " bytes: " + maxSnapshotBytes);
     }
   }
 
   /**
-   * Joining, default timing and pool, inline verification, every block kept, no snapshots,
-   * retrieval.
+   * Returns the defaults: {@link StartMode#JOINING}, default timing and pool limits, verification
+   * on the replica thread, no pruning, no snapshots, and retrieval enabled.
    */
   public static NodeOptions defaults() {
     return DEFAULTS;
   }
 
-  /** The same with another start mode. */
+  /** Returns a copy with this start mode. */
   public NodeOptions withStartMode(StartMode mode) {
     return new NodeOptions(
         mode,
@@ -84,7 +85,7 @@ public record NodeOptions(
         retrieval);
   }
 
-  /** The same with another timing. */
+  /** Returns a copy with this timing. */
   public NodeOptions withTiming(Timing other) {
     return new NodeOptions(
         startMode,
@@ -97,12 +98,12 @@ public record NodeOptions(
         retrieval);
   }
 
-  /** The same with another view timeout. */
+  /** Returns a copy with this upper limit for the adaptive view timeout (default 60 s). */
   public NodeOptions withViewTimeout(Duration timeout) {
     return withTiming(timing.withViewTimeout(timeout));
   }
 
-  /** The same with another pool. */
+  /** Returns a copy with these pool limits. */
   public NodeOptions withPool(PoolLimits limits) {
     return new NodeOptions(
         startMode,
@@ -115,7 +116,7 @@ public record NodeOptions(
         retrieval);
   }
 
-  /** The same with another number of verifying threads. */
+  /** Returns a copy with this number of signature verification threads. */
   public NodeOptions withVerifyThreads(int threads) {
     return new NodeOptions(
         startMode,
@@ -128,13 +129,13 @@ public record NodeOptions(
         retrieval);
   }
 
-  /** The same with another number of blocks kept. */
+  /** Returns a copy that retains this number of decided blocks. */
   public NodeOptions withRetainedBlocks(long blocks) {
     return new NodeOptions(
         startMode, timing, pool, verifyThreads, blocks, snapshotEvery, maxSnapshotBytes, retrieval);
   }
 
-  /** The same with a snapshot every so many blocks; 0 for none. */
+  /** Returns a copy with this snapshot interval, in blocks; 0 disables snapshots. */
   public NodeOptions withSnapshotEvery(long blocks) {
     return new NodeOptions(
         startMode,
@@ -147,13 +148,13 @@ public record NodeOptions(
         retrieval);
   }
 
-  /** The same with another longest snapshot. */
+  /** Returns a copy with this snapshot size limit, in bytes (default 64 MiB). */
   public NodeOptions withMaxSnapshotBytes(int bytes) {
     return new NodeOptions(
         startMode, timing, pool, verifyThreads, retainedBlocks, snapshotEvery, bytes, retrieval);
   }
 
-  /** The same with payloads that are missing fetched or not. */
+  /** Returns a copy with retrieval of missing payloads enabled or disabled. */
   public NodeOptions withRetrieval(boolean wanted) {
     return new NodeOptions(
         startMode,

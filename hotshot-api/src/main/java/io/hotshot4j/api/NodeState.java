@@ -1,17 +1,17 @@
 package io.hotshot4j.api;
 
-/** Where a node is in its life. */
+/** The lifecycle state of a node. */
 public enum NodeState {
-  /** Built, not started. */
+  /** Built but not started. */
   NEW,
-  /** Recovering and opening its transport. */
+  /** Recovering its state and opening its transport. */
   STARTING,
-  /** Taking part, or following as an observer. */
+  /** Participating in consensus, or following it as an observer. */
   RUNNING,
-  /** Closing. */
+  /** Shutting down. */
   STOPPING,
   /** Closed on request. */
   STOPPED,
-  /** Stopped by itself: safety could not be kept otherwise. */
+  /** Stopped itself because it could not continue safely. */
   FAILED
 }

@@ -7,34 +7,35 @@ import io.hotshot4j.api.types.View;
 import java.util.Optional;
 
 /**
- * A node at one moment.
+ * The status of a node at one point in time. This record will not gain further components; new
+ * reports are added as interfaces.
  *
- * @param state its life cycle
- * @param role what it does
- * @param view the view it is in
+ * @param state the lifecycle state
+ * @param role the current role
+ * @param view the current view
  * @param leader the leader of that view
- * @param highQcView view of the highest quorum certificate it holds
- * @param decidedView view of the last decided block
- * @param decidedHeight height of the last decided block
- * @param decidedLeaf commitment of the last decided leaf
- * @param appliedHeight height of the last block the application has taken
- * @param peersPresent peers the transport reports as reachable
- * @param poolTransactions transactions in the pool
- * @param poolBytes their bytes
- * @param consecutiveTimeouts views that timed out since the last decide
- * @param viewsTimedOut views this node gave up on since it started
- * @param framesRejected inbound frames that were malformed, lying or too many
- * @param lastRejection the latest such frame, in words
- * @param rejoining present while this member has lost its record and is not back yet
- * @param connected whether the members within reach, this node included, weigh a quorum; says
- *     nothing about whether they decide
- * @param connectionProblem what keeps the transport from the network, if it can tell: a server that
- *     is gone, a key that another process uses
- * @param certifiedHeight height of the highest certified block this node knows of, decided or not:
- *     how far the network is at least
- * @param waitingTransactions transactions in the pool that wait to be decided, without those that
- *     the application has left out of a block that became empty
- * @param gaveUp whether this member has given up on the view it is in, which still goes on
+ * @param highQcView the view of the highest known quorum certificate
+ * @param decidedView the view of the last decided block
+ * @param decidedHeight the height of the last decided block
+ * @param decidedLeaf the commitment of the last decided leaf
+ * @param appliedHeight the height of the last block that the application has applied
+ * @param peersPresent the number of peers that the transport reports as reachable
+ * @param poolTransactions the number of transactions in the pool
+ * @param poolBytes their total size in bytes
+ * @param consecutiveTimeouts the number of views that timed out since the last decide
+ * @param viewsTimedOut the number of views in which this node timed out since it started
+ * @param framesRejected the number of inbound frames that were malformed, invalid or over a limit
+ * @param lastRejection a description of the last rejected frame
+ * @param rejoining the progress of a member without a safety record; empty once it has rejoined
+ * @param connected whether the reachable members, including this node, hold a quorum of the stake;
+ *     this does not imply that blocks are being decided
+ * @param connectionProblem why the transport cannot reach the network, if known: for example, a
+ *     server is unreachable or another process uses the same key
+ * @param certifiedHeight the height of the highest known certified block, decided or not; a lower
+ *     bound for the network's progress
+ * @param waitingTransactions the number of pool transactions waiting to be decided, excluding those
+ *     that the application left out of a block that ended up empty
+ * @param gaveUp whether this member has already timed out in the current view
  */
 public record NodeStatus(
     NodeState state,
@@ -60,7 +61,7 @@ public record NodeStatus(
     int waitingTransactions,
     boolean gaveUp) {
 
-  /** Without a word on the connection, which counts as good. */
+  /** Creates a status without connection details; the node is reported as connected. */
   public NodeStatus(
       NodeState state,
       Role role,

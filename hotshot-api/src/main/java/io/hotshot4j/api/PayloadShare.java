@@ -4,12 +4,11 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 
 /**
- * A member's share of a dispersed payload; any holder of the commitment can check it.
+ * A member's share of a dispersed payload. Anyone who has the commitment can verify it.
  *
- * @param commitment commits to all shares; the header's {@code vidCommitment}
- * @param member index of the member whose share it is
- * @param common what all shares of the payload have in common, encoded as the specification of
- *     dispersal says
- * @param share the share with its proof, encoded as there
+ * @param commitment the commitment to all shares, equal to the header's {@code vidCommitment}
+ * @param member the index of the member that the share belongs to
+ * @param common the data common to all shares, encoded as in the dispersal specification
+ * @param share the share and its proof, encoded as in the dispersal specification
  */
 public record PayloadShare(Hash commitment, int member, Bytes common, Bytes share) {}

@@ -1,31 +1,31 @@
 package io.hotshot4j.api;
 
 /**
- * How much the pool of pending transactions may hold.
+ * The limits of the pool of pending transactions (the mempool).
  *
- * @param transactions most transactions, 1 or more
- * @param bytes most bytes of them together, 1 or more
- * @param transactionBytes most bytes of one, 1 to 1 MiB
+ * @param transactions the maximum number of transactions, at least 1
+ * @param bytes their maximum total size, at least 1
+ * @param transactionBytes the maximum size of one transaction, 1 byte to 1 MiB
  */
 public record PoolLimits(int transactions, long bytes, int transactionBytes) {
-  /** Longest transaction any node takes. */
+  /** The size of the largest transaction that any node accepts: 1 MiB. */
   public static final int MAX_TRANSACTION_BYTES = 1 << 20;
 
   private static final PoolLimits DEFAULTS =
       new PoolLimits(100_000, 64L << 20, MAX_TRANSACTION_BYTES);
 
-  /** Checks the ranges. */
+  /** Throws an {@link IllegalArgumentException} if a value is out of range. */
   public PoolLimits {
     if (transactions < 1
         || bytes < 1
         || transactionBytes < 1
         || transactionBytes > MAX_TRANSACTION_BYTES) {
       throw new IllegalArgumentException(
-          "pool limits must be 1 or more, and a transaction at most 1 MiB");
+          "pool limits must be at least 1, and the transaction size limit at most 1 MiB");
     }
   }
 
-  /** 100,000 transactions, 64 MiB, 1 MiB each. */
+  /** Returns the defaults: 100,000 transactions, 64 MiB in total, 1 MiB per transaction. */
   public static PoolLimits defaults() {
     return DEFAULTS;
   }

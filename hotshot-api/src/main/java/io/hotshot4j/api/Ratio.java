@@ -1,13 +1,13 @@
 package io.hotshot4j.api;
 
 /**
- * A factor of at least one, as a fraction.
+ * A factor of at least 1, expressed as a fraction.
  *
- * @param numerator at most 1,000,000 and at least the denominator
+ * @param numerator at least the denominator and at most 1,000,000
  * @param denominator at least 1
  */
 public record Ratio(int numerator, int denominator) {
-  /** Checks the range. */
+  /** Throws an {@link IllegalArgumentException} if a value is out of range. */
   public Ratio {
     if (denominator < 1 || numerator < denominator || numerator > 1_000_000) {
       throw new IllegalArgumentException(
@@ -22,9 +22,9 @@ public record Ratio(int numerator, int denominator) {
   }
 
   /**
-   * Parses {@code numerator:denominator}.
+   * Parses a ratio of the form {@code numerator:denominator}.
    *
-   * @throws IllegalArgumentException if it is not that
+   * @throws IllegalArgumentException if the text has another form or the ratio is out of range
    */
   public static Ratio parse(String text) {
     String[] parts = text.split(":", -1);

@@ -4,14 +4,14 @@ import io.hotshot4j.api.types.BlockHeight;
 import java.util.Optional;
 
 /**
- * What became of a transaction in the end: see {@link HotShotNode#submitForReceipt}.
+ * The final outcome of {@link HotShotNode#submitForReceipt}.
  *
- * @param result what the pool said to the submission
- * @param height of the block that holds the transaction. Empty if the pool did not take it, or if
- *     it was decided before it was submitted: the pool remembers that, and not where
+ * @param result the pool's response to the submission
+ * @param height the height of the block that contains the transaction. Empty if the pool did not
+ *     accept it, or if it was already decided: the pool remembers decided hashes but not heights
  */
 public record Receipt(SubmitResult result, Optional<BlockHeight> height) {
-  /** Whether the transaction is final. If not, {@link #result} says why it was not taken. */
+  /** Returns whether the transaction is final. If not, {@link #result} gives the reason. */
   public boolean isDecided() {
     return result == SubmitResult.ACCEPTED || result == SubmitResult.DUPLICATE;
   }

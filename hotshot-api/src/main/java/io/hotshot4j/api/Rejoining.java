@@ -6,17 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far a member that has no record of what it signed is on its way to signing. Once the
- * reporters' stake is a quorum it knows up to which view it may have signed; it is back when the
- * network has passed that view. If nobody has a record the network is new, and a quorum of its
- * members begins.
+ * The progress of a member that has no safety record and may not sign yet. Reports from a quorum of
+ * the stake determine its signing floor, the highest view in which it may have signed. It rejoins
+ * once the network passes that view. If no member has a record, a quorum bootstraps a new network.
  *
- * @param reported the members that have told how far they are, since the node was started
- * @param reportedStake their stake
- * @param quorumStake the stake it takes
- * @param floor once there are enough, now or in an earlier start: it signs in later views than this
- *     one
- * @param withoutRecord other members that have answered and have no record either
+ * @param reported the members that have reported their progress since this node started
+ * @param reportedStake their total stake
+ * @param quorumStake the stake required
+ * @param floor the signing floor, once it is known from this or an earlier start; the member signs
+ *     only in later views
+ * @param withoutRecord the other members that have responded and also have no safety record
  */
 public record Rejoining(
     List<PublicKey> reported,
@@ -24,13 +23,13 @@ public record Rejoining(
     long quorumStake,
     Optional<View> floor,
     List<PublicKey> withoutRecord) {
-  /** Copies the lists. */
+  /** Creates a report with copies of the lists. */
   public Rejoining {
     reported = List.copyOf(reported);
     withoutRecord = List.copyOf(withoutRecord);
   }
 
-  /** While no other member is known to have no record. */
+  /** Creates a report in which no other member is known to lack a safety record. */
   public Rejoining(
       List<PublicKey> reported, long reportedStake, long quorumStake, Optional<View> floor) {
     this(reported, reportedStake, quorumStake, floor, List.of());

@@ -1,9 +1,9 @@
 package io.hotshot4j.api;
 
-/** What a node does in its network. */
+/** The role of a node in its network. */
 public enum Role {
-  /** Proposes, votes and follows. */
+  /** Proposes and votes for blocks, and follows the chain. */
   MEMBER,
-  /** Follows, verifies, serves and forwards; signs nothing. Also a member on its way back. */
+  /** Follows, verifies, serves and forwards, but does not sign. Includes rejoining members. */
   OBSERVER
 }

@@ -1,29 +1,29 @@
 package io.hotshot4j.api;
 
 /**
- * What a member does that has no record of what it has signed. Such a member must not sign in views
- * it may have signed in before.
+ * How a member starts if it has no safety record, that is, no record of what it has signed. Such a
+ * member must not sign in any view in which it may already have signed.
  */
 public enum StartMode {
   /**
-   * A member with an empty storage signs at once. Only right if the host knows that its key has
-   * never voted, proposed or given up a view in this network: a member that is started like this
-   * after losing its storage may contradict itself. {@link #JOINING} needs no such knowledge.
+   * A member with empty storage signs immediately. This is safe only if its key has never signed a
+   * vote, proposal or timeout in this network: after a loss of storage, the member could sign
+   * conflicting statements. {@link #JOINING} has no such precondition.
    */
   FOUNDING,
   /**
-   * Right for every start. A member whose storage holds its record goes on from there. One with an
-   * empty storage asks the other members how far they are: if a quorum has no record either the
-   * network is new, and they begin; otherwise it follows the network and signs above what a quorum
-   * of them has told it.
+   * The default, suitable for every start. A member with a safety record resumes from it. A member
+   * with empty storage asks the others for their progress. If a quorum has no record either, they
+   * bootstrap a new network. Otherwise it follows the network and signs only in views above those
+   * that a quorum has reported.
    */
   JOINING,
   /**
-   * As {@link #JOINING}, and whatever record the storage holds is discarded first; the decided
-   * chain is kept. For a storage that was restored from a backup, or whose record is missing or
-   * damaged. Meant for one start of one member at a time: it needs the reports of a quorum of
-   * others that keep their records, and with all members started like this the network would stand
-   * still for ever.
+   * Like {@link #JOINING}, but first discards any stored safety record; the decided chain is kept.
+   * Use it if the storage was restored from a backup, or if its record is missing or damaged. Use
+   * it for a single start, on one member at a time: rejoining needs reports from a quorum of
+   * members that still have their records, so starting all members this way halts the network
+   * permanently.
    */
   REJOINING
 }

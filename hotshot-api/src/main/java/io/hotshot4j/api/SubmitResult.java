@@ -1,20 +1,20 @@
 package io.hotshot4j.api;
 
 /**
- * What became of a submitted transaction. There will be no further constants, so a {@code switch}
- * over these is complete. What the application objects to fails with a {@link
- * TransactionRefusedException} instead.
+ * The pool's response to a submitted transaction. No constants will be added, so a {@code switch}
+ * over these stays exhaustive. If the application rejects a transaction, the submission fails with
+ * a {@link TransactionRefusedException} instead.
  */
 public enum SubmitResult {
-  /** In the pool: kept and proposed until it is decided, or can never be valid any more. */
+  /** Added to the pool, and proposed until it is decided or becomes permanently invalid. */
   ACCEPTED,
-  /** Already in the pool, or decided lately. */
+  /** Already in the pool, or recently decided. */
   DUPLICATE,
   /**
-   * Refused, whether it is known or not: the pool holds as many transactions or bytes as it may, in
-   * total or of this sender. Try again later.
+   * Rejected, even if it is a duplicate: the pool has reached its transaction or byte limit, either
+   * in total or for this sender. Try again later.
    */
   POOL_FULL,
-  /** Refused: longer than a transaction may be, or too long for any block of this network. */
+  /** Rejected: it exceeds the transaction size limit or cannot fit in a block of this network. */
   TOO_LARGE
 }

@@ -3,17 +3,19 @@ package io.hotshot4j.api;
 import java.time.Duration;
 
 /**
- * When a node proposes and how long it waits. Not part of the genesis: nodes with different timings
- * are in the same network, only slower.
+ * Controls when a node proposes and when it times out. Timing is not part of the genesis: nodes
+ * with different timings interoperate, although more slowly.
  *
- * @param viewTimeout how long a view may take before the node gives up on it, 1 ms to 1 h
- * @param timeoutRatio factor for each consecutive failed view, capped at {@link #MAX_BACKOFF} in
- *     all
- * @param minProposeTime least time a leader waits for more than the minimum of transactions
- * @param maxProposeTime most time a leader waits for the minimum of transactions
- * @param minTransactions pending transactions that make a leader propose once the least time is
- *     over
- * @param roundStartDelay slept before each proposal
+ * <p>The view timeout is adaptive. While work is pending, a node times out after a period derived
+ * from measured view durations, at least 100 ms. An idle leader is given the full upper limit.
+ *
+ * @param viewTimeout the upper limit of the adaptive view timeout, 1 ms to 1 h
+ * @param timeoutRatio the factor by which that limit grows for each failed view since the last
+ *     decide, up to {@link #MAX_BACKOFF} in total
+ * @param minProposeTime how long a leader waits even if it has {@code minTransactions}
+ * @param maxProposeTime the longest that a leader waits for {@code minTransactions}
+ * @param minTransactions the number of pending transactions that triggers a proposal
+ * @param roundStartDelay an additional delay before each proposal
  */
 public record Timing(
     Duration viewTimeout,
@@ -22,7 +24,7 @@ public record Timing(
     Duration maxProposeTime,
     int minTransactions,
     Duration roundStartDelay) {
-  /** Most that the ratio can grow the timeout by. */
+  /** The maximum factor by which failed views can extend {@link #viewTimeout}. */
   public static final int MAX_BACKOFF = 16;
 
   private static final Timing DEFAULTS =
@@ -34,7 +36,7 @@ public record Timing(
           1,
           Duration.ZERO);
 
-  /** Checks the ranges. */
+  /** Throws an {@link IllegalArgumentException} if a value is out of range. */
   public Timing {
     check("view timeout", viewTimeout, Duration.ofMillis(1));
     check("min propose time", minProposeTime, Duration.ZERO);
@@ -48,40 +50,39 @@ public record Timing(
               + maxProposeTime);
     }
     if (minTransactions < 1) {
-      throw new IllegalArgumentException(
-          "min transactions is " + minTransactions + ", not 1 or more");
+      throw new IllegalArgumentException("min transactions must be at least 1: " + minTransactions);
     }
   }
 
-  /** Timeout 60 s growing by 11:10, propose at once, an empty block after 30 s. */
+  /** Returns the defaults: a 60 s limit, ratio 11:10, no delays, and an empty block after 30 s. */
   public static Timing defaults() {
     return DEFAULTS;
   }
 
-  /** The same with another view timeout. */
+  /** Returns a copy with this upper limit for the adaptive view timeout. */
   public Timing withViewTimeout(Duration timeout) {
     return new Timing(
         timeout, timeoutRatio, minProposeTime, maxProposeTime, minTransactions, roundStartDelay);
   }
 
-  /** The same with another factor for failed views. */
+  /** Returns a copy with this backoff factor for failed views. */
   public Timing withTimeoutRatio(Ratio ratio) {
     return new Timing(
         viewTimeout, ratio, minProposeTime, maxProposeTime, minTransactions, roundStartDelay);
   }
 
-  /** The same with other waits for transactions. */
+  /** Returns a copy with these minimum and maximum waits for transactions. */
   public Timing withProposeTimes(Duration least, Duration most) {
     return new Timing(viewTimeout, timeoutRatio, least, most, minTransactions, roundStartDelay);
   }
 
-  /** The same with another number of transactions to wait for. */
+  /** Returns a copy with this number of transactions to wait for. */
   public Timing withMinTransactions(int count) {
     return new Timing(
         viewTimeout, timeoutRatio, minProposeTime, maxProposeTime, count, roundStartDelay);
   }
 
-  /** The same with another sleep before each proposal. */
+  /** Returns a copy with this delay before each proposal. */
   public Timing withRoundStartDelay(Duration delay) {
     return new Timing(
         viewTimeout, timeoutRatio, minProposeTime, maxProposeTime, minTransactions, delay);

@@ -1,13 +1,13 @@
 package io.hotshot4j.api;
 
 /**
- * A submitted transaction can never be valid, so it is not in the pool. The message is the reason
- * that {@link io.hotshot4j.api.app.Application#objectionTo} gave.
+ * Signals that a submitted transaction can never be valid and is not in the pool. The message is
+ * the reason returned by {@link io.hotshot4j.api.app.Application#objectionTo}.
  */
 public class TransactionRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** With the application's reason. */
+  /** Creates an exception with the application's rejection reason. */
   public TransactionRefusedException(String reason) {
     super(reason);
   }

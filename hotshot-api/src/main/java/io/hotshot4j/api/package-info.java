@@ -1,11 +1,11 @@
 /**
- * The node as its host sees it.
+ * The API through which a host program controls a node.
  *
- * <p>A node is made by the builder of the runtime jar and moves through {@link
- * io.hotshot4j.api.NodeState}. Every method of {@link io.hotshot4j.api.HotShotNode} may be called
- * from any thread. Expected outcomes are values; exceptions mean that the caller has a bug or that
- * the node cannot go on. The library starts no thread that {@code close()} does not stop and
- * changes nothing in the host JVM.
+ * <p>A node is created with the builder in {@code hotshot-runtime} and passes through the states in
+ * {@link io.hotshot4j.api.NodeState}. All methods of {@link io.hotshot4j.api.HotShotNode} are
+ * thread-safe. Expected outcomes are returned as values; an exception indicates a bug in the caller
+ * or a node that cannot continue. {@code close()} stops every thread that the library started, and
+ * the library changes no global state in the host JVM.
  */
 @NullMarked
 package io.hotshot4j.api;

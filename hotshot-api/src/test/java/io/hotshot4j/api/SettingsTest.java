@@ -51,7 +51,7 @@ class SettingsTest {
         "min propose time",
         () -> TIMING.withProposeTimes(Duration.ofSeconds(-1), Duration.ofSeconds(1)));
     refused("max propose time", () -> TIMING.withProposeTimes(Duration.ZERO, Duration.ofHours(2)));
-    refused("min transactions is 0", () -> TIMING.withMinTransactions(0));
+    refused("min transactions must be at least 1: 0", () -> TIMING.withMinTransactions(0));
   }
 
   @Test
@@ -105,12 +105,13 @@ class SettingsTest {
   void options() {
     NodeOptions options = NodeOptions.defaults();
     options.withVerifyThreads(64);
-    refused("verify threads is 65, not 0 to 64", () -> options.withVerifyThreads(65));
-    refused("verify threads is -1", () -> options.withVerifyThreads(-1));
-    refused("retained blocks is negative: -1", () -> options.withRetainedBlocks(-1));
-    refused("between snapshots is negative: -1", () -> options.withSnapshotEvery(-1));
-    refused("longest snapshot is 0 bytes", () -> options.withMaxSnapshotBytes(0));
-    refused("not 1 to 1073741824", () -> options.withMaxSnapshotBytes((1 << 30) + 1));
+    refused("verify threads must be 0 to 64: 65", () -> options.withVerifyThreads(65));
+    refused("verify threads must be 0 to 64: -1", () -> options.withVerifyThreads(-1));
+    refused("retained blocks must not be negative: -1", () -> options.withRetainedBlocks(-1));
+    refused("snapshot interval must not be negative: -1", () -> options.withSnapshotEvery(-1));
+    refused(
+        "snapshot limit must be 1 to 1073741824 bytes: 0", () -> options.withMaxSnapshotBytes(0));
+    refused("must be 1 to 1073741824", () -> options.withMaxSnapshotBytes((1 << 30) + 1));
   }
 
   @Test

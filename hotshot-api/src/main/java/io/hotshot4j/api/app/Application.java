@@ -8,45 +8,44 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The replicated state machine. Threads and requirements A1 to A6: see the package. */
+/** The replicated state machine. The package documentation defines threading and rules A1 to A6. */
 public interface Application {
   /**
-   * First call, unless a snapshot is restored before. Blocks above the height returned here are
-   * given to {@link #onDecide} again. Called once more if a snapshot is restored after that because
-   * the one in the storage is damaged.
+   * Returns the height at which the application resumes; all higher blocks are then passed to
+   * {@link #onDecide} (A4). This is the first call unless a snapshot is restored first. It is
+   * repeated if the stored snapshot turns out to be damaged and another one is restored.
    *
-   * @param lastDecided the highest height the node's storage holds
-   * @return the highest height whose effects this application has kept, at most {@code lastDecided}
+   * @param lastDecided the highest decided height in the node's storage
+   * @return the highest height whose effects the application has kept, at most {@code lastDecided}
    */
   default BlockHeight onStart(BlockHeight lastDecided) {
     return BlockHeight.GENESIS;
   }
 
   /**
-   * Commitment to a payload. A pure function, called by several threads at once; every member must
-   * compute the same.
+   * Returns the commitment to a payload. This must be a pure function that gives the same result on
+   * every member. It is called concurrently.
    */
   default Hash commit(Payload payload) {
     return payload.merkleRoot();
   }
 
   /**
-   * Whose quota in this node's pool a submitted transaction counts against, as a number: that of a
-   * sender or a namespace, for instance. Those of one number take at most three times the room that
-   * is left, so that a flood by one leaves room for the others. 0 stands for nobody in particular,
-   * whom only the pool as a whole bounds; so it is for all by default.
+   * Returns the key of the pool quota that a submitted transaction counts against, such as a sender
+   * or namespace. Transactions with the same key may occupy at most 3 times the pool's remaining
+   * capacity, so one sender cannot fill the pool. Key 0, the default, has no quota and is subject
+   * only to the overall pool limits.
    *
-   * <p>A pure and quick function of the transaction, which nobody has checked yet; called by the
-   * threads that submit. What it throws, they get.
+   * <p>This must be a fast, pure function. It receives unvalidated transactions and runs on the
+   * submitting thread; exceptions propagate to the submitter.
    */
   default long quotaKey(Transaction transaction) {
     return sharer(transaction);
   }
 
   /**
-   * The former name of {@link #quotaKey}, which asks this unless it is overridden.
-   *
-   * @deprecated override {@link #quotaKey}
+   * The former name of {@link #quotaKey}, whose default implementation calls this
+   * method. @deprecated override {@link #quotaKey} instead
    */
   @Deprecated
   default long sharer(Transaction transaction) {
@@ -54,44 +53,45 @@ public interface Application {
   }
 
   /**
-   * Why a transaction can be in no block from now on, if that is so: then the pool does not take
-   * it. Asked about what clients submit, who get the reason in a {@link
-   * io.hotshot4j.api.TransactionRefusedException}, and about what other nodes forward. By default
-   * there is no objection to anything.
+   * Returns the reason why a transaction can never be valid, or empty to admit it to the pool.
+   * Called for submitted transactions and for those forwarded by other nodes. A submitter receives
+   * the reason in a {@link io.hotshot4j.api.TransactionRefusedException}. The default admits every
+   * transaction.
    *
-   * <p>Object only to what stays invalid whatever is decided next (A6): what cannot be read, a
-   * wrong signature, a number that is used up. A transaction that lacks money or comes before its
-   * turn may become valid; let it in, and it waits.
+   * <p>Reject only transactions that stay invalid whatever is decided next (A6), such as those with
+   * a malformed encoding, a bad signature or a used nonce. Admit a transaction with insufficient
+   * funds or a future nonce: it may become valid, and waits in the pool until then.
    *
-   * <p>Called after {@link #onStart}, by several threads at once and while {@link #onDecide} runs,
-   * so the state it looks at has to be safe for that. Submissions and messages wait for it: be
-   * quick. If it throws, the transaction is not taken and whoever submits it gets the exception.
+   * <p>Called after {@link #onStart}, by several threads and concurrently with {@link #onDecide},
+   * so access to the state must be thread-safe. It must be fast, since it delays submissions and
+   * messages. If it throws, the transaction is not admitted and the submitter gets the exception.
    */
   default Optional<String> objectionTo(Transaction transaction) {
     return Optional.empty();
   }
 
   /**
-   * The same question about a transaction in the pool that a leader had and did not take. If there
-   * is a reason the pool drops the transaction for good, and a client that waits for a receipt gets
-   * the reason. If there is none it stays, and the question comes again after each decided block.
-   * By default the answer is that of {@link #objectionTo}; leave out here what cannot have changed,
-   * such as signatures.
+   * Returns the reason why a pending transaction that a leader skipped can never be valid, or empty
+   * to keep it. A rejected transaction is removed from the pool permanently, and clients waiting
+   * for a receipt get the reason. Otherwise it is checked again after each decided block. The
+   * default calls {@link #objectionTo}; override it to skip checks that cannot change, such as
+   * signatures.
    *
-   * <p>Called on the application's thread. Judge by the state after the last decided block, never
-   * by that of an undecided one. If it throws, the transaction stays.
+   * <p>Called on the application thread. Use the state after the last decided block, never that of
+   * an undecided block. If this method throws, the transaction stays in the pool.
    */
   default Optional<String> objectionToPending(Transaction transaction) {
     return objectionTo(transaction);
   }
 
   /**
-   * Makes a block, on the leader only. If the stage fails or is late the leader proposes an empty
-   * payload on an unchanged state instead; an application that cannot accept that skips its turn.
+   * Builds a block; called only on the leader. If the stage fails or is late, the leader proposes
+   * an empty payload with unchanged state. If the application rejects that block, the view is
+   * skipped.
    *
-   * <p>Pending transactions that are passed over are offered again, behind all others, until there
-   * is an {@linkplain #objectionToPending objection} to them. If they led to an empty block, no
-   * further one is made for their sake before other transactions are decided.
+   * <p>Skipped transactions move to the back of the queue and are offered again until they are
+   * {@linkplain #objectionToPending rejected}. If they resulted in an empty block, they do not
+   * trigger another block until other transactions have been decided.
    */
   default CompletionStage<BlockDraft> build(BuildContext context) {
     return CompletableFuture.completedStage(
@@ -99,14 +99,14 @@ public interface Application {
   }
 
   /**
-   * Checks a block (A1). If the stage fails the error is reported, the block is not voted for, and
-   * unless it is decided meanwhile the same is asked again, after 1, 2, 4 ... 32 s.
+   * Validates a proposed block (A1). If the stage fails, the node reports the error and does not
+   * vote. It retries after 1, 2, 4 ... 32 s, unless the block is decided in the meantime.
    */
   CompletionStage<Verdict> validate(ProposedBlock block);
 
   /**
-   * Applies a block: the decided chain, ascending, without gaps, each awaited before the next (A4).
-   * If it throws or the stage fails, the node stops.
+   * Applies a decided block (A4). Blocks arrive in height order without gaps, each after the
+   * previous stage has completed. If this method throws or the stage fails, the node stops.
    */
   CompletionStage<Void> onDecide(DecidedBlock block);
 }

@@ -5,14 +5,14 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 
 /**
- * What the application wants in a block; the engine adds view, height, parent and timestamp.
+ * The content of a new block. The engine adds the view, height, parent and timestamp.
  *
  * @param payload the transactions
- * @param stateCommitment commitment to the state after the block
+ * @param stateCommitment the commitment to the state after the block
  * @param header the application's part of the header
  */
 public record BlockDraft(Payload payload, Hash stateCommitment, Bytes header) {
-  /** A block of an application that keeps no state of its own. */
+  /** Returns a draft that leaves the state unchanged, for applications without state. */
   public static BlockDraft of(Payload payload, StateRef parentState) {
     return new BlockDraft(payload, parentState.commitment(), Bytes.EMPTY);
   }

@@ -7,15 +7,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a leader builds on.
+ * The input to {@link Application#build}.
  *
- * @param view the view the block is for
- * @param parent the block it extends
+ * @param view the view of the new block
+ * @param parent the block to extend
  * @param parentState the state after the parent
- * @param pending transactions that fit one block, oldest first
- * @param maxTransactions most transactions in a block
- * @param maxPayloadBytes most bytes of the encoded payload
- * @param timeLeft when the result would come too late, from the time of the call
+ * @param pending pending transactions that fit in one block, oldest first
+ * @param maxTransactions the maximum number of transactions in a block
+ * @param maxPayloadBytes the maximum size of the encoded payload
+ * @param timeLeft the time available for building, measured from the call
  */
 public record BuildContext(
     View view,
@@ -25,7 +25,7 @@ public record BuildContext(
     int maxTransactions,
     int maxPayloadBytes,
     Duration timeLeft) {
-  /** Copies the list. */
+  /** Creates a context with a copy of the list. */
   public BuildContext {
     pending = List.copyOf(pending);
   }

@@ -12,34 +12,33 @@ import java.util.Optional;
 /**
  * A final block.
  *
- * @param block leaf and header
+ * @param block the leaf and header
  * @param payload the transactions
- * @param proof why it is final; any one of the valid proofs, so nodes may hold different ones. A
- *     block more than {@link CommitProof#MAX_PATH} below the one that was decided directly comes
- *     with the proof of that one, its descendant
- * @param state in {@link Application#onDecide}, what {@link Application#validate} returned for this
- *     block, so that it need not be executed twice. Empty if this node has not validated it since
- *     its start, if the application is more than 64 blocks behind, and for a block read from the
- *     storage by the host. It is local to the node and no part of equality
+ * @param proof a proof of finality; nodes may hold different valid proofs. A block more than {@link
+ *     CommitProof#MAX_PATH} below its directly decided descendant carries that descendant's proof
+ * @param state in {@link Application#onDecide}, the state that {@link Application#validate}
+ *     returned, which avoids executing the block twice. Empty if this node has not validated the
+ *     block since it started, if the application is more than 64 blocks behind, or if the host read
+ *     the block from storage. It is local to the node and ignored by {@code equals}
  */
 public record DecidedBlock(
     Block block, Payload payload, CommitProof proof, Optional<StateRef> state) {
-  /** Without a state. */
+  /** Creates a decided block without a state. */
   public DecidedBlock(Block block, Payload payload, CommitProof proof) {
     this(block, payload, proof, Optional.empty());
   }
 
-  /** Its position in the chain. */
+  /** Returns the block's height. */
   public BlockHeight height() {
     return block.height();
   }
 
-  /** The view it was proposed in. */
+  /** Returns the view in which the block was proposed. */
   public View view() {
     return block.view();
   }
 
-  /** Its transactions in order. */
+  /** Returns the block's transactions in order. */
   public List<Transaction> transactions() {
     return payload.transactions();
   }
@@ -57,7 +56,7 @@ public record DecidedBlock(
     return block.hashCode();
   }
 
-  /** Without the state, which may be large. */
+  /** Returns a description that omits the state, which may be large. */
   @Override
   public String toString() {
     return "DecidedBlock[block=" + block + ", payload=" + payload + ", proof=" + proof + "]";

@@ -8,69 +8,69 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * An application that judges and applies blocks by their headers, and gets the payloads when they
- * are there, if ever. A network in which a committee keeps the payloads takes no other: its nodes
- * vote for blocks, and decide them, whose payloads they do not hold. State commitments must
- * therefore not depend on payloads.
+ * An application that validates and applies blocks from their headers, and receives payloads later,
+ * if at all. A network with a data availability (DA) committee requires this interface, because its
+ * nodes vote for and decide blocks without holding their payloads. State commitments must therefore
+ * not depend on payloads.
  *
- * <p>Where every member keeps every payload it works as any other application.
+ * <p>If every member stores every payload, it behaves like any other application.
  *
- * <p>Threads: {@link #effective} is called by several at once. The other methods here are called on
- * the application's thread, one call at a time. One exception: where every member keeps every
+ * <p>Threading: {@link #effective} is called concurrently. The other methods declared here are
+ * called on the application thread, one at a time, with one exception: if every member stores every
  * payload, {@link #onPayload} runs on the thread that completes the stage of {@link
  * #onDecideHeader}.
  */
 public interface DispersedApplication extends Application {
   /**
-   * Checks a block by its header (A1). Failures as in {@link Application#validate}.
+   * Validates a block from its header (A1). Failures are handled as in {@link
+   * Application#validate}.
    *
-   * @param block leaf and header; payload length and number of transactions are within the limits
-   *     of the genesis, and nothing else is known of the payload
-   * @param parentState the state after its parent
+   * @param block the leaf and header; the payload length and transaction count are within the
+   *     genesis limits, but nothing else is known about the payload
+   * @param parentState the state after the parent block
    */
   CompletionStage<Verdict> validateHeader(Block block, StateRef parentState);
 
   /**
-   * Applies a block whose payload may be missing: the decided chain, ascending, without gaps, each
-   * awaited before the next (A4). If it throws or the stage fails, the node stops.
+   * Applies a decided block whose payload may be missing (A4). Ordering and failures are as in
+   * {@link Application#onDecide}: if this method throws or the stage fails, the node stops.
    *
-   * @param block leaf and header
-   * @param proof why it is final, as in {@link DecidedBlock#proof}
+   * @param block the leaf and header
+   * @param proof a proof of finality, as in {@link DecidedBlock#proof}
    */
   CompletionStage<Void> onDecideHeader(Block block, CommitProof proof);
 
   /**
-   * What counts of the payload of a block. Nobody judges payloads before they are decided, so a
-   * faulty leader can get one decided that {@link #build} would never make. If your application
-   * ignores such a payload, answer the empty one: its transactions then stay in the pools and come
-   * in a later block. By default everything counts.
+   * Returns the part of a payload that takes effect; by default, all of it. Payloads are not
+   * validated before they are decided, so a faulty leader can have one decided that {@link #build}
+   * would never produce. To ignore such a payload, return the empty payload: its transactions then
+   * stay in the pools for a later block.
    *
-   * <p>A pure function, called by several threads at once; every node must compute the same. If it
-   * throws, the node stops.
+   * <p>This must be a pure function that gives the same result on every node. It is called
+   * concurrently. If it throws, the node stops.
    */
   default Payload effective(Payload payload) {
     return payload;
   }
 
   /**
-   * The payload of a decided block is there and verified. Called after {@link #onDecideHeader} of
-   * that height, one call at a time, heights in any order; more than once for a height after a
-   * restart, and never for a height whose payload this node does not retrieve. If it throws or the
-   * stage fails, the node stops.
+   * Delivers the verified payload of a decided block. Called after {@link #onDecideHeader} for that
+   * height, one call at a time, with heights in any order. A height may be repeated after a
+   * restart, and is omitted if this node does not retrieve its payload. If this method throws or
+   * the stage fails, the node stops.
    *
    * @param height the height of the block
-   * @param payload what {@linkplain #effective counts} of it, the same on every node: the empty one
-   *     if what the leader committed to is no payload
+   * @param payload the {@linkplain #effective effective} payload, identical on every node; empty if
+   *     the data that the leader committed to is not a valid payload
    */
   CompletionStage<Void> onPayload(BlockHeight height, Payload payload);
 
   /**
-   * Blocks that were applied and whose payload has not come yet. Asked at the start, and again once
-   * those are there, so an application that says what it lacks gets it whatever has happened in
-   * between.
+   * Returns the heights of applied blocks whose payloads are still missing. Called at startup and
+   * again once those payloads have arrived, so the application gets them even across restarts.
    *
-   * @param most how many heights are of use at a time
-   * @return heights in the order in which their payloads are wanted; none by default
+   * @param most the maximum number of heights that the node can use at a time
+   * @return the heights in the order in which to fetch their payloads; empty by default
    */
   default List<BlockHeight> missingPayloads(int most) {
     return List.of();

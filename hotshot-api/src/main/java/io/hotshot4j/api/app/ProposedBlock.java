@@ -4,11 +4,10 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Payload;
 
 /**
- * A block somebody proposes; it may never be decided, and it may have siblings.
+ * A proposed block. It may have siblings and may never be decided.
  *
- * @param block leaf and header; the header's payload commitment, length and count are checked
- *     already
+ * @param block the leaf and header; its payload commitment, length and count are already verified
  * @param payload the transactions
- * @param parentState the state after its parent
+ * @param parentState the state after the parent block
  */
 public record ProposedBlock(Block block, Payload payload, StateRef parentState) {}

@@ -6,32 +6,32 @@ import io.hotshot4j.api.types.Hash;
 import java.util.concurrent.CompletionStage;
 
 /**
- * An application whose state can be handed to a node that has none, in place of all the blocks that
- * led to it. Only for applications whose state commitments commit to their whole state: a snapshot
- * comes from a peer, and nothing but the commitment in the block's header vouches for it.
+ * An application whose state can be transferred to another node instead of replaying all blocks.
+ * Its state commitment must cover the entire state: a snapshot comes from an untrusted peer and is
+ * verified only against the commitment in the block header.
  */
 public interface SnapshotApplication extends Application {
   /**
-   * The state right after a block. Called right after {@link #onDecide} of that block, which is not
-   * followed by another one before the stage completes. If it fails the error is reported and there
-   * is no snapshot at this block.
+   * Serializes the state after a block. Called right after {@link #onDecide} for that block; the
+   * next block is not applied until the stage completes. If it fails, the node reports the error
+   * and skips this snapshot.
    *
    * @return at most {@link io.hotshot4j.api.NodeOptions#maxSnapshotBytes} bytes
    */
   CompletionStage<Bytes> snapshot(DecidedBlock at);
 
   /**
-   * Replaces the state by that of a snapshot (A5). May be called before {@link #onStart}, which
-   * then has to answer the height of this block.
+   * Replaces the state with a snapshot (A5). May be called before {@link #onStart}, which must then
+   * return the height of this block.
    *
-   * <p>Also called while the node runs, between two calls of {@link #onDecide}, if nobody keeps the
-   * blocks any more that come next. The next one is then the block above this one.
+   * <p>Also called on a running node, between calls to {@link #onDecide}, if all peers have pruned
+   * the blocks that it needs next. Delivery then continues with the block after this one.
    *
-   * @param at the block the snapshot was taken after; it is final, and the state commitment in its
-   *     header is that of the state after it
-   * @param snapshot what somebody says that {@link #snapshot} gave him: any bytes at all
-   * @return the commitment to the state in the snapshot, whether it was taken over or not; the
-   *     stage fails if these bytes are no state
+   * @param at the final block after which the snapshot was taken; its header contains the expected
+   *     state commitment
+   * @param snapshot untrusted bytes that a peer claims to be the result of {@link #snapshot}
+   * @return the commitment to the state in the snapshot, whether or not it was installed; the stage
+   *     fails if the bytes do not encode a state
    */
   CompletionStage<Hash> restore(Block at, Bytes snapshot);
 }

@@ -4,15 +4,15 @@ import io.hotshot4j.api.types.Hash;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state after a block, as the application names it. Forks need no copying by the engine: it
- * hands the reference back as the parent state of the block's children.
+ * The application's handle for the state after a block. The engine passes it back as the parent
+ * state of the block's children, so it never has to copy state for competing branches.
  *
- * @param commitment what the header of the block must carry as its state commitment
- * @param reference the application's own; null after a restart, where the state of the last decided
- *     block is what {@code onDecide} left
+ * @param commitment the state commitment that the block's header must contain
+ * @param reference an object of the application's choice; null after a restart, when the state of
+ *     the last decided block is the one that {@code onDecide} produced
  */
 public record StateRef(Hash commitment, @Nullable Object reference) {
-  /** A state that is its commitment. */
+  /** Returns a handle that consists only of a commitment. */
   public static StateRef of(Hash commitment) {
     return new StateRef(commitment, null);
   }

@@ -1,25 +1,27 @@
 /**
- * The replicated application: builds, checks and applies blocks.
+ * The SPI of the replicated application, which builds, validates and applies blocks.
  *
- * <p>Requirements on every {@link io.hotshot4j.api.app.Application}:
+ * <p>Every {@link io.hotshot4j.api.app.Application} must follow these rules:
  *
  * <ul>
- *   <li><b>A1</b> {@code validate} is a deterministic function of the block and its parent's state:
- *       no clock, no randomness, no I/O that may differ between nodes.
- *   <li><b>A2</b> {@code build} need not be deterministic.
- *   <li><b>A3</b> a block built here validates here, on the same parent.
- *   <li><b>A4</b> {@code onDecide} tolerates a repeat of the last block after a crash.
- *   <li><b>A5</b> {@code restore} replaces the state only by one whose commitment is that in the
- *       header of the block; otherwise, and if it fails, the state stays as it was.
- *   <li><b>A6</b> an objection is for ever: what {@code objectionTo} or {@code objectionToPending}
- *       has objected to is valid in no later block.
+ *   <li><b>A1</b> {@code validate} is a deterministic function of the block and its parent's state.
+ *       It uses no clock, no randomness and no I/O that may differ between nodes.
+ *   <li><b>A2</b> {@code build} may be nondeterministic.
+ *   <li><b>A3</b> A block that {@code build} produces passes {@code validate} on the same parent.
+ *   <li><b>A4</b> Each decided block takes effect exactly once, even across restarts. {@code
+ *       onStart} returns the last height whose effects were kept. After a crash, {@code onDecide}
+ *       may receive the last applied block again and must not apply it twice.
+ *   <li><b>A5</b> {@code restore} replaces the state only if the snapshot's state commitment equals
+ *       the one in the block header. Otherwise, or if it fails, the state is unchanged.
+ *   <li><b>A6</b> Rejections are permanent: a transaction that {@code objectionTo} or {@code
+ *       objectionToPending} has rejected is invalid in every later block.
  * </ul>
  *
  * <p>{@code onStart}, {@code build}, {@code validate}, {@code onDecide}, {@code
- * objectionToPending}, {@code snapshot} and {@code restore} are called on one thread, one call at a
- * time; a stage they return may complete on any thread. {@code commit}, {@code effective}, {@code
- * quotaKey} and {@code objectionTo} are called by several threads at once. A pending {@code
- * onDecide} stage holds up the next {@code onDecide} and nothing else.
+ * objectionToPending}, {@code snapshot} and {@code restore} are called on the application thread,
+ * one at a time; the stages they return may complete on any thread. {@code commit}, {@code
+ * effective}, {@code quotaKey} and {@code objectionTo} are called concurrently. An incomplete
+ * {@code onDecide} stage delays only the next {@code onDecide}.
  */
 @NullMarked
 package io.hotshot4j.api.app;

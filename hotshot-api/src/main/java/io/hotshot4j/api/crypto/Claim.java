@@ -5,10 +5,10 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 
 /**
- * That a key signed a statement.
+ * An unverified claim that a key signed a statement.
  *
- * @param key the key
- * @param statement the statement
- * @param signature the evidence
+ * @param key the signer's public key
+ * @param statement the signed statement
+ * @param signature the signature to verify
  */
 public record Claim(PublicKey key, Statement statement, Signature signature) {}

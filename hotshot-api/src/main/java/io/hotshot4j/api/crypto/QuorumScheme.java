@@ -8,27 +8,27 @@ import io.hotshot4j.api.types.Statement;
 import java.util.SortedMap;
 
 /**
- * Folds signatures over one statement into a proof: a list of signatures or one aggregate.
- * Thread-safe and stateless; hostile bytes never make it throw.
+ * Combines signatures on one statement into a proof, such as a signature list or an aggregate.
+ * Implementations are thread-safe, behave statelessly and never throw on malformed input.
  */
 public interface QuorumScheme {
   /**
-   * A proof that these members signed the statement. The signatures are verified already.
+   * Returns a proof that these members signed the statement.
    *
-   * @param signatures by member index
+   * @param signatures already verified signatures, by member index
    */
   Bytes assemble(
       Committee committee, Statement statement, SortedMap<Integer, Signature> signatures);
 
   /**
-   * Whether each of the signers, all of them members, signed the statement. Says nothing about
-   * whether they have enough weight.
+   * Returns whether every signer signed the statement. The signers must all be members. Does not
+   * check that their stake forms a quorum.
    */
   boolean verify(Committee committee, Statement statement, SignerSet signers, Bytes proof);
 
   /**
-   * {@link #verify} of what comes from outside: there are signers, all of them members, the proof
-   * is no longer than possible, and each of them signed the statement.
+   * Verifies an untrusted proof. Returns true if there is at least one signer, all signers are
+   * members, the proof is within {@link #maxProofLength}, and {@link #verify} succeeds.
    */
   default boolean isProven(
       Committee committee, Statement statement, SignerSet signers, Bytes proof) {
@@ -38,6 +38,6 @@ public interface QuorumScheme {
         && verify(committee, statement, signers, proof);
   }
 
-  /** Most bytes a valid proof by so many signers can have; longer ones are rejected unread. */
+  /** Returns the maximum proof size for this many signers. Longer proofs are rejected unread. */
   int maxProofLength(int signers);
 }

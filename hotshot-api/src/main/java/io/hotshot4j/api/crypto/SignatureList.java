@@ -12,20 +12,20 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * The plainest proof there is: the signatures one after the other, in ascending order of their
- * members' indices. For any scheme whose signatures all have the same length.
+ * A quorum scheme whose proof is the concatenation of the signatures in ascending order of member
+ * index. Works with any signature scheme that has fixed-length signatures.
  */
 public final class SignatureList implements QuorumScheme {
   private final int signatureLength;
   private final Check check;
 
-  /** Whether a key signed a message. Malformed input is false. */
+  /** Verifies signatures on raw messages. Malformed input yields false. */
   @FunctionalInterface
   public interface Check {
-    /** The signature has the length that was said. */
+    /** Returns whether the key signed the message. The signature has the configured length. */
     boolean verify(PublicKey key, Bytes message, Bytes signature);
 
-    /** Whether each key made the signature at its place. Override it to do many at once. */
+    /** Returns whether each key made the signature at its index. Override to verify in batches. */
     default boolean verifyAll(List<PublicKey> keys, Bytes message, List<Bytes> signatures) {
       for (int i = 0; i < keys.size(); i++) {
         if (!verify(keys.get(i), message, signatures.get(i))) {
@@ -36,7 +36,7 @@ public final class SignatureList implements QuorumScheme {
     }
   }
 
-  /** Lists of signatures of a length in bytes, each of which a check has to pass. */
+  /** Creates a scheme for signatures of this length in bytes, verified by the given check. */
   public SignatureList(int signatureLength, Check check) {
     this.signatureLength = signatureLength;
     this.check = check;
@@ -55,7 +55,7 @@ public final class SignatureList implements QuorumScheme {
                 + entry.getKey()
                 + " has "
                 + signature.length()
-                + " bytes, not "
+                + " bytes instead of "
                 + signatureLength);
       }
       signature.copyTo(proof, position);

@@ -6,17 +6,17 @@ import io.hotshot4j.api.types.Statement;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Holds one private key. For consensus statements it is called by one lane, one call at a time,
- * after the statement is durable; remote and hardware signers are welcome and see what they sign.
+ * Signs with one private key. Consensus statements are signed one at a time, after they are
+ * durable. Remote and hardware signers are supported and can inspect the statement.
  */
 public interface Signer {
-  /** The public half. */
+  /** Returns the public key. */
   PublicKey publicKey();
 
   /**
-   * Signs a statement; the scheme must be deterministic or at least repeatable, since the same
-   * statement is signed again after a restart. If the stage fails the statement is not sent, the
-   * failure is reported and the view may time out.
+   * Signs a statement. Signing must be deterministic or at least safe to repeat, because a
+   * statement may be signed again after a restart. If the stage fails, the node reports the error
+   * and does not send the statement, and the view may time out.
    */
   CompletionStage<Signature> sign(Statement statement);
 }

@@ -7,14 +7,14 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Checks signatures. Thread-safe and stateless. Hostile bytes never make it throw: malformed input
- * verifies as false, on every node alike.
+ * Verifies signatures. Implementations are thread-safe and behave statelessly. Malformed input must
+ * yield false, identically on every node, and never an exception.
  */
 public interface Verifier {
-  /** Whether the key signed the statement. */
+  /** Returns whether the key signed the statement. */
   boolean verify(PublicKey key, Statement statement, Signature signature);
 
-  /** Bit i is set if and only if claim i holds. Override it where a scheme can do many at once. */
+  /** Returns a set in which bit i is set if claim i is valid. Override to verify in batches. */
   default BitSet verifyAll(List<Claim> claims) {
     BitSet valid = new BitSet(claims.size());
     for (int i = 0; i < claims.size(); i++) {
@@ -24,8 +24,6 @@ public interface Verifier {
     return valid;
   }
 
-  /**
-   * Rejects malformed, non-canonical and small-order keys; asked once for each committee member.
-   */
+  /** Returns false for malformed, non-canonical and small-order keys. Called once per member. */
   boolean isValidKey(PublicKey key);
 }

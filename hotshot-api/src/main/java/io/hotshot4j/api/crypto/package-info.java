@@ -1,6 +1,6 @@
 /**
- * Signature SPIs. A network's members must use the same suite: all of them have to agree on every
- * edge case, or they would disagree on what is certified.
+ * The signature SPIs. All members of a network must use the same suite: if they differ on any edge
+ * case, they can disagree about which certificates are valid.
  */
 @NullMarked
 package io.hotshot4j.api.crypto;

@@ -10,96 +10,98 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A node's durable memory. At most one open instance per place: a second open fails with a message
- * that names the place.
+ * A node's durable storage. Only one instance may be open per location; a second attempt fails with
+ * a message that names the location.
  *
- * <p>Threads: {@link #recover} once, before anything but {@link #discardSafetyRecord}; {@link
- * #append}, {@link #beginAnew} and {@link #prune} by one thread; reads by any thread, concurrent
- * with appends. The first height that is decided may be any; from there on heights have no gaps,
- * unless the chain is {@linkplain #beginAnew begun anew}.
+ * <p>Threading: {@link #recover} is called once, before anything except {@link
+ * #discardSafetyRecord}. One thread calls {@link #append}, {@link #beginAnew} and {@link #prune}.
+ * Any thread may read, concurrently with appends. The first decided block may have any height;
+ * later heights have no gaps, except at {@link #beginAnew}.
  */
 public interface ConsensusStorage extends AutoCloseable {
   /**
-   * Before {@link #recover}: its safety record is of no use any more. A storage that would refuse
-   * to open because that record is missing, damaged or older than the rest opens all the same,
-   * without one or with what is there; any other may ignore this. The record stays until the next
-   * one is appended, which the node does at once if the storage is its own.
+   * Marks the safety record as obsolete; called before {@link #recover}. A storage that would
+   * refuse to open because the record is missing, damaged or older than its other data must then
+   * open anyway, with whatever record it has, if any. Other implementations may ignore this call.
+   * The record remains until the next one is appended, which the node does immediately if the
+   * storage belongs to it.
    */
   default void discardSafetyRecord() {}
 
   /**
-   * Everything needed to resume. A torn tail is cut here and reported in the notes.
+   * Returns the state needed to resume. Truncates a torn final write and reports it in the notes.
    *
-   * @throws IOException if what is there cannot be used; the node does not start, and the message
-   *     says what is wrong, where, and what may be done
+   * @throws IOException if the stored data is unusable, in which case the node does not start; the
+   *     message must give the problem, its location and a remedy
    */
   RecoveredState recover() throws IOException;
 
   /**
-   * Appends a batch atomically. Stages complete in the order of the calls. A failed stage is final:
-   * every later append fails as well, a failed sync is never tried again, and the node stops.
+   * Appends a batch atomically. Stages complete in call order. A failure is permanent: all later
+   * appends also fail, a failed sync is never retried, and the node stops.
    */
   CompletionStage<Void> append(WriteBatch batch, Durability durability);
 
   /**
-   * Whether {@link #beginAnew} works. Without it, which is the default, a node that was away until
-   * nobody kept the blocks it needs cannot go on from a snapshot by itself. Only of use in a
-   * storage that keeps snapshots.
+   * Returns whether {@link #beginAnew} is supported; false by default. Without it, a node whose
+   * missing blocks have been pruned by all peers cannot resume from a snapshot automatically.
+   * Useful only if the storage keeps snapshots.
    */
   default boolean canBeginAnew() {
     return false;
   }
 
   /**
-   * Appends a batch that decides one block, at any height above the last decided one, and forgets
-   * all decided blocks below it and the undecided ones of lower views: all of it in one atomic
-   * step, synced. The safety record stays. Stages as those of {@link #append}.
+   * Restarts the stored chain from one block. In one atomic, synced step, appends a batch that
+   * decides a block at any height above the last decided one, and deletes all lower decided blocks
+   * and all undecided blocks of lower views. Keeps the safety record. Stages behave as in {@link
+   * #append}.
    */
   default CompletionStage<Void> beginAnew(WriteBatch batch) {
     return CompletableFuture.failedStage(
-        new UnsupportedOperationException("this storage cannot begin anew"));
+        new UnsupportedOperationException("this storage does not support beginAnew"));
   }
 
   /**
-   * The decided block at a height, unless it was never decided or has been pruned.
+   * Returns the decided block at a height, or empty if it is undecided or pruned.
    *
-   * @throws java.io.UncheckedIOException if it cannot be read: the request fails, not the node
+   * @throws java.io.UncheckedIOException if reading fails; the request fails but the node continues
    */
   Optional<StoredBlock> decided(BlockHeight height);
 
   /**
-   * The block record of a leaf, decided or not, unless it was never stored or has been pruned.
+   * Returns a leaf's block record, decided or not, or empty if it was never stored or is pruned.
    *
-   * @throws java.io.UncheckedIOException as {@link #decided}
+   * @throws java.io.UncheckedIOException if reading fails, as in {@link #decided}
    */
   Optional<Bytes> block(Hash leaf);
 
   /**
-   * Allows to forget undecided blocks of lower views and decided blocks of lower heights; never the
-   * safety record.
+   * Allows the storage to delete undecided blocks below this view and decided blocks below this
+   * height. The safety record is never deleted.
    */
   void prune(View view, BlockHeight height);
 
   /**
-   * Replaces the application snapshot; once this returns it survives the loss of power, and a crash
-   * on the way leaves the one before. Between {@link #recover} and {@link #close}, by one thread at
-   * a time, concurrent with everything else; takes as long as the disk does. A snapshot is never
-   * needed for safety, and a storage that keeps none may ignore this, which is the default.
+   * Replaces the application snapshot. On return it survives power loss; a crash during the call
+   * leaves the previous one. Called between {@link #recover} and {@link #close}, by one thread at a
+   * time, concurrently with other methods, and may block on the disk. Safety never depends on a
+   * snapshot, so the default implementation does nothing.
    *
-   * @throws IOException if it cannot be kept; the rest of the storage goes on
+   * @throws IOException if the snapshot cannot be stored; the storage remains usable
    */
   default void keepSnapshot(Bytes snapshot) throws IOException {}
 
   /**
-   * The latest snapshot, if there is one.
+   * Returns the latest snapshot, if any.
    *
-   * @throws IOException if it is damaged or cannot be read; the node does without
+   * @throws IOException if it is damaged or unreadable; the node continues without it
    */
   default Optional<Bytes> snapshot() throws IOException {
     return Optional.empty();
   }
 
-  /** Flushes what was appended and frees the place. */
+  /** Flushes all appended batches and releases the storage location. */
   @Override
   void close();
 }

@@ -1,9 +1,9 @@
 package io.hotshot4j.api.storage;
 
-/** When the stage of an append may complete. */
+/** Determines when the stage of an append may complete. */
 public enum Durability {
-  /** Once the order is fixed; a crash may lose the batch, but never an earlier one without it. */
+  /** Once its order is fixed. A crash may lose the batch, but then also loses all later ones. */
   BUFFERED,
-  /** Once the batch and all before it survive the loss of power. */
+  /** Once the batch and all earlier ones would survive power loss. */
   SYNCED
 }

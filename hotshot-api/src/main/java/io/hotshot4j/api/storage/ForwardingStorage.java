@@ -8,11 +8,11 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Another storage, of which a subclass changes what it overrides: to count, limit or encrypt. */
+/** Forwards all calls to another storage. Extend it to add metrics, limits or encryption. */
 public abstract class ForwardingStorage implements ConsensusStorage {
   private final ConsensusStorage storage;
 
-  /** In front of a storage, which belongs to this one from now on. */
+  /** Wraps a storage and takes ownership of it. */
   protected ForwardingStorage(ConsensusStorage storage) {
     this.storage = storage;
   }

@@ -8,53 +8,53 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Records that become durable together or not at all.
+ * Records that become durable atomically.
  *
- * @param safetyRecord replaces the one before
- * @param blocks blocks to keep, decided or not
- * @param decided blocks, stored here or before, that are final now; heights ascending without gap
+ * @param safetyRecord a safety record that replaces the previous one
+ * @param blocks the blocks to store, decided or not
+ * @param decided the blocks of this or earlier batches that became final, at consecutive heights
  */
 public record WriteBatch(
     Optional<Bytes> safetyRecord, List<BlockRecord> blocks, List<DecidedRecord> decided) {
 
   /**
-   * A block with what is kept of its payload. A second record for the same leaf is ignored unless
-   * it supersedes the first; then it takes its place, whether the block is decided or not.
+   * A block and the stored part of its payload. A second record for the same leaf is ignored unless
+   * {@code supersedes} is set, in which case it replaces the first even if the block is decided.
    *
-   * @param leaf its identity
-   * @param view its view, for pruning
-   * @param parts the record in pieces to be written one after the other, so that a payload need not
-   *     be copied next to its header
-   * @param supersedes whether it takes the place of an earlier record
+   * @param leaf the leaf commitment
+   * @param view the block's view, used for pruning
+   * @param parts the pieces of the record, written consecutively so that the payload does not have
+   *     to be copied next to its header
+   * @param supersedes whether this record replaces an earlier one
    */
   public record BlockRecord(Hash leaf, View view, List<Bytes> parts, boolean supersedes) {
-    /** A record that is ignored if there is one for the leaf. */
+    /** Creates a record that is ignored if the leaf already has one. */
     public BlockRecord(Hash leaf, View view, List<Bytes> parts) {
       this(leaf, view, parts, false);
     }
   }
 
   /**
-   * A block became final.
+   * Marks a block as final.
    *
-   * @param height its height
-   * @param leaf its identity; a block record for it is in this batch or an earlier one
-   * @param proof its commit proof
+   * @param height the block's height
+   * @param leaf the leaf commitment; its block record is in this batch or an earlier one
+   * @param proof the block's commit proof
    */
   public record DecidedRecord(BlockHeight height, Hash leaf, Bytes proof) {}
 
-  /** Copies the lists. */
+  /** Creates a batch with copies of the lists. */
   public WriteBatch {
     blocks = List.copyOf(blocks);
     decided = List.copyOf(decided);
   }
 
-  /** Only a safety record. */
+  /** Returns a batch that contains only a safety record. */
   public static WriteBatch ofSafetyRecord(Bytes record) {
     return new WriteBatch(Optional.of(record), List.of(), List.of());
   }
 
-  /** Only a block. */
+  /** Returns a batch that contains only a block. */
   public static WriteBatch ofBlock(BlockRecord block) {
     return new WriteBatch(Optional.empty(), List.of(block), List.of());
   }

@@ -1,10 +1,10 @@
 /**
- * What a node must not forget. The engine hands over encoded records and gets them back unchanged;
- * how they lie on a disk is the implementation's business.
+ * The SPI for a node's durable state. The engine stores encoded records and expects them back
+ * unchanged; the on-disk layout is up to the implementation.
  *
- * <p>A write batch that was asked to be {@link io.hotshot4j.api.storage.Durability#SYNCED} survives
- * power loss once its stage completes, together with every batch appended before it. No vote,
- * proposal or timeout is signed before that.
+ * <p>Once the stage of a {@link io.hotshot4j.api.storage.Durability#SYNCED} batch completes, that
+ * batch and all earlier ones survive power loss. The node waits for this before it signs a vote,
+ * proposal or timeout.
  */
 @NullMarked
 package io.hotshot4j.api.storage;

@@ -1,10 +1,10 @@
 package io.hotshot4j.api.types;
 
 /**
- * How the payloads of a network are kept available. Part of the genesis, so the same for everybody.
+ * How a network keeps payloads available. This is part of the genesis.
  *
- * @param committeeSize members of the data availability committee; 0 if every member keeps every
- *     payload
+ * @param committeeSize the size of the data availability (DA) committee; 0 if every member stores
+ *     every payload
  */
 public record Availability(int committeeSize) {
   /** Every member stores the payload before it votes. */
@@ -13,11 +13,11 @@ public record Availability(int committeeSize) {
   private static final int CODE_ALL = 0;
   private static final int CODE_COMMITTEE = 1;
 
-  /** Checks the range. */
+  /** Throws an {@link IllegalArgumentException} if a value is out of range. */
   public Availability {
     if (committeeSize < 0 || committeeSize > Committee.MAX_MEMBERS) {
       throw new IllegalArgumentException(
-          "a data availability committee has 1 to "
+          "a data availability committee must have 1 to "
               + Committee.MAX_MEMBERS
               + " members, not "
               + committeeSize);
@@ -25,20 +25,20 @@ public record Availability(int committeeSize) {
   }
 
   /**
-   * The {@code members} members of most stake store the payload; every other member stores its
-   * share of the payload, which is dispersed so that shares of a third of the stake restore it.
+   * Returns the mode in which the members with the most stake store the full payload. Every other
+   * member stores a share; shares covering a third of the stake can reconstruct the payload.
    *
-   * @param members 1 to the number of members of the network
+   * @param members the size of the DA committee, from 1 to the number of members in the network
    */
   public static Availability committee(int members) {
     if (members < 1) {
       throw new IllegalArgumentException(
-          "a data availability committee has 1 member or more, not " + members);
+          "a data availability committee must have at least 1 member, not " + members);
     }
     return new Availability(members);
   }
 
-  /** Whether payloads are dispersed, and only a committee stores them whole. */
+  /** Returns whether payloads are dispersed, with only the DA committee storing them in full. */
   public boolean isDispersed() {
     return committeeSize > 0;
   }

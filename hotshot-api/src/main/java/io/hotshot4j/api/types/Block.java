@@ -1,10 +1,10 @@
 package io.hotshot4j.api.types;
 
 /**
- * A leaf with its header; the payload travels apart.
+ * A leaf and its header. The payload is transmitted separately.
  *
- * @param leaf the node of the chain
- * @param header what it commits to
+ * @param leaf the block's entry in the chain
+ * @param header the header that the leaf commits to
  */
 public record Block(Leaf leaf, BlockHeader header) {
   /** Checks that the leaf commits to the header. */
@@ -14,34 +14,34 @@ public record Block(Leaf leaf, BlockHeader header) {
     }
   }
 
-  /** A block on top of a parent. */
+  /** Returns a block that extends the given parent. */
   public static Block extending(Leaf parent, View view, Epoch epoch, BlockHeader header) {
     return new Block(
         new Leaf(view, epoch, parent.height().next(), parent.commitment(), header.commitment()),
         header);
   }
 
-  /** Commitment of the leaf. */
+  /** Returns the leaf's commitment. */
   public Hash commitment() {
     return leaf.commitment();
   }
 
-  /** View of the leaf. */
+  /** Returns the leaf's view. */
   public View view() {
     return leaf.view();
   }
 
-  /** Height of the leaf. */
+  /** Returns the leaf's height. */
   public BlockHeight height() {
     return leaf.height();
   }
 
-  /** Appends the encoding. */
+  /** Writes the canonical encoding. */
   public CanonicalWriter write(CanonicalWriter writer) {
     return header.write(leaf.write(writer));
   }
 
-  /** Reads what {@link #write} wrote. */
+  /** Reads a value written by {@link #write}. */
   public static Block read(CanonicalReader reader) throws DecodeException {
     Leaf leaf = Leaf.read(reader);
     BlockHeader header = BlockHeader.read(reader);

@@ -1,16 +1,15 @@
 package io.hotshot4j.api.types;
 
 /**
- * What a block says about its content.
+ * Describes the content of a block.
  *
  * @param payloadCommitment the application's commitment to the payload
- * @param payloadLength bytes of the encoded payload; 0 means the empty payload
- * @param transactionCount transactions in the payload
- * @param vidCommitment commitment to the dispersed shares, {@link Hash#ZERO} if not dispersed
- * @param timestampMillis the leader's clock, milliseconds since 1970
+ * @param payloadLength the size of the encoded payload in bytes; 0 for the empty payload
+ * @param transactionCount the number of transactions in the payload
+ * @param vidCommitment the commitment to the dispersed shares; {@link Hash#ZERO} if not dispersed
+ * @param timestampMillis the leader's clock, in milliseconds since the Unix epoch
  * @param stateCommitment the application's commitment to the state after this block
- * @param application whatever else the application puts in its header, at most {@link
- *     #MAX_APPLICATION_BYTES}
+ * @param application application-defined data, at most {@link #MAX_APPLICATION_BYTES} bytes
  */
 public record BlockHeader(
     Hash payloadCommitment,
@@ -20,7 +19,7 @@ public record BlockHeader(
     long timestampMillis,
     Hash stateCommitment,
     Bytes application) {
-  /** Most bytes of the application's part. */
+  /** The maximum size of the application-defined data. */
   public static final int MAX_APPLICATION_BYTES = 16 * 1024;
 
   private static final String TAG = "hotshot4j/header";
@@ -34,26 +33,27 @@ public record BlockHeader(
    */
   static final Hash CLOSING = ZEROS.commitment();
 
-  /** Checks the ranges. */
+  /** Throws an {@link IllegalArgumentException} if a value is out of range. */
   public BlockHeader {
     if (payloadLength < 0 || transactionCount < 0 || timestampMillis < 0) {
-      throw new IllegalArgumentException("a length, count or timestamp of a header is negative");
+      throw new IllegalArgumentException(
+          "a header's length, count and timestamp must not be negative");
     }
     if (application.length() > MAX_APPLICATION_BYTES) {
       throw new IllegalArgumentException(
           "application header of "
               + application.length()
-              + " bytes, at most "
+              + " bytes exceeds the limit of "
               + MAX_APPLICATION_BYTES);
     }
   }
 
-  /** SHA-256 of the tagged encoding. */
+  /** Returns the SHA-256 hash of the tagged encoding. */
   public Hash commitment() {
     return write(CanonicalWriter.tagged(TAG, 128 + application.length())).sha256();
   }
 
-  /** Appends the encoding. */
+  /** Writes the canonical encoding. */
   public CanonicalWriter write(CanonicalWriter writer) {
     return writer
         .hash(payloadCommitment)
@@ -65,7 +65,7 @@ public record BlockHeader(
         .bytes(application);
   }
 
-  /** Reads what {@link #write} wrote, and refuses what later releases end an epoch with. */
+  /** Reads a header written by {@link #write}. Rejects the forms reserved for ending an epoch. */
   public static BlockHeader read(CanonicalReader reader) throws DecodeException {
     BlockHeader header =
         new BlockHeader(
@@ -77,8 +77,7 @@ public record BlockHeader(
             reader.hash(),
             readApplication(reader));
     if (header.equals(ZEROS)) {
-      throw new DecodeException(
-          "the header of zeros, which closes an epoch and needs a newer release");
+      throw new DecodeException("an all-zero header closes an epoch and needs a newer release");
     }
     return header;
   }
@@ -87,7 +86,7 @@ public record BlockHeader(
   private static Bytes readApplication(CanonicalReader reader) throws DecodeException {
     int length = reader.i32();
     if (length < 0) {
-      throw new DecodeException("a header that ends an epoch, which needs a newer release");
+      throw new DecodeException("the header ends an epoch and needs a newer release");
     }
     return reader.raw(
         CanonicalReader.within(length, MAX_APPLICATION_BYTES, "length of the application header"));

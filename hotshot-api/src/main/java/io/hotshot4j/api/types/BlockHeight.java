@@ -9,19 +9,19 @@ public record BlockHeight(long value) implements Comparable<BlockHeight> {
   /** The height of the genesis leaf. */
   public static final BlockHeight GENESIS = new BlockHeight(0);
 
-  /** Checks the range. */
+  /** Throws an {@link IllegalArgumentException} if a value is out of range. */
   public BlockHeight {
     if (value < 0 || value > View.MAX_VALUE) {
       throw new IllegalArgumentException("height out of range: " + value);
     }
   }
 
-  /** The one after. */
+  /** Returns the next height. */
   public BlockHeight next() {
     return new BlockHeight(value + 1);
   }
 
-  /** Whether this height lies above another. */
+  /** Returns whether this height is greater than another. */
   public boolean isAfter(BlockHeight other) {
     return value > other.value;
   }

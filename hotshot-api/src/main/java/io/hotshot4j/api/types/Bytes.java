@@ -8,11 +8,11 @@ import java.util.HexFormat;
 import java.util.zip.Checksum;
 
 /**
- * An immutable run of bytes: a window on an array that nobody writes. Slices share the array, so a
- * transaction can be a view of the frame that brought it.
+ * An immutable byte sequence, backed by an array that is never modified. Slices share the array, so
+ * a transaction can refer to the frame that it arrived in without copying.
  */
 public final class Bytes implements Comparable<Bytes> {
-  /** No bytes. */
+  /** The empty sequence. */
   public static final Bytes EMPTY = new Bytes(new byte[0], 0, 0);
 
   private final byte[] array;
@@ -25,26 +25,32 @@ public final class Bytes implements Comparable<Bytes> {
     this.length = length;
   }
 
-  /** A copy of the array. */
+  /** Returns a copy of the array. */
   public static Bytes copyOf(byte[] array) {
     return array.length == 0 ? EMPTY : new Bytes(array.clone(), 0, array.length);
   }
 
-  /** A view of the whole array, which the caller promises not to write any more. */
+  /** Wraps an array without copying it. The caller must not modify the array afterwards. */
   public static Bytes wrap(byte[] array) {
     return wrap(array, 0, array.length);
   }
 
-  /** A view of part of an array, which the caller promises not to write any more. */
+  /** Wraps part of an array without copying it. The caller must not modify it afterwards. */
   public static Bytes wrap(byte[] array, int offset, int length) {
     if ((offset | length) < 0 || length > array.length - offset) {
       throw new IndexOutOfBoundsException(
-          "offset " + offset + " and length " + length + " in " + array.length + " bytes");
+          "offset "
+              + offset
+              + " and length "
+              + length
+              + " are out of bounds for "
+              + array.length
+              + " bytes");
     }
     return new Bytes(array, offset, length);
   }
 
-  /** A view of the readable bytes of a heap buffer; the buffer's position is left alone. */
+  /** Wraps the remaining bytes of a heap buffer without changing the buffer's position. */
   public static Bytes wrap(ByteBuffer heapBuffer) {
     return wrap(
         heapBuffer.array(),
@@ -52,15 +58,15 @@ public final class Bytes implements Comparable<Bytes> {
         heapBuffer.remaining());
   }
 
-  /** The UTF-8 encoding of a text. */
+  /** Returns the UTF-8 encoding of a string. */
   public static Bytes ofUtf8(String text) {
     return wrap(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /**
-   * The bytes a hex string stands for, with or without {@code 0x}.
+   * Parses a hex string, with or without a {@code 0x} prefix.
    *
-   * @throws IllegalArgumentException if it is not hex
+   * @throws IllegalArgumentException if the string is not valid hex
    */
   public static Bytes ofHex(String hex) {
     return wrap(
@@ -68,44 +74,45 @@ public final class Bytes implements Comparable<Bytes> {
             .parseHex(hex.startsWith("0x") || hex.startsWith("0X") ? hex.substring(2) : hex));
   }
 
-  /** Number of bytes. */
+  /** Returns the number of bytes. */
   public int length() {
     return length;
   }
 
-  /** Whether there are none. */
+  /** Returns whether the length is 0. */
   public boolean isEmpty() {
     return length == 0;
   }
 
-  /** The byte at an index from 0. */
+  /** Returns the byte at a zero-based index. */
   public byte get(int index) {
     if (index < 0 || index >= length) {
-      throw new IndexOutOfBoundsException("index " + index + " of " + length + " bytes");
+      throw new IndexOutOfBoundsException(
+          "index " + index + " is out of bounds for " + length + " bytes");
     }
     return array[offset + index];
   }
 
-  /** A view of part of these bytes. */
+  /** Returns a subsequence that shares the backing array. */
   public Bytes slice(int from, int count) {
     if ((from | count) < 0 || count > length - from) {
       throw new IndexOutOfBoundsException(
-          "slice of " + count + " from " + from + " in " + length + " bytes");
+          "slice of " + count + " bytes at " + from + " is out of bounds for " + length + " bytes");
     }
     return new Bytes(array, offset + from, count);
   }
 
-  /** A copy. */
+  /** Returns a copy of these bytes. */
   public byte[] toByteArray() {
     return Arrays.copyOfRange(array, offset, offset + length);
   }
 
-  /** A read-only buffer over these bytes. */
+  /** Returns a read-only buffer over these bytes. */
   public ByteBuffer asReadOnlyBuffer() {
     return ByteBuffer.wrap(array, offset, length).slice().asReadOnlyBuffer();
   }
 
-  /** A copy in a heap buffer, as a transport takes it. Writing to it changes nothing here. */
+  /** Returns an independent copy in a heap buffer, the form that a transport accepts. */
   public ByteBuffer toFrame() {
     return ByteBuffer.wrap(toByteArray());
   }
@@ -130,14 +137,12 @@ public final class Bytes implements Comparable<Bytes> {
     checksum.update(array, offset, length);
   }
 
-  /** Lower-case hex without prefix. */
+  /** Returns lower-case hex without prefix. */
   public String toHex() {
     return HexFormat.of().formatHex(array, offset, offset + length);
   }
 
-  /**
-   * The text these bytes are the UTF-8 encoding of; malformed input gives replacement characters.
-   */
+  /** Decodes these bytes as UTF-8. Malformed input yields replacement characters. */
   public String utf8() {
     return new String(array, offset, length, StandardCharsets.UTF_8);
   }
@@ -165,7 +170,7 @@ public final class Bytes implements Comparable<Bytes> {
     return hash;
   }
 
-  /** The length and the first bytes in hex. */
+  /** Returns up to 8 bytes in hex, preceded by the length if there are more. */
   @Override
   public String toString() {
     String hex = slice(0, Math.min(8, length)).toHex();

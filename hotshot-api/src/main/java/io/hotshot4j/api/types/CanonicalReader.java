@@ -1,25 +1,25 @@
 package io.hotshot4j.api.types;
 
 /**
- * Reads what {@link CanonicalWriter} wrote. Total: any input gives a value or a {@link
- * DecodeException}; nothing is allocated on the word of a length field that the input cannot back.
+ * Reads the output of {@link CanonicalWriter}. Any input yields either a value or a {@link
+ * DecodeException}. No memory is allocated for a length field that exceeds the remaining input.
  */
 public final class CanonicalReader {
   private final Bytes input;
   private int position;
 
-  /** Over the whole input. */
+  /** Creates a reader at the start of the input. */
   public CanonicalReader(Bytes input) {
     this.input = input;
   }
 
-  /** One byte, 0 to 255. */
+  /** Reads an unsigned byte. */
   public int u8() throws DecodeException {
     need(1);
     return input.get(position++) & 0xff;
   }
 
-  /** Four bytes. */
+  /** Reads a big-endian 32-bit integer. */
   public int i32() throws DecodeException {
     need(4);
     int value = 0;
@@ -29,12 +29,12 @@ public final class CanonicalReader {
     return value;
   }
 
-  /** Eight bytes. */
+  /** Reads a big-endian 64-bit integer. */
   public long i64() throws DecodeException {
     return (long) i32() << 32 | i32() & 0xffffffffL;
   }
 
-  /** Four bytes that are a count between 0 and a limit. */
+  /** Reads a 32-bit count between 0 and the limit; {@code what} names it in error messages. */
   public int count(int limit, String what) throws DecodeException {
     return within(i32(), limit, what);
   }
@@ -48,12 +48,12 @@ public final class CanonicalReader {
     return value;
   }
 
-  /** 32 bytes. */
+  /** Reads a 32-byte hash. */
   public Hash hash() throws DecodeException {
     return Hash.read(raw(Hash.LENGTH).toByteArray(), 0);
   }
 
-  /** A number of bytes, as a view of the input. */
+  /** Reads this number of bytes as a slice of the input. */
   public Bytes raw(int count) throws DecodeException {
     need(count);
     Bytes slice = input.slice(position, count);
@@ -61,12 +61,14 @@ public final class CanonicalReader {
     return slice;
   }
 
-  /** A run of bytes behind its length, at most a limit, as a view of the input. */
+  /**
+   * Reads a length-prefixed byte sequence of at most {@code limit} bytes as a slice of the input.
+   */
   public Bytes bytes(int limit, String what) throws DecodeException {
     return raw(count(limit, what));
   }
 
-  /** A view, epoch or height: eight bytes in the range those have. */
+  /** Reads a 64-bit view, epoch or height and checks its range. */
   public long counter(String what) throws DecodeException {
     long value = i64();
     if (value < 0 || value > View.MAX_VALUE) {
@@ -75,12 +77,12 @@ public final class CanonicalReader {
     return value;
   }
 
-  /** Bytes not read yet. */
+  /** Returns the number of unread bytes. */
   public int remaining() {
     return input.length() - position;
   }
 
-  /** Fails unless everything has been read. */
+  /** Throws a {@link DecodeException} if any input is unread. */
   public void end() throws DecodeException {
     if (remaining() != 0) {
       throw new DecodeException(remaining() + " bytes too many");
@@ -89,7 +91,7 @@ public final class CanonicalReader {
 
   private void need(int count) throws DecodeException {
     if (count < 0 || remaining() < count) {
-      throw new DecodeException(count + " bytes expected, " + remaining() + " there");
+      throw new DecodeException(count + " bytes expected, " + remaining() + " available");
     }
   }
 }

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Writes the one encoding of a value: fields in a fixed order, integers big-endian, variable parts
- * behind their length. The only road to hashed, signed and stored bytes.
+ * Writes the canonical encoding of a value: fields in fixed order, big-endian integers and
+ * length-prefixed variable parts. Everything that is hashed, signed or stored is encoded this way.
  */
 public final class CanonicalWriter {
   private static final VarHandle INT =
@@ -19,12 +19,12 @@ public final class CanonicalWriter {
   private byte[] buffer;
   private int length;
 
-  /** With room for a number of bytes to begin with; grows as needed. */
+  /** Creates a writer with an initial capacity in bytes; it grows as needed. */
   public CanonicalWriter(int capacity) {
     buffer = new byte[Math.max(16, capacity)];
   }
 
-  /** A writer that begins with a domain tag: the ASCII text and a zero byte. */
+  /** Returns a writer that starts with a domain tag: the ASCII text followed by a zero byte. */
   public static CanonicalWriter tagged(String tag, int capacity) {
     byte[] ascii = tag.getBytes(StandardCharsets.US_ASCII);
     CanonicalWriter writer = new CanonicalWriter(ascii.length + 1 + capacity);
@@ -32,14 +32,14 @@ public final class CanonicalWriter {
     return writer.u8(0);
   }
 
-  /** One byte, 0 to 255. */
+  /** Writes an unsigned byte. */
   public CanonicalWriter u8(int value) {
     room(1);
     buffer[length++] = (byte) value;
     return this;
   }
 
-  /** Four bytes. */
+  /** Writes a big-endian 32-bit integer. */
   public CanonicalWriter i32(int value) {
     room(4);
     INT.set(buffer, length, value);
@@ -47,7 +47,7 @@ public final class CanonicalWriter {
     return this;
   }
 
-  /** Eight bytes. */
+  /** Writes a big-endian 64-bit integer. */
   public CanonicalWriter i64(long value) {
     room(8);
     LONG.set(buffer, length, value);
@@ -55,7 +55,7 @@ public final class CanonicalWriter {
     return this;
   }
 
-  /** 32 bytes. */
+  /** Writes a 32-byte hash. */
   public CanonicalWriter hash(Hash value) {
     room(Hash.LENGTH);
     value.write(buffer, length);
@@ -63,7 +63,7 @@ public final class CanonicalWriter {
     return this;
   }
 
-  /** The bytes without a length: only where the reader knows it. */
+  /** Writes bytes without a length prefix. The reader must know the length. */
   public CanonicalWriter raw(Bytes value) {
     room(value.length());
     value.copyTo(buffer, length);
@@ -71,17 +71,17 @@ public final class CanonicalWriter {
     return this;
   }
 
-  /** Four bytes of length, then the bytes. */
+  /** Writes a 4-byte length followed by the bytes. */
   public CanonicalWriter bytes(Bytes value) {
     return i32(value.length()).raw(value);
   }
 
-  /** What has been written. The writer must not be used afterwards. */
+  /** Returns the bytes written. The writer must not be used afterwards. */
   public Bytes toBytes() {
     return Bytes.wrap(buffer, 0, length);
   }
 
-  /** SHA-256 of what has been written. */
+  /** Returns the SHA-256 hash of the bytes written. */
   public Hash sha256() {
     return Sha256.hash(Bytes.wrap(buffer, 0, length));
   }

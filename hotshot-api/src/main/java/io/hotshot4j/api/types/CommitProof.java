@@ -4,46 +4,46 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Why a leaf is final: the leaves from it to the first directly decided one, the child of that leaf
- * in the very next view, and the child's certificate. The child's honest voters verified a
- * certificate of its parent, so one certificate is enough. The child itself need not be on the
- * decided chain.
+ * Proves that a leaf is final. It consists of the path from that leaf to the first directly decided
+ * leaf, the latter's child in the very next view, and the child's certificate. One certificate
+ * suffices, because the child's honest voters verified its parent's certificate. The child itself
+ * need not be on the decided chain.
  *
- * @param path from the proven leaf, linked by parent, to the directly decided one; usually one leaf
- * @param child extends the last of the path in the next view
- * @param childQc certifies the child
+ * @param path the chain from the proven leaf to the directly decided one; usually a single leaf
+ * @param child the leaf that extends the end of the path in the next view
+ * @param childQc the child's certificate
  */
 public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc) {
   /**
-   * Most leaves in a path. After more blocks in a row that were certified, but never two of them in
-   * consecutive views, the lowest have no proof of their own.
+   * The maximum path length. If more blocks than this are certified without any two in consecutive
+   * views, the lowest of them have no proof of their own.
    */
   public static final int MAX_PATH = 256;
 
-  /** Copies the path. */
+  /** Creates a proof with a copy of the path. */
   public CommitProof {
     path = List.copyOf(path);
     if (path.isEmpty() || path.size() > MAX_PATH) {
-      throw new IllegalArgumentException("a path has 1 to " + MAX_PATH + " leaves");
+      throw new IllegalArgumentException("a path must have 1 to " + MAX_PATH + " leaves");
     }
   }
 
-  /** The leaf this is a proof of. */
+  /** Returns the leaf that this proves final. */
   public Leaf subject() {
     return path.get(0);
   }
 
   /**
-   * Whether this is about a leaf itself. If not, it is about a descendant and proves the leaf
-   * together with the blocks between.
+   * Returns whether the given leaf is the subject. A proof for a descendant proves a leaf only
+   * together with the blocks in between.
    */
   public boolean isAbout(Hash leaf) {
     return subject().commitment().equals(leaf);
   }
 
   /**
-   * Whether the leaves are linked, all of them of the certificate's epoch, the certificate is of
-   * the child, and the subject is a block. With a valid certificate the subject is then final.
+   * Returns whether the leaves form a chain in the certificate's epoch, the certificate is for the
+   * child, and the subject is a block. If the certificate is also valid, the subject is final.
    */
   public boolean isLinked() {
     for (int i = 1; i < path.size(); i++) {
@@ -63,18 +63,18 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
         && childQc.epoch().equals(child.epoch());
   }
 
-  /** Appends the encoding. */
+  /** Writes the canonical encoding. */
   public CanonicalWriter write(CanonicalWriter writer) {
     writer.i32(path.size());
     path.forEach(leaf -> leaf.write(writer));
     return childQc.write(child.write(writer));
   }
 
-  /** Reads what {@link #write} wrote; says nothing about validity. */
+  /** Reads a value written by {@link #write}, without verifying it. */
   public static CommitProof read(CanonicalReader reader) throws DecodeException {
     int count = reader.count(MAX_PATH, "leaves in a commit proof");
     if (count == 0) {
-      throw new DecodeException("a commit proof has at least one leaf");
+      throw new DecodeException("a commit proof must have at least one leaf");
     }
     List<Leaf> path = new ArrayList<>();
     for (int i = 0; i < count; i++) {

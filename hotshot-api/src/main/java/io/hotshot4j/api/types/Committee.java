@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * The members of an epoch in a fixed order, with their stakes. Fewer than a third of the stake may
- * be Byzantine: a {@link #quorum} intersects every other in an honest member, and a set of {@link
- * #oneHonest} weight holds one.
+ * The members (validators) of an epoch in a fixed order, with their stakes. If less than a third of
+ * the stake is Byzantine, any two {@linkplain #quorum quorums} share an honest member, and any set
+ * with {@link #oneHonest} stake contains one.
  */
 public final class Committee {
-  /** Most members a committee may have. */
+  /** The maximum number of members. */
   public static final int MAX_MEMBERS = 4096;
 
   private final List<Member> members;
@@ -22,14 +22,14 @@ public final class Committee {
   private Committee(List<Member> members) {
     if (members.isEmpty() || members.size() > MAX_MEMBERS) {
       throw new IllegalArgumentException(
-          "a committee has 1 to " + MAX_MEMBERS + " members, not " + members.size());
+          "a committee must have 1 to " + MAX_MEMBERS + " members, not " + members.size());
     }
     this.members = List.copyOf(members);
     this.indices = new HashMap<>();
     long total = 0;
     for (Member member : members) {
       if (indices.put(member.key(), indices.size()) != null) {
-        throw new IllegalArgumentException("the key " + member.key() + " is there twice");
+        throw new IllegalArgumentException("the key " + member.key() + " appears twice");
       }
       total = Math.addExact(total, member.stake());
     }
@@ -38,57 +38,57 @@ public final class Committee {
   }
 
   /**
-   * A committee of these members in this order.
+   * Returns a committee of these members in this order.
    *
-   * @throws IllegalArgumentException for no member, too many, or a key that is there twice
-   * @throws ArithmeticException if twice the total stake exceeds a long
+   * @throws IllegalArgumentException if there are no members, too many, or duplicate keys
+   * @throws ArithmeticException if twice the total stake overflows a long
    */
   public static Committee of(List<Member> members) {
     return new Committee(members);
   }
 
-  /** A committee in which every key has stake 1. */
+  /** Returns a committee in which every key has stake 1. */
   public static Committee ofEqualStake(List<PublicKey> keys) {
     return new Committee(keys.stream().map(key -> new Member(key, 1)).toList());
   }
 
-  /** The members in order. */
+  /** Returns the members in order. */
   public List<Member> members() {
     return members;
   }
 
-  /** Number of members. */
+  /** Returns the number of members. */
   public int size() {
     return members.size();
   }
 
-  /** The member at an index. */
+  /** Returns the member at an index. */
   public Member member(int index) {
     return members.get(index);
   }
 
-  /** The index of a key, if it is a member's. */
+  /** Returns the index of the member with this key, or empty for a non-member. */
   public OptionalInt indexOf(PublicKey key) {
     Integer index = indices.get(key);
     return index == null ? OptionalInt.empty() : OptionalInt.of(index);
   }
 
-  /** Sum of the stakes. */
+  /** Returns the total stake W. */
   public long totalStake() {
     return totalStake;
   }
 
-  /** Least weight of a certificate: {@code floor(2W/3) + 1}. */
+  /** Returns the minimum stake of a certificate: {@code floor(2W/3) + 1}. */
   public long quorum() {
     return 2 * totalStake / 3 + 1;
   }
 
-  /** Least weight that holds an honest member: {@code floor(W/3) + 1}. */
+  /** Returns the minimum stake that must include an honest member: {@code floor(W/3) + 1}. */
   public long oneHonest() {
     return totalStake / 3 + 1;
   }
 
-  /** Combined stake of a set of signers, all of them members. */
+  /** Returns the combined stake of the signers, all of which must be members. */
   public long weightOf(SignerSet signers) {
     long weight = 0;
     for (int index : signers.indices()) {

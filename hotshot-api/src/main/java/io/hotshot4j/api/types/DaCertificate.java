@@ -1,29 +1,29 @@
 package io.hotshot4j.api.types;
 
 /**
- * A quorum of the data availability committee stores a payload that it has seen to match both
- * commitments.
+ * Certifies that a quorum of the data availability (DA) committee has stored a payload and verified
+ * it against both commitments.
  *
- * @param payload the payload's commitment
- * @param vid the commitment to its shares
- * @param view view of the votes, which is the proposal's
- * @param epoch epoch of the votes
- * @param signers who voted
- * @param proof the quorum scheme's proof over the statement of the votes
+ * @param payload the payload commitment
+ * @param vid the commitment to the payload's shares
+ * @param view the view of the proposal and its votes
+ * @param epoch the epoch of the votes
+ * @param signers the members that voted
+ * @param proof the quorum scheme's proof for the vote statement
  */
 public record DaCertificate(
     Hash payload, Hash vid, View view, Epoch epoch, SignerSet signers, Bytes proof) {
-  /** The statement every signer signed. */
+  /** Returns the statement that every signer signed. */
   public Statement statement(SigningDomain domain) {
     return Statement.daVote(domain, epoch, view, payload, vid);
   }
 
-  /** Whether it is about the payload of a header. */
+  /** Returns whether this certificate is for the payload of the given header. */
   public boolean certifies(BlockHeader header) {
     return payload.equals(header.payloadCommitment()) && vid.equals(header.vidCommitment());
   }
 
-  /** Appends the encoding. */
+  /** Writes the canonical encoding. */
   public CanonicalWriter write(CanonicalWriter writer) {
     return writer
         .hash(payload)
@@ -34,7 +34,7 @@ public record DaCertificate(
         .bytes(proof);
   }
 
-  /** Reads what {@link #write} wrote; says nothing about validity. */
+  /** Reads a value written by {@link #write}, without verifying it. */
   public static DaCertificate read(CanonicalReader reader) throws DecodeException {
     return new DaCertificate(
         reader.hash(),

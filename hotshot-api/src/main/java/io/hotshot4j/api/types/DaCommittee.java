@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The members that store payloads whole: those of most stake; of two with equal stakes the one that
- * comes first in the committee. In {@link Availability#ALL} all of them.
+ * The members that store full payloads: those with the most stake, with ties broken by committee
+ * order. With {@link Availability#ALL}, this includes every member.
  */
 public final class DaCommittee {
   private final Committee committee;
@@ -20,12 +20,12 @@ public final class DaCommittee {
     this.stake = committee.weightOf(members);
   }
 
-  /** The data availability committee of a network. */
+  /** Returns the data availability committee of a network. */
   public static DaCommittee of(Committee committee, Availability availability) {
     int size = availability.isDispersed() ? availability.committeeSize() : committee.size();
     if (size > committee.size()) {
       throw new IllegalArgumentException(
-          "a data availability committee of %d members where the network has %d"
+          "a data availability committee of %d members is larger than the network of %d"
               .formatted(size, committee.size()));
     }
     Comparator<Integer> byStake = Comparator.comparing(index -> committee.member(index).stake());
@@ -40,32 +40,32 @@ public final class DaCommittee {
     return new DaCommittee(committee, SignerSet.copyOf(members));
   }
 
-  /** Indices of its members. */
+  /** Returns the indices of the DA committee's members. */
   public SignerSet members() {
     return members;
   }
 
-  /** Whether the member with this index is in it. */
+  /** Returns whether the member with this index is on the DA committee. */
   public boolean contains(int member) {
     return member >= 0 && members.contains(member);
   }
 
-  /** Number of members. */
+  /** Returns the number of members. */
   public int size() {
     return members.size();
   }
 
-  /** Sum of the stakes of its members. */
+  /** Returns the DA committee's total stake K. */
   public long totalStake() {
     return stake;
   }
 
-  /** Least weight of a data availability certificate: {@code floor(2K/3) + 1} of its stake K. */
+  /** Returns the minimum stake of a DA certificate: {@code floor(2K/3) + 1}. */
   public long quorum() {
     return 2 * stake / 3 + 1;
   }
 
-  /** Combined stake of a set of signers; those outside of this committee count for nothing. */
+  /** Returns the combined stake of those signers that are on the DA committee. */
   public long weightOf(SignerSet signers) {
     return committee.weightOf(signers.intersection(members));
   }

@@ -1,19 +1,19 @@
 package io.hotshot4j.api.types;
 
 /**
- * What a network is: its chain id, founding committee and rules. The hash is in every signed byte,
- * so nodes that disagree on any of it are in different networks.
+ * Defines a network: its chain ID, initial committee and rules. The genesis hash is part of every
+ * consensus statement, so nodes that differ in any of these values are in different networks.
  *
- * @param chainId chosen by the founder, 0 or more
+ * @param chainId a non-negative number chosen by the network's creator
  * @param committee the members of the first epoch
- * @param maxTransactions most transactions in a block, checked by every voter
- * @param maxBlockBytes most bytes of an encoded payload, checked by every voter
- * @param availability how payloads are kept available; a data availability committee has at most as
- *     many members as the committee
+ * @param maxTransactions the maximum number of transactions in a block, checked by every voter
+ * @param maxBlockBytes the maximum size of an encoded payload, checked by every voter
+ * @param availability how payloads are kept available; a DA committee cannot be larger than the
+ *     committee
  * @param leaders how leaders are chosen
- * @param application the application's own genesis, at most {@link #MAX_APPLICATION_BYTES}
+ * @param application the application's genesis data, at most {@link #MAX_APPLICATION_BYTES} bytes
  * @param initialState the application's commitment to its state before the first block; {@link
- *     Hash#ZERO} unless chosen
+ *     Hash#ZERO} by default
  */
 public record Genesis(
     long chainId,
@@ -27,45 +27,44 @@ public record Genesis(
 
   /** How the leader of a view is chosen. */
   public enum Leaders {
-    /** The members in turn, as often as their stake says. */
+    /** Members take turns, each in proportion to its stake. */
     ROUND_ROBIN
   }
 
-  /** Most transactions in a block unless chosen otherwise. */
+  /** The default limit on transactions per block. */
   public static final int DEFAULT_MAX_TRANSACTIONS = 10_000;
 
-  /** Most bytes of a payload unless chosen otherwise, and the upper limit of that choice. */
+  /** The default and largest allowed payload size limit: 4 MiB. */
   public static final int DEFAULT_MAX_BLOCK_BYTES = 4 << 20;
 
-  /** Most bytes of the application's genesis. */
+  /** The maximum size of the application's genesis data. */
   public static final int MAX_APPLICATION_BYTES = 1 << 20;
 
   private static final String TAG = "hotshot4j/genesis";
 
-  /** Checks the ranges. */
+  /** Throws an {@link IllegalArgumentException} if a value is out of range. */
   public Genesis {
     if (chainId < 0) {
       throw new IllegalArgumentException("chain id " + chainId + " is negative");
     }
     if (maxTransactions < 1) {
-      throw new IllegalArgumentException(
-          "max transactions is " + maxTransactions + ", not 1 or more");
+      throw new IllegalArgumentException("max transactions must be at least 1: " + maxTransactions);
     }
     if (maxBlockBytes < 1024 || maxBlockBytes > DEFAULT_MAX_BLOCK_BYTES) {
       throw new IllegalArgumentException(
-          "max block bytes is " + maxBlockBytes + ", not 1024 to " + DEFAULT_MAX_BLOCK_BYTES);
+          "max block bytes must be 1024 to " + DEFAULT_MAX_BLOCK_BYTES + ": " + maxBlockBytes);
     }
     DaCommittee.of(committee, availability); // Refuses one that is too large.
     if (application.length() > MAX_APPLICATION_BYTES) {
       throw new IllegalArgumentException(
           "application genesis of "
               + application.length()
-              + " bytes, at most "
+              + " bytes exceeds the limit of "
               + MAX_APPLICATION_BYTES);
     }
   }
 
-  /** With the initial state {@link Hash#ZERO}. */
+  /** Creates a genesis whose initial state is {@link Hash#ZERO}. */
   public Genesis(
       long chainId,
       Committee committee,
@@ -85,7 +84,7 @@ public record Genesis(
         Hash.ZERO);
   }
 
-  /** Chain 0 with the default rules. */
+  /** Returns a genesis with chain ID 0 and the default rules. */
   public static Genesis of(Committee committee) {
     return new Genesis(
         0,
@@ -97,7 +96,7 @@ public record Genesis(
         Bytes.EMPTY);
   }
 
-  /** The same with another chain id. */
+  /** Returns a copy with this chain ID. */
   public Genesis withChainId(long id) {
     return new Genesis(
         id,
@@ -110,13 +109,13 @@ public record Genesis(
         initialState);
   }
 
-  /** The same with another bound on the transactions of a block. */
+  /** Returns a copy with this limit on transactions per block. */
   public Genesis withMaxTransactions(int count) {
     return new Genesis(
         chainId, committee, count, maxBlockBytes, availability, leaders, application, initialState);
   }
 
-  /** The same with another bound on the bytes of a payload. */
+  /** Returns a copy with this payload size limit, in bytes. */
   public Genesis withMaxBlockBytes(int bytes) {
     return new Genesis(
         chainId,
@@ -129,7 +128,7 @@ public record Genesis(
         initialState);
   }
 
-  /** The same with another way to keep payloads available. */
+  /** Returns a copy with this availability mode. */
   public Genesis withAvailability(Availability other) {
     return new Genesis(
         chainId,
@@ -142,7 +141,7 @@ public record Genesis(
         initialState);
   }
 
-  /** The same with another genesis of the application. */
+  /** Returns a copy with this application genesis data. */
   public Genesis withApplication(Bytes bytes) {
     return new Genesis(
         chainId,
@@ -156,9 +155,9 @@ public record Genesis(
   }
 
   /**
-   * The same with another initial state. The commitment must be the one that the application gives
-   * the state it starts with: if the build of the first block is late, the leader proposes an empty
-   * block that repeats it, and an application that expects another one rejects that block.
+   * Returns a copy with this initial state commitment, which must match the application's actual
+   * initial state. If the first build is late, the leader proposes an empty block with this
+   * commitment, and an application that expects a different one rejects the block.
    */
   public Genesis withInitialState(Hash commitment) {
     return new Genesis(
@@ -172,28 +171,28 @@ public record Genesis(
         commitment);
   }
 
-  /** The members that store payloads whole. */
+  /** Returns the members that store full payloads. */
   public DaCommittee daCommittee() {
     return DaCommittee.of(committee, availability);
   }
 
-  /** SHA-256 of the tagged encoding. */
+  /** Returns the SHA-256 hash of the tagged encoding. */
   public Hash hash() {
     return write(CanonicalWriter.tagged(TAG, 256)).sha256();
   }
 
-  /** The domain of every statement of this network. */
+  /** Returns the signing domain of this network's statements. */
   public SigningDomain domain() {
     return new SigningDomain(SigningDomain.PROTOCOL_VERSION, chainId, hash());
   }
 
-  /** The header of the genesis block: the empty payload, time 0, the initial state. */
+  /** Returns the genesis block's header: an empty payload, timestamp 0 and the initial state. */
   public BlockHeader header() {
     return new BlockHeader(
         Payload.EMPTY.merkleRoot(), 0, 0, Hash.ZERO, 0, initialState, Bytes.EMPTY);
   }
 
-  /** The block at view 0 and height 0, whose parent is the genesis hash. */
+  /** Returns the block at view 0 and height 0, whose parent is the genesis hash. */
   public Block block() {
     BlockHeader header = header();
     return new Block(
@@ -201,18 +200,18 @@ public record Genesis(
         header);
   }
 
-  /** The certificate of the genesis leaf, accepted by equality alone. */
+  /** Returns the genesis leaf's certificate. It has no signers and is verified by equality. */
   public QuorumCertificate quorumCertificate() {
     return new QuorumCertificate(
         block().commitment(), View.GENESIS, Epoch.FIRST, SignerSet.NONE, Bytes.EMPTY);
   }
 
-  /** The encoding. */
+  /** Returns the canonical encoding. */
   public Bytes encoded() {
     return write(new CanonicalWriter(256)).toBytes();
   }
 
-  /** Reads what {@link #encoded} gave. */
+  /** Decodes the result of {@link #encoded}. */
   public static Genesis decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
     try {
@@ -244,12 +243,12 @@ public record Genesis(
     int version = reader.i32();
     if (version != SigningDomain.PROTOCOL_VERSION) {
       throw new DecodeException(
-          "a genesis of protocol version %s, this release speaks %d"
+          "the genesis has protocol version %s, but this release supports %d"
               .formatted(Integer.toUnsignedString(version), SigningDomain.PROTOCOL_VERSION));
     }
     Hash state = reader.hash();
     if (state.equals(Hash.ZERO)) {
-      throw new DecodeException("the initial state of a genesis is left out if it is zero");
+      throw new DecodeException("the initial state of a genesis must be omitted if it is zero");
     }
     return state;
   }

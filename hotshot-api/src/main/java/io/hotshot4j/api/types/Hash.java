@@ -4,12 +4,12 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** A SHA-256 value, kept as four longs so that comparing two costs no memory access beyond them. */
+/** A SHA-256 hash, stored as four longs so that comparisons need no extra memory access. */
 public final class Hash implements Comparable<Hash> {
-  /** Number of bytes. */
+  /** The length of a hash in bytes. */
   public static final int LENGTH = 32;
 
-  /** All zero: stands for "none" where a field has a fixed width. */
+  /** The all-zero hash, which represents "none" in fixed-width fields. */
   public static final Hash ZERO = new Hash(0, 0, 0, 0);
 
   private static final VarHandle LONGS =
@@ -27,7 +27,7 @@ public final class Hash implements Comparable<Hash> {
     this.fourth = fourth;
   }
 
-  /** The hash at an offset of an array. */
+  /** Reads a hash from an array at the given offset. */
   public static Hash read(byte[] array, int offset) {
     return new Hash(
         (long) LONGS.get(array, offset),
@@ -37,25 +37,25 @@ public final class Hash implements Comparable<Hash> {
   }
 
   /**
-   * The hash with these bytes.
+   * Returns the hash that consists of these bytes.
    *
-   * @throws IllegalArgumentException unless there are exactly {@link #LENGTH}
+   * @throws IllegalArgumentException if the length is not {@link #LENGTH}
    */
   public static Hash of(byte[] bytes) {
     if (bytes.length != LENGTH) {
-      throw new IllegalArgumentException("a hash has 32 bytes, not " + bytes.length);
+      throw new IllegalArgumentException("a hash must have 32 bytes, not " + bytes.length);
     }
     return read(bytes, 0);
   }
 
   /**
-   * Parses {@code 0x} and 64 hex digits, the form {@link #toString} gives.
+   * Parses {@code 0x} followed by 64 hex digits, the format of {@link #toString}.
    *
-   * @throws IllegalArgumentException if the text has another form
+   * @throws IllegalArgumentException if the text has another format
    */
   public static Hash parse(String text) {
     if (!text.matches("0[xX][0-9a-fA-F]{64}")) {
-      throw new IllegalArgumentException("a hash is 0x and 64 hex digits");
+      throw new IllegalArgumentException("a hash must be 0x followed by 64 hex digits");
     }
     return of(Bytes.ofHex(text).toByteArray());
   }
@@ -68,19 +68,19 @@ public final class Hash implements Comparable<Hash> {
     LONGS.set(array, offset + 24, fourth);
   }
 
-  /** The 32 bytes. */
+  /** Returns the 32 bytes. */
   public byte[] toByteArray() {
     byte[] bytes = new byte[LENGTH];
     write(bytes, 0);
     return bytes;
   }
 
-  /** The first eight bytes as a number: evenly spread, good for picking one of several. */
+  /** Returns the first 8 bytes as a uniformly distributed number, suitable for sharding. */
   public long prefix() {
     return first;
   }
 
-  /** The eight bytes after {@link #prefix}. */
+  /** Returns the eight bytes after {@link #prefix}. */
   public long secondPrefix() {
     return second;
   }
@@ -117,7 +117,7 @@ public final class Hash implements Comparable<Hash> {
     return "0x" + Bytes.wrap(toByteArray()).toHex();
   }
 
-  /** The first four bytes in hex, for logs. */
+  /** Returns the first four bytes in hex, for logs. */
   public String abbreviated() {
     return toString().substring(2, 10);
   }

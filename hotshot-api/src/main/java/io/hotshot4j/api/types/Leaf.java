@@ -1,11 +1,11 @@
 package io.hotshot4j.api.types;
 
 /**
- * A node of the chain, of fixed width. The certificate that justifies it travels beside it and is
- * not hashed, so nodes that hold different signer sets have the same chain.
+ * A fixed-size entry in the chain. The certificate that justifies a leaf is sent with it but not
+ * hashed, so nodes that hold certificates with different signers still have the same chain.
  */
 public final class Leaf {
-  /** Bytes of the encoding. */
+  /** The length of the encoding in bytes. */
   public static final int ENCODED_LENGTH = 3 * 8 + 2 * Hash.LENGTH;
 
   private static final String TAG = "hotshot4j/leaf";
@@ -17,7 +17,7 @@ public final class Leaf {
   private final Hash header;
   private final Hash commitment;
 
-  /** With the commitments of its parent leaf and of its header. */
+  /** Creates a leaf from the commitments of its parent leaf and its header. */
   public Leaf(View view, Epoch epoch, BlockHeight height, Hash parent, Hash header) {
     this.view = view;
     this.epoch = epoch;
@@ -27,46 +27,44 @@ public final class Leaf {
     this.commitment = write(CanonicalWriter.tagged(TAG, ENCODED_LENGTH)).sha256();
   }
 
-  /** The view it was proposed in. */
+  /** Returns the view in which this leaf was proposed. */
   public View view() {
     return view;
   }
 
-  /** The epoch of that view. */
+  /** Returns the epoch of the leaf's view. */
   public Epoch epoch() {
     return epoch;
   }
 
-  /** One above the parent's. */
+  /** Returns the height, which is one above the parent's. */
   public BlockHeight height() {
     return height;
   }
 
-  /** Commitment of the parent leaf. */
+  /** Returns the commitment of the parent leaf. */
   public Hash parent() {
     return parent;
   }
 
-  /** Commitment of the {@link BlockHeader}. */
+  /** Returns the commitment of the {@link BlockHeader}. */
   public Hash header() {
     return header;
   }
 
-  /** SHA-256 of the tagged encoding: the identity of the leaf and of its block. */
+  /** Returns the SHA-256 hash of the tagged encoding, which identifies the leaf and its block. */
   public Hash commitment() {
     return commitment;
   }
 
-  /**
-   * Whether this is a child of a leaf: names it as parent, one height above it, in a later view.
-   */
+  /** Returns whether this leaf has the other as its parent, the next height and a later view. */
   public boolean isChildOf(Leaf other) {
     return parent.equals(other.commitment)
         && height.value() == other.height.value() + 1
         && view.isAfter(other.view);
   }
 
-  /** Appends the encoding, {@link #ENCODED_LENGTH} bytes. */
+  /** Writes the canonical encoding, {@link #ENCODED_LENGTH} bytes. */
   public CanonicalWriter write(CanonicalWriter writer) {
     return writer
         .i64(view.value())
@@ -76,7 +74,7 @@ public final class Leaf {
         .hash(header);
   }
 
-  /** Reads what {@link #write} wrote. */
+  /** Reads a value written by {@link #write}. */
   public static Leaf read(CanonicalReader reader) throws DecodeException {
     return new Leaf(
         new View(reader.counter("view")),

@@ -1,17 +1,16 @@
 package io.hotshot4j.api.types;
 
 /**
- * A member of a committee.
+ * A member (validator) of a committee.
  *
- * @param key what it signs with
- * @param stake its weight, at least 1
+ * @param key its public signing key
+ * @param stake its voting weight, at least 1
  */
 public record Member(PublicKey key, long stake) {
   /** Checks the stake. */
   public Member {
     if (stake < 1) {
-      throw new IllegalArgumentException(
-          "the stake of " + key + " is " + stake + ", not 1 or more");
+      throw new IllegalArgumentException("the stake of " + key + " must be at least 1: " + stake);
     }
   }
 }

@@ -3,14 +3,14 @@ package io.hotshot4j.api.types;
 import java.security.MessageDigest;
 import java.util.List;
 
-/** Merkle tree hash of RFC 6962 (section 2.1) over leaf hashes. */
+/** Computes the Merkle tree hash of RFC 6962, section 2.1, from leaf hashes. */
 public final class MerkleTree {
   /** Where a level begins in its array: the first pair needs a byte in front of it. */
   private static final int START = 1;
 
   private MerkleTree() {}
 
-  /** Root over leaf hashes in order; of none, the hash of the empty string. */
+  /** Returns the root of these leaf hashes. The root of an empty list is the hash of no bytes. */
   public static Hash root(List<Hash> leaves) {
     if (leaves.isEmpty()) {
       return Sha256.hash(Bytes.EMPTY);

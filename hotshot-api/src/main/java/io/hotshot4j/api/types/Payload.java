@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The transactions of a block. Encoding: a four-byte count, then each transaction behind its
- * four-byte length; nothing else, so that a payload is a view of the frame that brought it.
+ * The transactions of a block, encoded as a 4-byte count followed by each transaction with a 4-byte
+ * length prefix. A decoded payload refers to its input without copying it.
  */
 public final class Payload {
-  /** No transactions. It has no bytes at all and is never sent. */
+  /** The payload without transactions. Its encoding is empty and is never sent. */
   public static final Payload EMPTY = new Payload(Bytes.EMPTY, List.of());
 
   private final Bytes encoded;
@@ -19,7 +19,7 @@ public final class Payload {
     this.transactions = transactions;
   }
 
-  /** The payload of these transactions in this order. */
+  /** Returns a payload with these transactions in this order. */
   public static Payload of(List<Transaction> transactions) {
     if (transactions.isEmpty()) {
       return EMPTY;
@@ -33,16 +33,16 @@ public final class Payload {
     return new Payload(writer.toBytes(), List.copyOf(transactions));
   }
 
-  /** Bytes a transaction of this length adds to a payload. */
+  /** Returns the number of bytes that a transaction adds to an encoded payload. */
   public static int encodedLength(Transaction transaction) {
     return 4 + transaction.bytes().length();
   }
 
   /**
-   * Reads a payload; the transactions are views of the input and each is hashed here, once.
+   * Decodes a payload. The transactions are slices of the input.
    *
-   * @param encoded what {@link #encoded} gave
-   * @param maxTransactions most transactions allowed
+   * @param encoded the result of {@link #encoded}
+   * @param maxTransactions the maximum number of transactions to accept
    */
   public static Payload decode(Bytes encoded, int maxTransactions) throws DecodeException {
     if (encoded.isEmpty()) {
@@ -51,7 +51,7 @@ public final class Payload {
     CanonicalReader reader = new CanonicalReader(encoded);
     int count = reader.count(maxTransactions, "number of transactions");
     if (count == 0) {
-      throw new DecodeException("a payload without transactions has no bytes");
+      throw new DecodeException("a payload without transactions must be encoded as 0 bytes");
     }
     List<Transaction> transactions = new ArrayList<>(Math.min(count, encoded.length() / 4));
     for (int i = 0; i < count; i++) {
@@ -62,8 +62,8 @@ public final class Payload {
   }
 
   /**
-   * Reads any bytes: those that are no encoding of transactions stand for {@link #EMPTY}, whoever
-   * reads them. Takes memory in proportion to the input.
+   * Decodes arbitrary bytes, returning {@link #EMPTY} on every node if they are not a valid
+   * encoding. Memory use is proportional to the input size.
    */
   public static Payload parse(Bytes bytes) {
     try {
@@ -73,19 +73,17 @@ public final class Payload {
     }
   }
 
-  /** The encoding. */
+  /** Returns the canonical encoding. */
   public Bytes encoded() {
     return encoded;
   }
 
-  /** The transactions in order. */
+  /** Returns the transactions in order. */
   public List<Transaction> transactions() {
     return transactions;
   }
 
-  /**
-   * RFC 6962 root over the transactions: the payload commitment unless the application has its own.
-   */
+  /** Returns the RFC 6962 root of the transactions, which is the default payload commitment. */
   public Hash merkleRoot() {
     return MerkleTree.root(transactions.stream().map(Transaction::hash).toList());
   }

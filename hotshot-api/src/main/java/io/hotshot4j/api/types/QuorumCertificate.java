@@ -1,29 +1,29 @@
 package io.hotshot4j.api.types;
 
 /**
- * A quorum of an epoch's committee voted for a leaf in a view.
+ * Certifies that a quorum of an epoch's committee voted for a leaf in a view.
  *
- * @param leaf commitment of the leaf
- * @param view view of the votes, which is the leaf's
- * @param epoch epoch of the votes
- * @param signers who voted
- * @param proof the quorum scheme's proof over the vote statement; empty only for genesis
+ * @param leaf the leaf commitment
+ * @param view the view of the leaf and its votes
+ * @param epoch the epoch of the votes
+ * @param signers the members that voted
+ * @param proof the quorum scheme's proof for the vote statement; empty only for the genesis
  */
 public record QuorumCertificate(Hash leaf, View view, Epoch epoch, SignerSet signers, Bytes proof) {
-  /** Most bytes of a proof. */
+  /** The maximum size of a proof. */
   public static final int MAX_PROOF_BYTES = 1 << 20;
 
-  /** The statement every signer signed. */
+  /** Returns the statement that every signer signed. */
   public Statement statement(SigningDomain domain) {
     return Statement.vote(domain, epoch, view, leaf);
   }
 
-  /** Whether two certificates say the same, whoever signed them. */
+  /** Returns whether both certificates are for the same leaf, view and epoch. */
   public boolean certifiesSameAs(QuorumCertificate other) {
     return leaf.equals(other.leaf) && view.equals(other.view) && epoch.equals(other.epoch);
   }
 
-  /** Appends the encoding. */
+  /** Writes the canonical encoding. */
   public CanonicalWriter write(CanonicalWriter writer) {
     return writer
         .hash(leaf)
@@ -33,7 +33,7 @@ public record QuorumCertificate(Hash leaf, View view, Epoch epoch, SignerSet sig
         .bytes(proof);
   }
 
-  /** Reads what {@link #write} wrote; says nothing about validity. */
+  /** Reads a value written by {@link #write}, without verifying it. */
   public static QuorumCertificate read(CanonicalReader reader) throws DecodeException {
     return new QuorumCertificate(
         reader.hash(),

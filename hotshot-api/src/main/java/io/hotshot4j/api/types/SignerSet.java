@@ -4,7 +4,7 @@ import java.util.BitSet;
 
 /** An immutable set of member indices; encoded as a bitmap, lowest index in the lowest bit. */
 public final class SignerSet {
-  /** Nobody. */
+  /** The empty set. */
   public static final SignerSet NONE = new SignerSet(new BitSet());
 
   private static final int MAX_BYTES = Committee.MAX_MEMBERS / 8;
@@ -15,7 +15,7 @@ public final class SignerSet {
     this.bits = bits;
   }
 
-  /** The set of these indices. */
+  /** Returns the set of these indices. */
   public static SignerSet of(int... indices) {
     BitSet bits = new BitSet();
     for (int index : indices) {
@@ -24,64 +24,64 @@ public final class SignerSet {
     return copyOf(bits);
   }
 
-  /** The set whose indices are the set bits. */
+  /** Returns the set whose indices are the set bits. */
   public static SignerSet copyOf(BitSet bits) {
     if (bits.length() > Committee.MAX_MEMBERS) {
-      throw new IllegalArgumentException("signer " + (bits.length() - 1) + " is no member");
+      throw new IllegalArgumentException("signer " + (bits.length() - 1) + " is not a member");
     }
     return new SignerSet((BitSet) bits.clone());
   }
 
-  /** The set a bitmap stands for; only the shortest bitmap of a set is valid. */
+  /** Decodes a bitmap. Only the shortest encoding of a set is accepted. */
   public static SignerSet decode(Bytes bitmap) throws DecodeException {
     int length = bitmap.length();
     if (length > MAX_BYTES) {
-      throw new DecodeException("a bitmap of signers has at most " + MAX_BYTES + " bytes");
+      throw new DecodeException("a bitmap of signers must have at most " + MAX_BYTES + " bytes");
     }
     if (length > 0 && bitmap.get(length - 1) == 0) {
-      throw new DecodeException("a bitmap of signers has no zero byte at its end");
+      throw new DecodeException("a bitmap of signers must not end with a zero byte");
     }
     return new SignerSet(BitSet.valueOf(bitmap.toByteArray()));
   }
 
-  /** The shortest bitmap. */
+  /** Returns the shortest bitmap for this set. */
   public Bytes encoded() {
     return Bytes.wrap(bits.toByteArray());
   }
 
-  /** Whether an index is in the set. */
+  /** Returns whether an index is in the set. */
   public boolean contains(int index) {
     return bits.get(index);
   }
 
-  /** Number of signers. */
+  /** Returns the number of signers. */
   public int size() {
     return bits.cardinality();
   }
 
-  /** One more than the highest index; 0 for the empty set. */
+  /** Returns one more than the highest index; 0 for the empty set. */
   public int length() {
     return bits.length();
   }
 
-  /** The indices, ascending. */
+  /** Returns the indices in ascending order. */
   public int[] indices() {
     return bits.stream().toArray();
   }
 
-  /** Whether two sets share an index. */
+  /** Returns whether the two sets have an index in common. */
   public boolean intersects(SignerSet other) {
     return bits.intersects(other.bits);
   }
 
-  /** The indices in either set. */
+  /** Returns the indices in either set. */
   public SignerSet union(SignerSet other) {
     BitSet union = (BitSet) bits.clone();
     union.or(other.bits);
     return new SignerSet(union);
   }
 
-  /** The indices in both sets. */
+  /** Returns the indices in both sets. */
   public SignerSet intersection(SignerSet other) {
     BitSet intersection = (BitSet) bits.clone();
     intersection.and(other.bits);

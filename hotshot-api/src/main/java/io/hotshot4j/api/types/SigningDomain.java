@@ -1,18 +1,18 @@
 package io.hotshot4j.api.types;
 
 /**
- * What separates one network's signatures from every other's.
+ * Separates one network's signatures from those of all other networks.
  *
- * @param protocolVersion version of the rules and encodings
- * @param chainId chosen by the network's founder
- * @param genesis hash of the {@link Genesis}; {@link Hash#ZERO} only for transport challenges,
- *     which are answered before a genesis is known
+ * @param protocolVersion the version of the rules and encodings
+ * @param chainId the network's chain ID
+ * @param genesis the hash of the {@link Genesis}; {@link Hash#ZERO} only for transport challenges,
+ *     which are answered before the genesis is known
  */
 public record SigningDomain(int protocolVersion, long chainId, Hash genesis) {
-  /** The version this library speaks. */
+  /** The protocol version that this library implements. */
   public static final int PROTOCOL_VERSION = 1;
 
-  /** The domain of challenges between a peer and a relay of a chain. */
+  /** Returns the domain for authentication challenges between a peer and a chain's CDN server. */
   public static SigningDomain ofTransport(long chainId) {
     return new SigningDomain(PROTOCOL_VERSION, chainId, Hash.ZERO);
   }

@@ -1,20 +1,20 @@
 package io.hotshot4j.api.types;
 
 /**
- * Something a key signs. The encoding puts tag, version, chain, genesis, type, epoch and view in
- * front of the body, so that no signature means anything for another type, view, epoch or chain.
+ * A message to be signed. Its encoding prefixes the body with a tag, protocol version, chain ID,
+ * genesis hash, type, epoch and view, so a signature cannot be replayed in another context.
  *
- * @param domain the network
- * @param type what is stated
- * @param epoch the committee that counts it
- * @param view the view it is about
- * @param body what is stated about it, of a width fixed by the type
+ * @param domain the network's signing domain
+ * @param type the kind of statement
+ * @param epoch the epoch whose committee counts the statement
+ * @param view the view that the statement refers to
+ * @param body the content, whose length is fixed by the type
  */
 public record Statement(
     SigningDomain domain, StatementType type, Epoch epoch, View view, Bytes body) {
   private static final String TAG = "hotshot4j/statement";
 
-  /** The signed bytes. */
+  /** Returns the bytes to sign. */
   public Bytes encoded() {
     return CanonicalWriter.tagged(TAG, 61 + body.length())
         .i32(domain.protocolVersion())
@@ -27,27 +27,27 @@ public record Statement(
         .toBytes();
   }
 
-  /** A leader's proposal of a leaf. */
+  /** Returns a leader's proposal of a leaf. */
   public static Statement proposal(SigningDomain domain, Epoch epoch, View view, Hash leaf) {
     return new Statement(domain, StatementType.PROPOSAL, epoch, view, bodyOf(leaf));
   }
 
-  /** A member's vote for a leaf. */
+  /** Returns a member's vote for a leaf. */
   public static Statement vote(SigningDomain domain, Epoch epoch, View view, Hash leaf) {
     return new Statement(domain, StatementType.VOTE, epoch, view, bodyOf(leaf));
   }
 
-  /** A member's timeout of a view, with the view of its highest quorum certificate. */
+  /** Returns a member's timeout for a view, with the view of its highest quorum certificate. */
   public static Statement timeout(SigningDomain domain, Epoch epoch, View view, View highQcView) {
     Bytes body = new CanonicalWriter(8).i64(highQcView.value()).toBytes();
     return new Statement(domain, StatementType.TIMEOUT, epoch, view, body);
   }
 
   /**
-   * A member of the data availability committee stores the payload of a view's proposal.
+   * Returns a DA committee member's vote that it has stored the payload of a view's proposal.
    *
-   * @param payload the payload's commitment
-   * @param vid the commitment to its shares
+   * @param payload the payload commitment
+   * @param vid the commitment to the payload's shares
    */
   public static Statement daVote(
       SigningDomain domain, Epoch epoch, View view, Hash payload, Hash vid) {
@@ -56,14 +56,14 @@ public record Statement(
   }
 
   /**
-   * A member's report to one that has lost its record.
+   * Returns a member's progress report for a member that has no safety record.
    *
-   * @param nonce the requester's
-   * @param requester index of the member it is for; -1 is reserved
-   * @param voted view of the last vote
-   * @param timedOut view of the last timeout
-   * @param highQc view of the highest quorum certificate
-   * @param highTc view of the highest timeout certificate
+   * @param nonce the requester's nonce
+   * @param requester the requester's member index; -1 is reserved
+   * @param voted the view of the last vote
+   * @param timedOut the view of the last timeout
+   * @param highQc the view of the highest quorum certificate
+   * @param highTc the view of the highest timeout certificate
    */
   public static Statement report(
       SigningDomain domain,
@@ -87,11 +87,11 @@ public record Statement(
   }
 
   /**
-   * A member's answer to one that has lost its record, while it knows of no start of the network.
+   * Returns the report of a member that has no evidence that the network has started.
    *
-   * @param nonce the requester's
-   * @param requester index of the member it is for
-   * @param timedOut view of the last timeout, 0 or 1
+   * @param nonce the requester's nonce
+   * @param requester the requester's member index
+   * @param timedOut the view of the last timeout, 0 or 1
    */
   public static Statement blankReport(
       SigningDomain domain, Epoch epoch, Hash nonce, int requester, View timedOut) {
@@ -99,7 +99,7 @@ public record Statement(
     return new Statement(domain, StatementType.BLANK_REPORT, epoch, View.GENESIS, body);
   }
 
-  /** A peer's answer to a relay's challenge. */
+  /** Returns a peer's response to a CDN server's authentication challenge. */
   public static Statement transportChallenge(long chainId, Hash challenge) {
     return new Statement(
         SigningDomain.ofTransport(chainId),

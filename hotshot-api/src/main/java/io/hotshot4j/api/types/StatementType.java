@@ -1,21 +1,20 @@
 package io.hotshot4j.api.types;
 
 /**
- * What a signature is about. The code is part of the signed bytes and never reused.
+ * The kind of a signed statement. Each code is part of the signed bytes and is never reused.
  *
- * <p>Code 6 is reserved: a later release says by it that a member is ready for the next epoch.
+ * <p>Code 6 is reserved for a member's announcement that it is ready for the next epoch.
  */
 public enum StatementType {
   /** A leader proposes a leaf; body: leaf commitment. */
   PROPOSAL(1),
   /** A member votes for a leaf; body: leaf commitment. */
   VOTE(2),
-  /** A member gives up on a view; body: the view of its highest quorum certificate. */
+  /** A member times out in a view; body: the view of its highest quorum certificate. */
   TIMEOUT(3),
   /**
-   * A member tells another one, which has lost its record, what it has signed itself; body: the
-   * requester's nonce and index, the views of the last vote, the last timeout and the highest
-   * certificates.
+   * A member reports what it has signed to a member without a safety record; body: the requester's
+   * nonce and index, and the views of the last vote, the last timeout and the highest certificates.
    */
   REPORT(4),
   /**
@@ -24,12 +23,12 @@ public enum StatementType {
    */
   DA_VOTE(5),
   /**
-   * A member tells another one that it knows of no start of the network: it has no record of what
-   * it has signed either, or one that holds at most a timeout of view 1; body: the requester's
-   * nonce and index, the view of the last timeout.
+   * A member reports that it has no evidence that the network has started: it has no safety record,
+   * or one with at most a timeout for view 1; body: the requester's nonce and index, and the view
+   * of the last timeout.
    */
   BLANK_REPORT(7),
-  /** A peer proves its key to a relay; body: hash of the relay's challenge. */
+  /** A peer proves to a CDN server that it holds its key; body: the hash of the challenge. */
   TRANSPORT_CHALLENGE(16);
 
   private final int code;
@@ -38,7 +37,7 @@ public enum StatementType {
     this.code = code;
   }
 
-  /** The number in the signed bytes. */
+  /** Returns the code that identifies this type in the signed bytes. */
   public int code() {
     return code;
   }

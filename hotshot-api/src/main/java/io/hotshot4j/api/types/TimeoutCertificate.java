@@ -4,42 +4,42 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A quorum gave up on a view. Each signer signed the view of its highest quorum certificate; the
- * highest of those certificates comes along (Jolteon, DiemBFT v4).
+ * Certifies that a quorum timed out in a view. Each signer signed the view of its highest quorum
+ * certificate, and the highest of those certificates is included (as in Jolteon and DiemBFT v4).
  *
- * @param view the view given up
- * @param epoch its epoch
- * @param groups the signers, grouped by the view they signed; ascending and distinct
- * @param highQc a certificate of exactly the highest signed view
+ * @param view the view that timed out
+ * @param epoch the epoch of that view
+ * @param groups the signers, grouped by the view they signed, in strictly ascending order
+ * @param highQc a quorum certificate for exactly the highest signed view
  */
 public record TimeoutCertificate(
     View view, Epoch epoch, List<Group> groups, QuorumCertificate highQc) {
 
   /**
-   * Signers that hold a highest certificate of the same view.
+   * The signers whose highest quorum certificates are for the same view.
    *
    * @param highQcView the view they signed
-   * @param signers who they are
-   * @param proof the quorum scheme's proof over their timeout statement
+   * @param signers the members in the group
+   * @param proof the quorum scheme's proof for their timeout statement
    */
   public record Group(View highQcView, SignerSet signers, Bytes proof) {}
 
-  /** Copies the list. */
+  /** Creates a certificate with a copy of the list. */
   public TimeoutCertificate {
     groups = List.copyOf(groups);
   }
 
-  /** The highest signed view: no leader may extend less after this certificate. */
+  /** Returns the highest signed view. The next leader may not extend a lower certificate. */
   public View highestSignedView() {
     return groups.isEmpty() ? View.GENESIS : groups.get(groups.size() - 1).highQcView();
   }
 
-  /** The statement the signers of a group signed. */
+  /** Returns the statement that the members of a group signed. */
   public Statement statement(SigningDomain domain, Group group) {
     return Statement.timeout(domain, epoch, view, group.highQcView());
   }
 
-  /** All signers. */
+  /** Returns the signers of all groups. */
   public SignerSet signers() {
     SignerSet all = SignerSet.NONE;
     for (Group group : groups) {
@@ -48,7 +48,7 @@ public record TimeoutCertificate(
     return all;
   }
 
-  /** Appends the encoding. */
+  /** Writes the canonical encoding. */
   public CanonicalWriter write(CanonicalWriter writer) {
     writer.i64(view.value()).i64(epoch.value()).i32(groups.size());
     for (Group group : groups) {
@@ -58,7 +58,7 @@ public record TimeoutCertificate(
     return highQc.write(writer);
   }
 
-  /** Reads what {@link #write} wrote; says nothing about validity. */
+  /** Reads a value written by {@link #write}, without verifying it. */
   public static TimeoutCertificate read(CanonicalReader reader) throws DecodeException {
     View view = new View(reader.counter("view"));
     Epoch epoch = new Epoch(reader.counter("epoch"));

@@ -4,8 +4,8 @@ import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opaque bytes to be ordered. The hash is the RFC 6962 leaf hash, {@code SHA-256(0x00 | bytes)},
- * which is also its leaf in the payload's Merkle tree: each byte is hashed once per node.
+ * Opaque bytes to be ordered. The hash is the RFC 6962 leaf hash, {@code SHA-256(0x00 | bytes)}. It
+ * also serves as the leaf in the payload's Merkle tree, so a node hashes each byte only once.
  */
 public final class Transaction {
   private final Bytes bytes;
@@ -17,12 +17,12 @@ public final class Transaction {
     this.bytes = bytes;
   }
 
-  /** The transaction with these bytes. */
+  /** Returns a transaction with these bytes. */
   public static Transaction of(Bytes bytes) {
     return new Transaction(bytes);
   }
 
-  /** The transaction whose bytes are the UTF-8 encoding of a text. */
+  /** Returns a transaction whose bytes are the UTF-8 encoding of a string. */
   public static Transaction ofUtf8(String text) {
     return of(Bytes.ofUtf8(text));
   }
@@ -34,12 +34,12 @@ public final class Transaction {
     return Sha256.finish(digest);
   }
 
-  /** What is ordered. */
+  /** Returns the transaction's bytes. */
   public Bytes bytes() {
     return bytes;
   }
 
-  /** RFC 6962 leaf hash of the bytes, computed once. */
+  /** Returns the RFC 6962 leaf hash of the bytes, which is computed once. */
   public Hash hash() {
     Hash known = hash;
     if (known == null) {
@@ -49,14 +49,14 @@ public final class Transaction {
     return known;
   }
 
-  /** The same in an array of its own, so that keeping it keeps no frame. It is not hashed again. */
+  /** Returns a copy with its own array, which does not retain the frame. The hash is reused. */
   public Transaction detached() {
     Transaction copy = new Transaction(Bytes.wrap(bytes.toByteArray()));
     copy.hash = hash;
     return copy;
   }
 
-  /** The bytes read as UTF-8. */
+  /** Returns the bytes decoded as UTF-8. */
   public String utf8() {
     return bytes.utf8();
   }

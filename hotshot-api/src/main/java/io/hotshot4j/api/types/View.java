@@ -1,45 +1,45 @@
 package io.hotshot4j.api.types;
 
 /**
- * A view: one leader, one proposal, at most one certificate. Views only grow.
+ * A round of consensus, with one leader, one proposal and at most one quorum certificate.
  *
- * @param value between 0 and {@link View#MAX_VALUE}
+ * @param value between 0 and {@link View#MAX_VALUE}; a node's view never decreases
  */
 public record View(long value) implements Comparable<View> {
-  /** Largest view, epoch or height: leaves room for sums that cannot overflow. */
+  /** The largest view, epoch or height. It is small enough that sums cannot overflow. */
   public static final long MAX_VALUE = (1L << 62) - 1;
 
-  /** The view of the genesis leaf, in which nobody acts. */
+  /** The view of the genesis leaf, in which no member proposes or votes. */
   public static final View GENESIS = new View(0);
 
-  /** Checks the range. */
+  /** Throws an {@link IllegalArgumentException} if a value is out of range. */
   public View {
     if (value < 0 || value > View.MAX_VALUE) {
       throw new IllegalArgumentException("view out of range: " + value);
     }
   }
 
-  /** The one after. */
+  /** Returns the next view. */
   public View next() {
     return new View(value + 1);
   }
 
-  /** The view so many later. */
+  /** Returns the view that is this many views later. */
   public View plus(long views) {
     return new View(value + views);
   }
 
-  /** Whether this view comes after another. */
+  /** Returns whether this view comes after another. */
   public boolean isAfter(View other) {
     return value > other.value;
   }
 
-  /** Whether this view comes right after another. */
+  /** Returns whether this view immediately follows another. */
   public boolean follows(View other) {
     return value == other.value + 1;
   }
 
-  /** The later of two views. */
+  /** Returns the later of two views. */
   public static View max(View left, View right) {
     return left.value >= right.value ? left : right;
   }

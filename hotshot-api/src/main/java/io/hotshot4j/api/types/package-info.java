@@ -1,8 +1,9 @@
 /**
- * Value types of the protocol: immutable, comparable by content, safe to share between threads.
+ * The protocol's value types. They are immutable, compared by content and thread-safe.
  *
- * <p>Everything hashed or signed goes through {@link io.hotshot4j.api.types.CanonicalWriter}: fixed
- * field order, big-endian, a domain tag in front. Protobuf never produces signed bytes.
+ * <p>Everything that is hashed or signed is encoded by {@link
+ * io.hotshot4j.api.types.CanonicalWriter}, with a domain tag, fixed field order and big-endian
+ * integers. Signed bytes never use protobuf.
  */
 @NullMarked
 package io.hotshot4j.api.types;

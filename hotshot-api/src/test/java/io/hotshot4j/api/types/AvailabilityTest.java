@@ -45,7 +45,8 @@ class AvailabilityTest {
             IllegalArgumentException.class,
             () -> Genesis.of(COMMITTEE).withAvailability(Availability.committee(6)));
     assertEquals(
-        "a data availability committee of 6 members where the network has 5", refusal.getMessage());
+        "a data availability committee of 6 members is larger than the network of 5",
+        refusal.getMessage());
     assertThrows(IllegalArgumentException.class, () -> Availability.committee(0));
     assertThrows(
         IllegalArgumentException.class, () -> Availability.committee(Committee.MAX_MEMBERS + 1));

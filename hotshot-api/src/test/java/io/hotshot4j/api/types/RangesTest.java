@@ -92,15 +92,14 @@ class RangesTest {
   @Test
   void headersOfALaterRelease() throws DecodeException {
     assertEquals(
-        "the header of zeros, which closes an epoch and needs a newer release",
+        "an all-zero header closes an epoch and needs a newer release",
         refusal(header(0, 0, 0, Bytes.EMPTY).write(new CanonicalWriter(128)).toBytes()));
     BlockHeader later = header(0, 0, 1, Bytes.EMPTY);
     Bytes written = later.write(new CanonicalWriter(128)).toBytes();
     assertEquals(later, BlockHeader.read(new CanonicalReader(written)));
     byte[] ending = written.toByteArray();
     ending[ending.length - 4] = (byte) 0x80;
-    assertEquals(
-        "a header that ends an epoch, which needs a newer release", refusal(Bytes.wrap(ending)));
+    assertEquals("the header ends an epoch and needs a newer release", refusal(Bytes.wrap(ending)));
     ending[ending.length - 4] = 0x40;
     assertEquals(
         "length of the application header: 1073741824 is not between 0 and 16384",
@@ -127,13 +126,13 @@ class RangesTest {
   void geneses() {
     Genesis genesis = Fixed.GENESIS;
     refused("chain id -1", () -> genesis.withChainId(-1));
-    refused("max transactions is 0, not 1 or more", () -> genesis.withMaxTransactions(0));
-    refused("max block bytes is 1023", () -> genesis.withMaxBlockBytes(1023));
+    refused("max transactions must be at least 1: 0", () -> genesis.withMaxTransactions(0));
+    refused("max block bytes must be 1024 to 4194304: 1023", () -> genesis.withMaxBlockBytes(1023));
     refused(
-        "max block bytes is " + ((4 << 20) + 1) + ", not 1024 to " + (4 << 20),
+        "max block bytes must be 1024 to " + (4 << 20) + ": " + ((4 << 20) + 1),
         () -> genesis.withMaxBlockBytes((4 << 20) + 1));
     refused(
-        "at most " + Genesis.MAX_APPLICATION_BYTES,
+        "exceeds the limit of " + Genesis.MAX_APPLICATION_BYTES,
         () -> genesis.withApplication(Bytes.wrap(new byte[Genesis.MAX_APPLICATION_BYTES + 1])));
   }
 
@@ -154,13 +153,14 @@ class RangesTest {
   void whatFollowsAGenesis() {
     Bytes plain = Fixed.GENESIS.encoded();
     assertEquals(
-        "a genesis of protocol version 2, this release speaks 1", message(followed(plain, 2, "")));
+        "the genesis has protocol version 2, but this release supports 1",
+        message(followed(plain, 2, "")));
     assertEquals(
-        "a genesis of protocol version 2, this release speaks 1",
+        "the genesis has protocol version 2, but this release supports 1",
         message(followed(plain, 2, "00".repeat(99))));
-    assertEquals("32 bytes expected, 0 there", message(followed(plain, 1, "")));
+    assertEquals("32 bytes expected, 0 available", message(followed(plain, 1, "")));
     assertEquals(
-        "the initial state of a genesis is left out if it is zero",
+        "the initial state of a genesis must be omitted if it is zero",
         message(followed(plain, 1, "00".repeat(32))));
     assertEquals("1 bytes too many", message(followed(plain, 1, "07".repeat(33))));
   }

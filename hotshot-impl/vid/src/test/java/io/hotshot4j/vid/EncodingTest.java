@@ -55,7 +55,7 @@ class EncodingTest {
     refusedShare("member of a share: 4096", unknown);
     refusedShare("at most 12 hashes, not 13", new CanonicalWriter(9).i32(0).u8(13));
     CanonicalWriter claim = new CanonicalWriter(9).i32(0).u8(0).i32(Integer.MAX_VALUE);
-    refusedShare("2147483647 bytes expected, 0 there", claim);
+    refusedShare("2147483647 bytes expected, 0 available", claim);
   }
 
   @Test
