@@ -2,6 +2,7 @@
  * The replica: a pure state machine without threads, clocks or I/O. For the runtime and the
  * simulator; a program that embeds a node needs none of it.
  */
+@SuppressWarnings("module") // The runtime and the simulator are compiled later.
 module io.hotshot4j.core {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
@@ -14,4 +15,7 @@ module io.hotshot4j.core {
   exports io.hotshot4j.core.tree;
   exports io.hotshot4j.core.verify;
   exports io.hotshot4j.core.votes;
+  exports io.hotshot4j.core.internal to
+      io.hotshot4j.runtime,
+      io.hotshot4j.sim;
 }

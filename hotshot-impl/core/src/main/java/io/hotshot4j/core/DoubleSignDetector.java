@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
@@ -60,6 +61,7 @@ final class DoubleSignDetector {
     if (!told && view.isAfter(known) && view.isAfter(state.record.floor())) {
       told = true;
       state.trace(new TraceEvent.Forgotten(what, view, known));
+      state.emit(new InternalEffect.Halt(what, view, known));
     }
   }
 }

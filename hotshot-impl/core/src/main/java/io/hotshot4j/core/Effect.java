@@ -13,8 +13,29 @@ import io.hotshot4j.core.safety.Unsigned;
 import java.util.List;
 import java.util.Optional;
 
-/** Everything a replica can want. Effects are carried out in the order of the list. */
-public sealed interface Effect {
+/**
+ * An action that the replica asks its caller to perform. The caller executes effects in the order
+ * in which {@link Replica#step} returns them.
+ *
+ * <p>The public effects are frozen. A step also returns effects of a non-public class, which are
+ * for the runtime and call no method of {@link Visitor}; a {@code switch} needs a default for them.
+ */
+public sealed interface Effect
+    permits Effect.Attest,
+        Effect.Return,
+        Effect.Send,
+        Effect.Disseminate,
+        Effect.StoreBlock,
+        Effect.Build,
+        Effect.Validate,
+        Effect.Decide,
+        Effect.SeekSnapshot,
+        Effect.Redeliver,
+        Effect.SetTimer,
+        Effect.CancelTimer,
+        Effect.NextProposer,
+        Effect.Trace,
+        CarriedEffect {
   /** Calls the method of the visitor that fits. */
   void accept(Visitor visitor);
 

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.MisbehaviourReporter.Kind;
 import io.hotshot4j.core.TraceEvent.EntryReason;
+import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaCertified;
@@ -179,6 +180,7 @@ public final class Replica implements Input.Visitor {
         .certificate(vote.view(), vote.leaf())
         .ifPresent(
             qc -> {
+              state.emit(new InternalEffect.TrustQc(qc));
               state.trace(new TraceEvent.QcFormed(qc));
               certified = schedule.collects(qc.view());
               learn(qc);
@@ -223,6 +225,7 @@ public final class Replica implements Input.Visitor {
     forgetBefore(view);
     schedule.onViewEntered();
     retransmitter.onViewEntered(schedule.patienceNanos());
+    state.emit(new InternalEffect.EnterView(view, reason == EntryReason.QC));
     state.trace(new TraceEvent.ViewEntered(view, state.leader(), reason));
     leader.onViewEntered(reason);
     safetyRecovery.giveUpToFloor();

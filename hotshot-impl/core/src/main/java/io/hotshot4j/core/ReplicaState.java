@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.pacemaker.Pacemaker;
 import io.hotshot4j.core.rules.LeaderSchedule;
@@ -290,6 +291,10 @@ final class ReplicaState {
 
   void trace(TraceEvent event) {
     emit(new Effect.Trace(event));
+  }
+
+  void emit(InternalEffect effect) {
+    emit(new CarriedEffect(effect));
   }
 
   void emit(Effect effect) {

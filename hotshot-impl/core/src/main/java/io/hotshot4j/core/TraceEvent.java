@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.ViewMessage;
 
-/** What a replica reports about itself and others; nothing depends on it. */
+/** A report for logs, metrics and subscribers. Dropping it does not change what the node does. */
 public sealed interface TraceEvent {
   /**
    * A view began.

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.core.TraceEvent;
+import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out what the replica wants. On the replica thread. */
-final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
+final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, AttestLane.Outcome {
   private static final long SIGN_AGAIN_NANOS = 1_000_000_000L;
 
   /** At first; twice as long each time, up to half a minute. */
@@ -256,19 +256,25 @@ final class EffectRunner implements Effect.Visitor, AttestLane.Outcome {
   }
 
   @Override
+  public void onTrustQc(InternalEffect.TrustQc effect) {
+    certificates.trust(effect.qc());
+  }
+
+  @Override
+  public void onEnterView(InternalEffect.EnterView effect) {
+    if (!effect.byQc()) {
+      forwarder.onViewsFailed(currentView, effect.view());
+    }
+    currentView = effect.view();
+  }
+
+  @Override
+  public void onHalt(InternalEffect.Halt effect) {
+    node.onFailure.accept(Rollback.found(effect.statement(), effect.view(), effect.recorded()));
+  }
+
+  @Override
   public void onTrace(Effect.Trace effect) {
-    if (effect.event() instanceof TraceEvent.QcFormed formed) {
-      certificates.trust(formed.qc());
-    }
-    if (effect.event() instanceof TraceEvent.ViewEntered entered) {
-      if (entered.reason() != TraceEvent.EntryReason.QC) {
-        forwarder.onViewsFailed(currentView, entered.view());
-      }
-      currentView = entered.view();
-    }
     node.reports.trace(effect.event());
-    if (effect.event() instanceof TraceEvent.Forgotten forgotten) {
-      node.onFailure.accept(Rollback.found(forgotten.what(), forgotten.view(), forgotten.known()));
-    }
   }
 }

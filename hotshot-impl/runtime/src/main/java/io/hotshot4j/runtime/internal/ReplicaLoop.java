@@ -38,7 +38,7 @@ final class ReplicaLoop implements Executor {
   private final ConcurrentLinkedQueue<Runnable> completions = new ConcurrentLinkedQueue<>();
   private final ArrayDeque<Input> inputs = new ArrayDeque<>();
   private @Nullable Arrivals arrivals;
-  private Effect.@Nullable Visitor effects;
+  private @Nullable EffectRunner effects;
   private Runnable beforeIdle = () -> {};
   private Backpressure backpressure = new Backpressure(Optional::empty, why -> {});
   private Predicate<Input> elsewhere = input -> false;
@@ -71,7 +71,7 @@ final class ReplicaLoop implements Executor {
    * @param beforeIdle run at the end of each turn
    */
   void start(
-      Arrivals arrivals, Effect.Visitor effects, Backpressure backpressure, Runnable beforeIdle) {
+      Arrivals arrivals, EffectRunner effects, Backpressure backpressure, Runnable beforeIdle) {
     this.backpressure = backpressure;
     this.arrivals = arrivals;
     this.effects = effects;
@@ -185,7 +185,7 @@ final class ReplicaLoop implements Executor {
   }
 
   private void step() {
-    Effect.Visitor visitor = effects;
+    EffectRunner visitor = effects;
     if (inputs.isEmpty() || visitor == null) {
       return;
     }

@@ -1,0 +1,57 @@
+package io.hotshot4j.core.internal;
+
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.View;
+
+/**
+ * An effect that is not part of the public API. The replica returns it inside a {@link Carrier}, in
+ * order with the public effects. See {@code doc/adr/0025-internal-effects.md}.
+ */
+public sealed interface InternalEffect {
+  /** Calls the visitor's method for this effect. */
+  void accept(Visitor visitor);
+
+  /** Implemented alongside {@code Effect.Visitor}. No method may have a default. */
+  interface Visitor {
+    void onTrustQc(TrustQc effect);
+
+    void onEnterView(EnterView effect);
+
+    void onHalt(Halt effect);
+  }
+
+  /** Implemented by the {@code Effect} that holds an internal effect. */
+  interface Carrier {
+    InternalEffect effect();
+  }
+
+  /** The replica formed this certificate from verified votes, so it needs no verification. */
+  record TrustQc(QuorumCertificate qc) implements InternalEffect {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.onTrustQc(this);
+    }
+  }
+
+  /**
+   * The replica entered a view. Unless a quorum certificate led there, the views that it left count
+   * as failed, and their transactions must be forwarded again.
+   */
+  record EnterView(View view, boolean byQc) implements InternalEffect {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.onEnterView(this);
+    }
+  }
+
+  /**
+   * The node must stop and execute no later effect: this member signed a {@code statement} in
+   * {@code view}, but its safety record ends at view {@code recorded}.
+   */
+  record Halt(String statement, View view, View recorded) implements InternalEffect {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.onHalt(this);
+    }
+  }
+}
