@@ -50,6 +50,17 @@ public final class Explorer {
 
   /** Explores, and asks about every distinct state whether anything is wrong with it. */
   Report run(StateCheck check) {
+    return run(check, (depth, act) -> true);
+  }
+
+  /** Takes only the steps that a counterexample names, whichever member takes them. */
+  Report replay(List<String> story) {
+    return run(
+        state -> Optional.empty(),
+        (depth, act) -> depth < story.size() && story.get(depth).contains(stories.action(act)));
+  }
+
+  private Report run(StateCheck check, StepFilter allowed) {
     long began = System.nanoTime();
     long told = began;
     Frontier frontier = new Frontier(State.length(bounds.views()));
@@ -65,6 +76,7 @@ public final class Explorer {
       frontier.removeInto(current);
       Optional<String> wrong = check.violation(current);
       int index = at;
+      int taken = depth;
       if (wrong.isPresent()) {
         violated(wrong.get(), index);
         break;
@@ -72,6 +84,9 @@ public final class Explorer {
       successors.of(
           current,
           (next, member, act, sent) -> {
+            if (!allowed.test(taken, act)) {
+              return;
+            }
             steps++;
             if (violation.isEmpty()) {
               properties
@@ -128,6 +143,10 @@ public final class Explorer {
   interface StateCheck {
     /** What is wrong, if anything; the state is valid during the call only. */
     Optional<String> violation(State state);
+  }
+
+  private interface StepFilter {
+    boolean test(int depth, long act);
   }
 
   /** What the states mean. */

@@ -99,7 +99,7 @@ final class Properties {
     }
     int kind = Act.kind(act);
     if (kind == Act.CRASH) {
-      return Optional.of("a restart changes what a member is");
+      return Optional.of("a restart changes a member's state");
     }
     int view = Act.view(act);
     long bits = before.member(member);
@@ -108,7 +108,7 @@ final class Properties {
         return Optional.of("a second vote in view " + view);
       }
       if (MemberBits.get(bits, MemberBits.TIMEOUT) >= view) {
-        return Optional.of("a vote in view " + view + " after giving it up");
+        return Optional.of("a vote in view " + view + " after its timeout");
       }
     }
     return bounds.reduced() && !bounds.someForget()
@@ -125,7 +125,8 @@ final class Properties {
       }
       for (int later = view; later <= before.views; later++) {
         if (before.timeout(later, member) > 0) {
-          return Optional.of("a member votes in view " + view + " after giving up " + later);
+          return Optional.of(
+              "a member votes in view " + view + " after timing out in view " + later);
         }
       }
     }
@@ -137,7 +138,7 @@ final class Properties {
             && before.timeout(view, member) == 1
             && Act.leaf(act) == Leaves.GENESIS;
     if (timeout && before.timeout(view, member) > 0 && !repeats) {
-      return Optional.of("a member gives up view " + view + " twice");
+      return Optional.of("a member times out in view " + view + " twice");
     }
     return Optional.empty();
   }

@@ -51,44 +51,42 @@ final class Story {
   }
 
   private String words(State from, int member, long act, boolean sent, String names) {
-    String who = names.charAt(member) + standing(from, member);
+    boolean report = Act.kind(act) == Act.RECOVERY && Act.view(act) == Act.REPORT;
+    return names.charAt(member)
+        + standing(from, member)
+        + (Act.learnt(act) == 0 ? "" : "receives QC(" + leaves.label(Act.learnt(act) - 1) + "), ")
+        + action(act)
+        + (report ? " from " + names.charAt(Act.other(act)) : "")
+        + (sent ? "" : ", and crashes before sending");
+  }
+
+  /** Describes an act without naming any honest member. */
+  String action(long act) {
     int view = Act.view(act);
-    String what =
-        switch (Act.kind(act)) {
-          case Act.VOTE ->
-              "votes in view "
-                  + view
-                  + " for "
-                  + leaves.label(Act.leaf(act))
-                  + (Act.tcLeaf(act) == 0
-                      ? ""
-                      : ", proposed with TC("
-                          + (view - 1)
-                          + ") whose highest certificate view is "
-                          + leaves.view(Act.tcLeaf(act) - 1));
-          case Act.TIMEOUT -> "gives up view " + view;
-          case Act.TIMEOUT_AFTER_QC ->
-              "is shown QC(" + leaves.label(Act.leaf(act)) + ") and gives up view " + view;
-          case Act.TIMEOUT_AFTER_TC -> "is shown TC(" + (view - 1) + ") and gives up view " + view;
-          case Act.JOIN ->
-              "is shown a timeout of view "
-                  + Act.other(act)
-                  + " and one of D's, and gives up view "
-                  + view
-                  + " with them";
-          case Act.RESTATE -> "says again what it had not sent";
-          case Act.CRASH -> "crashes and comes back";
-          default ->
-              switch (view) {
-                case Act.WIPE -> "loses its disk";
-                case Act.REPORT -> "hears the report of " + names.charAt(Act.other(act));
-                case Act.FOUND -> "finds the network new";
-                default -> "comes back by reports";
-              };
-        };
-    String learnt =
-        Act.learnt(act) == 0 ? "" : "is shown QC(" + leaves.label(Act.learnt(act) - 1) + "), ";
-    return who + learnt + what + (sent ? "" : ", and crashes before it is sent");
+    String timeout = "times out in view " + view;
+    return switch (Act.kind(act)) {
+      case Act.VOTE ->
+          "votes in view %d for %s".formatted(view, leaves.label(Act.leaf(act)))
+              + (Act.tcLeaf(act) == 0
+                  ? ""
+                  : ", proposed with TC(%d) whose highest certificate view is %d"
+                      .formatted(view - 1, leaves.view(Act.tcLeaf(act) - 1)));
+      case Act.TIMEOUT -> timeout;
+      case Act.TIMEOUT_AFTER_QC ->
+          "receives QC(" + leaves.label(Act.leaf(act)) + ") and " + timeout;
+      case Act.TIMEOUT_AFTER_TC -> "receives TC(" + (view - 1) + ") and " + timeout;
+      case Act.JOIN ->
+          "receives a timeout of view " + Act.other(act) + " and one from D, and " + timeout;
+      case Act.RESTATE -> "sends what it had not sent before the crash";
+      case Act.CRASH -> "crashes and restarts";
+      default ->
+          switch (view) {
+            case Act.WIPE -> "loses its disk";
+            case Act.REPORT -> "receives a report";
+            case Act.FOUND -> "bootstraps the network";
+            default -> "rejoins";
+          };
+    };
   }
 
   private static String standing(State state, int member) {
@@ -96,7 +94,7 @@ final class Story {
         + state.field(member, MemberBits.VIEW)
         + ", voted "
         + state.field(member, MemberBits.VOTED)
-        + ", gave up "
+        + ", timed out "
         + state.field(member, MemberBits.TIMEOUT)
         + ", lock "
         + state.field(member, MemberBits.HIGH_QC)

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ class ExplorerTest {
 
   /** B-01, B-05, B-09, B-10, B-49: every choice of the Byzantine member, one leaf per parent. */
   @Test
+  @Tag("slow")
   void noForkWithOneLeafForEachParent() {
     Exploration.completeAndSound(Bounds.of(VIEWS).withVariants(1));
   }
@@ -30,6 +32,7 @@ class ExplorerTest {
    * certificates learnt for no reason. What the reductions leave out is not where the forks are.
    */
   @Test
+  @Tag("slow")
   void noForkWithoutReductions() {
     Exploration.completeAndSound(Bounds.of(1).unreduced());
     Exploration.completeAndSound(Bounds.of(2).withVariants(1).unreduced());

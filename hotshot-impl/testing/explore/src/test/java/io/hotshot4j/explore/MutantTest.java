@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Each rule left out is found, with a shortest counterexample in the output. */
+/** Each rule left out is found; {@code src/test/resources/counterexamples} shows how. */
 class MutantTest {
   private static Bounds bounds(int views, Mutant mutant) {
     return Bounds.of(views).withVariants(1).withMutant(mutant);
@@ -15,7 +15,7 @@ class MutantTest {
   /** B-17. */
   @Test
   void quorumOfOneLessForks() {
-    assertEquals(5, Exploration.violated(bounds(3, Mutant.QUORUM_OF_ONE_LESS), "fork").length());
+    assertEquals(5, Exploration.search(bounds(3, Mutant.QUORUM_OF_ONE_LESS), "fork").length());
   }
 
   /** B-05. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.explore;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -46,16 +47,19 @@ class WipedDiskTest {
   @Test
   void aWipedMemberThatFoundsTheNetworkWithMembersThatVotedGivesUpAViewTwice() {
     Exploration.violated(
-        bounds(2, Mutant.VOTERS_FOUND, 1).withAim(Bounds.Aim.ANYTHING), "gives up view 2 twice");
+        bounds(2, Mutant.VOTERS_FOUND, 1).withAim(Bounds.Aim.ANYTHING),
+        "times out in view 2 twice");
   }
 
   @Test
+  @Tag("slow")
   @EnabledIfSystemProperty(named = "explore.deep", matches = "true")
   void p9ThreeViews() {
     Exploration.completeAndSound(bounds(3, Mutant.NONE, 1));
   }
 
   @Test
+  @Tag("slow")
   @EnabledIfSystemProperty(named = "explore.deep", matches = "true")
   void p9ItsOwnReportInTheQuorumForks() {
     Exploration.violated(bounds(3, Mutant.OWN_REPORT_COUNTS, 1), "fork");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A little fuzzing on every build, of all targets together; {@code hotshot-impl/testing/fuzz/run}
+ * A little fuzzing in the slow tier, of all targets together; {@code hotshot-impl/testing/fuzz/run}
  * does more of it, {@code fuzz.seconds} for each target by itself, two at a time. What it finds
  * stays below {@code target/fuzz}; an input that breaks a law becomes a file of the corpus.
  */
@@ -29,6 +30,7 @@ class FuzzTest {
   private static final String ONLY = System.getProperty("fuzz.target", "");
 
   @Test
+  @Tag("slow")
   @DisabledIfSystemProperty(named = "fuzz.seconds", matches = ".+")
   void allTargetsTogetherFindNothing() throws IOException, InterruptedException {
     Path corpus = WORKSPACE.resolve("corpus-of-all");
@@ -43,6 +45,7 @@ class FuzzTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @EnumSource
   @EnabledIfSystemProperty(named = "fuzz.seconds", matches = ".+")
   void findsNothing(Target target) throws IOException, InterruptedException {

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 class AwayMembersTest {
   private static final int FIXED = Integer.getInteger("rtsim.fixed", 30);
   private static final int FRESH = Integer.getInteger("rtsim.fresh", 30);
+  private static final int FAST_SEEDS = 1;
   private static final long SECOND = 1_000_000_000L;
 
   /** {@code -Drtsim.away=...} runs one seed only and tells what happens. */
@@ -48,28 +50,39 @@ class AwayMembersTest {
   }
 
   @Test
+  void theyComeBackWithTheRegressionSeedsAndTheFirstOnes() {
+    run(
+        LongStream.concat(
+            REGRESSIONS.stream().mapToLong(Long::longValue), LongStream.rangeClosed(1, FAST_SEEDS)),
+        null);
+  }
+
+  @Test
+  @Tag("slow")
   void theyComeBackWhateverGoesWrong() {
     long fresh = FreshSeeds.first("away members");
-    System.out.println("seeds 1.." + FIXED + " and " + fresh + ".." + (fresh + FRESH - 1));
+    System.out.printf("seeds %d..%d and %d..%d%n", FAST_SEEDS + 1, FIXED, fresh, fresh + FRESH - 1);
+    LongStream seeds =
+        LongStream.concat(
+            LongStream.rangeClosed(FAST_SEEDS + 1, FIXED), LongStream.range(fresh, fresh + FRESH));
+    long restored = ONE > 0 ? run(LongStream.of(ONE), System.out::println) : run(seeds, null);
+    System.out.println(restored + " snapshots were restored");
+    assertTrue(restored > 0, "no snapshot was needed");
+  }
+
+  /** Fails if any seed violates anything, and returns how many snapshots were restored. */
+  private static long run(LongStream seeds, @Nullable Consumer<String> log) {
     long restored = 0;
     List<String> broken = new ArrayList<>();
-    for (long seed : ONE > 0 ? List.of(ONE) : seeds(fresh)) {
-      RuntimeSimulation simulation = simulation(seed, 20, ONE > 0 ? System.out::println : null);
+    for (long seed : seeds.toArray()) {
+      RuntimeSimulation simulation = simulation(seed, 20, log);
       turnOff(simulation, 14 * SECOND);
       RunReport report = simulation.run();
       restored += simulation.restored();
       report.violation().ifPresent(violation -> broken.add(report.summary()));
     }
-    System.out.println(restored + " snapshots were taken over");
     assertEquals(List.of(), broken);
-    assertTrue(restored > 0, "no snapshot was needed");
-  }
-
-  private static List<Long> seeds(long fresh) {
-    List<Long> seeds = new ArrayList<>(REGRESSIONS);
-    LongStream.rangeClosed(1, FIXED).forEach(seeds::add);
-    LongStream.range(fresh, fresh + FRESH).forEach(seeds::add);
-    return seeds;
+    return restored;
   }
 
   /**
@@ -77,6 +90,7 @@ class AwayMembersTest {
    * each of many moments on the way from the old chain to the snapshot.
    */
   @Test
+  @Tag("slow")
   void aCrashAnywhereOnTheWayIsGoneOnFrom() {
     long[] restored = {0};
     RuntimeSimulation undisturbed =
@@ -84,7 +98,7 @@ class AwayMembersTest {
     assertEquals(Optional.empty(), undisturbed.run().violation());
     assertTrue(restored[0] > 0, "no snapshot was needed");
     for (int moment = -CRASHES / 2; moment < CRASHES / 2; moment++) {
-      RuntimeSimulation simulation = late(time -> {});
+      RuntimeSimulation simulation = late(null);
       Host late = simulation.hosts().get(LATE);
       simulation
           .universe()
@@ -113,17 +127,19 @@ class AwayMembersTest {
             });
   }
 
-  private static RuntimeSimulation late(LongConsumer onRestored) {
+  private static RuntimeSimulation late(@Nullable LongConsumer onRestored) {
     RuntimeSimulation[] made = {null};
     made[0] =
         simulation(
             11,
             25,
-            line -> {
-              if (line.contains("has the state after")) {
-                onRestored.accept(made[0].universe().time.nowNanos());
-              }
-            });
+            onRestored == null
+                ? null
+                : line -> {
+                  if (line.contains("has the state after")) {
+                    onRestored.accept(made[0].universe().time.nowNanos());
+                  }
+                });
     made[0].universe().faults.heal();
     turnOff(made[0], 10 * SECOND);
     return made[0];

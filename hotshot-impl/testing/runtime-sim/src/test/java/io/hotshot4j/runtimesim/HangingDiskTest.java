@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.runtimesim.mutant.RuntimeMutant;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** a disk that does nothing for a long time while the network goes on. */
@@ -16,6 +17,7 @@ class HangingDiskTest {
    * bound (which a checker in every simulation looks at), and the node is back afterwards.
    */
   @Test
+  @Tag("slow")
   void whatWaitsForItIsBounded() {
     RuntimeSimulation simulation =
         new RuntimeSimulation(new RunConfig(3, 4, 40, RuntimeMutant.NONE), null);

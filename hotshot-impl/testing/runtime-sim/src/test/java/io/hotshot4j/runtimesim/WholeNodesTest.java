@@ -9,17 +9,20 @@ import io.hotshot4j.sim.kit.FreshSeeds;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Sound nodes under everything that can go wrong with them, half of the seeds new in each run. */
+/**
+ * Sound nodes under everything that can go wrong with them. The fast tier runs the regression seeds
+ * and the first seeds; the slow tier runs the other fixed seeds, and fresh ones.
+ */
 @DisplayName("A-01 A-02 A-04 A-05 A-06 A-14 B-50 C-03 C-04 C-07 C-08 C-11 C-24 C-25")
 class WholeNodesTest {
   private static final int FIXED = Integer.getInteger("rtsim.fixed", 60);
   private static final int FRESH = Integer.getInteger("rtsim.fresh", 60);
+  private static final int FAST_SEEDS = 10;
 
   /**
    * Seeds that have found something: a node whose disk went on hanging after all had healed; a vote
@@ -41,37 +44,50 @@ class WholeNodesTest {
           7_000_003_704L);
 
   @Test
+  @Tag("slow")
   void seedsOfAllFaultsViolateNothing() throws InterruptedException {
     // HS-2: disks, applications and links that take their time.
     long fresh = FreshSeeds.first("whole nodes");
-    System.out.println("seeds 1.." + FIXED + " and " + fresh + ".." + (fresh + FRESH - 1));
+    System.out.printf("seeds %d..%d and %d..%d%n", FAST_SEEDS + 1, FIXED, fresh, fresh + FRESH - 1);
     long begin = System.nanoTime();
     List<RunReport> reports =
-        Runs.inParallel(
-            Stream.of(
-                    REGRESSIONS.stream(),
-                    LongStream.rangeClosed(1, FIXED).boxed(),
-                    LongStream.range(fresh, fresh + FRESH).boxed())
-                .flatMap(Function.identity())
-                .map(RunConfig::of)
-                .toList());
+        run(
+            LongStream.concat(
+                LongStream.rangeClosed(FAST_SEEDS + 1, FIXED),
+                LongStream.range(fresh, fresh + FRESH)));
     print(reports, System.nanoTime() - begin);
+    failOnViolation(reports);
+    faults(reports).forEach((kind, count) -> assertTrue(count > 0, "no " + kind + " at all"));
+  }
+
+  @Test
+  void seedsThatOnceFailedDoNotFailAgain() throws InterruptedException {
+    failOnViolation(run(REGRESSIONS.stream().mapToLong(Long::longValue)));
+  }
+
+  @Test
+  void firstSeedsViolateNothingAndGiveTheSameTraceTwice() throws InterruptedException {
+    List<RunReport> first = run(LongStream.rangeClosed(1, FAST_SEEDS));
+    failOnViolation(first);
+    assertEquals(traces(first), traces(run(LongStream.rangeClosed(1, FAST_SEEDS))));
+    assertEquals(FAST_SEEDS, traces(first).stream().distinct().count());
+  }
+
+  private static List<RunReport> run(LongStream seeds) throws InterruptedException {
+    return Runs.inParallel(seeds.mapToObj(RunConfig::of).toList());
+  }
+
+  private static List<String> traces(List<RunReport> reports) {
+    return reports.stream().map(RunReport::traceHash).toList();
+  }
+
+  private static void failOnViolation(List<RunReport> reports) {
     List<RunReport> broken =
         reports.stream().filter(report -> report.violation().isPresent()).toList();
     broken.forEach(report -> System.out.println(report.summary()));
     broken.stream()
         .findFirst()
         .ifPresent(report -> fail(report.summary(), report.violation().get()));
-    faults(reports).forEach((kind, count) -> assertTrue(count > 0, "no " + kind + " at all"));
-  }
-
-  @Test
-  void aSeedGivesTheSameTraceTwice() throws InterruptedException {
-    List<RunConfig> configs = LongStream.rangeClosed(1, 10).mapToObj(RunConfig::of).toList();
-    List<String> first = Runs.inParallel(configs).stream().map(RunReport::traceHash).toList();
-    List<String> second = Runs.inParallel(configs).stream().map(RunReport::traceHash).toList();
-    assertEquals(first, second);
-    assertEquals(configs.size(), first.stream().distinct().count());
   }
 
   private static Map<Fault, Long> faults(List<RunReport> reports) {

@@ -19,29 +19,37 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sound replicas under everything that can go wrong, on networks of 1 to 18 members: half of the
- * seeds are always the same, the others new. {@code -Dsim.seeds=...} is how many of each.
+ * Sound replicas under everything that can go wrong, on networks of 1 to 18 members. The fast tier
+ * runs the first seeds; the slow tier runs the rest up to {@code -Dsim.seeds=...}, and as many
+ * fresh ones.
  */
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("sim.seeds", 120);
+
+  /** Enough for every size of network. */
+  private static final int FAST_SEEDS = 20;
+
   private static final int THREADS = 2;
   private static final Path FAILURES = Path.of("target", "sim-failures");
 
   @Test
+  @Tag("slow")
   void seedsOfAllFaultsViolateNothing() throws InterruptedException, IOException {
     // B-02, B-36, B-37, B-38, N-03, N-04, N-06, N-17, N-18, J-12, J-13, HS-27, T-7, T-8: each of
-    // these faults has
-    // struck.
+    // these faults has struck.
     long fresh = FreshSeeds.first("simulation");
-    System.out.printf("simulating seeds 1..%d and %d..%d%n", SEEDS, fresh, fresh + SEEDS - 1);
+    System.out.printf(
+        "simulating seeds %d..%d and %d..%d%n", FAST_SEEDS + 1, SEEDS, fresh, fresh + SEEDS - 1);
     Tally tally = new Tally();
     List<SimReport> reports =
         Runs.inParallel(
             LongStream.concat(
-                    LongStream.rangeClosed(1, SEEDS), LongStream.range(fresh, fresh + SEEDS))
+                    LongStream.rangeClosed(FAST_SEEDS + 1, SEEDS),
+                    LongStream.range(fresh, fresh + SEEDS))
                 .mapToObj(SimConfig::swarm)
                 .toList(),
             THREADS,
@@ -52,8 +60,7 @@ class SimulationTest {
     for (FaultKind kind : FaultKind.values()) {
       assertTrue(tally.faults().getOrDefault(kind, 0L) > 0, "no " + kind + " in the whole run");
     }
-    reports.forEach(
-        report -> assertTrue(report.views() >= SimConfig.DEFAULT_VIEWS, report::summary));
+    assertAllViewsRan(reports);
     long ahead = reports.stream().mapToLong(SimReport::payloadsAhead).sum();
     System.out.println(ahead + " payloads were sent before their parent was certified");
     assertTrue(ahead > 0, "views never overlap");
@@ -67,17 +74,23 @@ class SimulationTest {
 
   /** I-17: otherwise no failure could be looked at twice. */
   @Test
-  void aSeedGivesTheSameTraceTwice() throws InterruptedException {
-    List<SimConfig> configs = LongStream.rangeClosed(1, 20).mapToObj(SimConfig::swarm).toList();
-    List<String> first = traces(configs);
-    assertEquals(first, traces(configs));
-    assertEquals(configs.size(), first.stream().distinct().count());
+  void firstSeedsViolateNothingAndGiveTheSameTraceTwice() throws InterruptedException, IOException {
+    List<SimConfig> configs =
+        LongStream.rangeClosed(1, FAST_SEEDS).mapToObj(SimConfig::swarm).toList();
+    List<SimReport> first = Runs.inParallel(configs, THREADS, report -> {});
+    failOnViolation(first);
+    assertAllViewsRan(first);
+    assertEquals(traces(first), traces(Runs.inParallel(configs, THREADS, report -> {})));
+    assertEquals(configs.size(), traces(first).stream().distinct().count());
   }
 
-  private static List<String> traces(List<SimConfig> configs) throws InterruptedException {
-    return Runs.inParallel(configs, THREADS, report -> {}).stream()
-        .map(SimReport::traceHash)
-        .toList();
+  private static List<String> traces(List<SimReport> reports) {
+    return reports.stream().map(SimReport::traceHash).toList();
+  }
+
+  private static void assertAllViewsRan(List<SimReport> reports) {
+    reports.forEach(
+        report -> assertTrue(report.views() >= SimConfig.DEFAULT_VIEWS, report::summary));
   }
 
   private static void failOnViolation(List<SimReport> reports) throws IOException {

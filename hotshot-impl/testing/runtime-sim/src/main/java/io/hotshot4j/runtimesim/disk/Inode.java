@@ -26,22 +26,32 @@ final class Inode {
   private static final class Store {
     private byte[] bytes = new byte[0];
     private int size;
+    private boolean shared;
+
+    /** Uses the array until the first change: most copies of a disk are only read. */
+    void share(byte[] source) {
+      bytes = source;
+      size = source.length;
+      shared = true;
+    }
+
+    private void prepare(int end) {
+      if (shared || end > bytes.length) {
+        bytes = Arrays.copyOf(bytes, Math.max(end, 2 * size));
+        shared = false;
+      }
+    }
 
     void write(int position, byte[] source, int length) {
       int end = position + length;
-      if (end > bytes.length) {
-        bytes = Arrays.copyOf(bytes, Math.max(end, 2 * bytes.length));
-      }
+      prepare(end);
       System.arraycopy(source, 0, bytes, position, length);
       size = Math.max(size, end);
     }
 
     void cut(int length) {
-      if (length < size) {
-        Arrays.fill(bytes, length, size, (byte) 0);
-      } else if (length > bytes.length) {
-        bytes = Arrays.copyOf(bytes, length);
-      }
+      prepare(length);
+      Arrays.fill(bytes, Math.min(length, size), size, (byte) 0);
       size = length;
     }
 
@@ -52,8 +62,8 @@ final class Inode {
 
   static Inode durable(byte[] bytes) {
     Inode inode = new Inode();
-    inode.durable.write(0, bytes, bytes.length);
-    inode.content.write(0, bytes, bytes.length);
+    inode.durable.share(bytes);
+    inode.content.share(bytes);
     return inode;
   }
 

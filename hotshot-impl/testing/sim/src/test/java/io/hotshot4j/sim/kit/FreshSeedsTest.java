@@ -3,6 +3,7 @@ package io.hotshot4j.sim.kit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FreshSeedsTest {
@@ -15,6 +16,7 @@ class FreshSeedsTest {
   }
 
   @Test
+  @Tag("slow")
   void withoutOneTheyAreNewEachTime() {
     assertNotEquals(FreshSeeds.first("disks", ""), FreshSeeds.first("disks", ""));
   }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,12 +31,14 @@ class CrashPointTest {
   private int runs;
 
   @Test
+  @Tag("slow")
   @DisplayName("C-01 C-03 I-4 I-8: a crash at every point, with and without the unsynced writes")
   void everyPoint() {
     report("every point", enumerate(Mutant.NONE, RoundRobin.set(), this::checked));
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("C-01 C-03 I-4 I-8: the same with another member dead for ever")
   void everyPointBesideADeadMember() {
     report("every point, member 3 dead", enumerate(Mutant.NONE, RoundRobin.set(3), this::checked));
@@ -44,19 +47,27 @@ class CrashPointTest {
   @Test
   @DisplayName("C-01 C-03: two crashes, of two members or of one while it comes back")
   void pairs() {
+    playPairs(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void pairsOfAFreshSeed() {
+    playPairs(FreshSeeds.first("pairs of crashes"));
+  }
+
+  private void playPairs(long seed) {
     int points = points(RoundRobin.set()).points(0).size();
-    for (long seed : new long[] {1, FreshSeeds.first("pairs of crashes")}) {
-      System.out.println("crash points: pairs with seed " + seed);
-      Dice dice = Dice.of(seed);
-      for (int i = 0; i < PAIRS; i++) {
-        Crash first = random(dice, dice.below(points));
-        Crash second =
-            dice.chance(0.5)
-                ? new Crash(first.seat(), first.point() + 1 + dice.below(12), dice.below(4), false)
-                : random(dice, Math.max(0, first.point() + dice.below(40) - 20));
-        play(Mutant.NONE, RoundRobin.set(), List.of(first, second), checked())
-            .ifPresent(violation -> fail(first + ", " + second, violation));
-      }
+    System.out.println("crash points: pairs with seed " + seed);
+    Dice dice = Dice.of(seed);
+    for (int i = 0; i < PAIRS; i++) {
+      Crash first = random(dice, dice.below(points));
+      Crash second =
+          dice.chance(0.5)
+              ? new Crash(first.seat(), first.point() + 1 + dice.below(12), dice.below(4), false)
+              : random(dice, Math.max(0, first.point() + dice.below(40) - 20));
+      play(Mutant.NONE, RoundRobin.set(), List.of(first, second), checked())
+          .ifPresent(violation -> fail(first + ", " + second, violation));
     }
   }
 

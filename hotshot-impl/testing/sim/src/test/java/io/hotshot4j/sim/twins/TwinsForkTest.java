@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** More than f members with twins: there are forks, and honest nodes stop and prove who did it. */
@@ -41,6 +42,7 @@ class TwinsForkTest {
   private long unproven;
 
   @Test
+  @Tag("slow")
   @DisplayName("B-46 I-15: 2 of 4 members with twins fork; who sees it stops and names both")
   void forksAreSeenAndProven() {
     Twins twins = new Twins(members, Mutant.NONE);

@@ -1,8 +1,7 @@
 package io.hotshot4j.sim.twins;
 
-import static org.junit.jupiter.api.Assertions.fail;
-
 import io.hotshot4j.core.Effect;
+import io.hotshot4j.sim.KillingSeeds;
 import io.hotshot4j.sim.check.AgreementChecker;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
@@ -10,7 +9,8 @@ import io.hotshot4j.sim.mutant.Mutant;
 import io.hotshot4j.sim.rounds.Members;
 import io.hotshot4j.sim.rounds.Seat;
 import io.hotshot4j.sim.rounds.Watch;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,6 +19,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TwinsMutantTest {
   private static final int BUDGET = 1_000;
   private static final int FORK_BUDGET = Integer.getInteger("twins.forks", 6_000);
+
+  private final Dice dice = Dice.of(1);
+  private final List<TwinsScenario> scenarios = new ArrayList<>();
 
   @ParameterizedTest
   @EnumSource(
@@ -33,17 +36,8 @@ class TwinsMutantTest {
   @DisplayName("B-10 M1 M2 M4 M6 M8 I-1: a broken rule is found")
   void isFound(Mutant mutant) {
     Twins twins = new Twins(Members.of(4), mutant);
-    Dice dice = Dice.of(1);
-    for (int i = 1; i <= BUDGET; i++) {
-      Optional<Violation> violation = twins.run(TwinsGenerator.random(4, 1, dice));
-      if (violation.isPresent()) {
-        System.out.printf(
-            "twins: %s: found in scenario %d of %d: %s%n",
-            mutant, i, BUDGET, violation.get().getMessage());
-        return;
-      }
-    }
-    fail(mutant + " survives " + BUDGET + " scenarios");
+    KillingSeeds.assertKilled(
+        "twins.found." + mutant, BUDGET, number -> twins.run(scenario(number)).isPresent());
   }
 
   /** Nothing but the decisions is looked at, so no finer checker takes the credit. */
@@ -52,14 +46,16 @@ class TwinsMutantTest {
   @DisplayName("M4 M6 I-1: a broken rule makes two honest members decide differently")
   void forks(Mutant mutant) {
     Twins twins = new Twins(Members.of(4), mutant);
-    Dice dice = Dice.of(1);
-    for (int i = 1; i <= FORK_BUDGET; i++) {
-      if (hasFork(twins, TwinsGenerator.random(4, 1, dice))) {
-        System.out.printf("twins: %s: forks in scenario %d of %d%n", mutant, i, FORK_BUDGET);
-        return;
-      }
+    KillingSeeds.assertKilled(
+        "twins.fork." + mutant, FORK_BUDGET, number -> hasFork(twins, scenario(number)));
+  }
+
+  /** Returns a scenario of the sequence that seed 1 generates, counting from 1. */
+  private TwinsScenario scenario(int number) {
+    while (scenarios.size() < number) {
+      scenarios.add(TwinsGenerator.random(4, 1, dice));
     }
-    fail(mutant + " survives " + FORK_BUDGET + " scenarios");
+    return scenarios.get(number - 1);
   }
 
   private static boolean hasFork(Twins twins, TwinsScenario scenario) {

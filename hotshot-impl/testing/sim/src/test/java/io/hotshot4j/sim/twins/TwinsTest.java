@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -27,14 +28,17 @@ class TwinsTest {
   private static final int VIEWS = Integer.getInteger("twins.views", 3);
   private static final int SAMPLE = Integer.getInteger("twins.sample", 2_000);
 
+  /** The fast tier plays this many scenarios of seed 1 among four, and a quarter among seven. */
+  private static final int FAST_SAMPLE = 200;
+
   @Test
+  @Tag("slow")
   @DisplayName("B-01 I-1 I-10: one twin of four, every leader and partition of three views")
   void everySmallScenario() {
     // T-2. HS-3: leaders of two views in a row are among the scripts.
     Twins twins = new Twins(Members.of(4), Mutant.NONE);
-    long begin = System.nanoTime();
     TwinsGenerator.all(VIEWS, scenario -> check(twins, scenario));
-    report("every scenario of " + VIEWS + " free views", twins, begin);
+    report("every scenario of " + VIEWS + " free views", twins);
     for (Sight sight : Sight.values()) {
       assertTrue(
           twins.sights().getOrDefault(sight, 0L) > 0 || sight == Sight.LOCK_CONFLICT,
@@ -46,29 +50,46 @@ class TwinsTest {
   @DisplayName(
       "B-01 B-09 B-39 I-1 I-10: one twin of four, random long scenarios with restarts and losses")
   void randomScenariosAmongFour() {
-    sample(4, 1, SAMPLE);
+    sample(4, 1, 1, 0, FAST_SAMPLE);
   }
 
   @Test
   @DisplayName("I-1 I-10: two twins of seven, random long scenarios with restarts and losses")
   void randomScenariosAmongSeven() {
-    sample(7, 2, SAMPLE / 4);
+    sample(7, 2, 1, 0, FAST_SAMPLE / 4);
   }
 
-  private static void sample(int members, int count, int size) {
-    long fresh = FreshSeeds.first("twins of " + members);
-    for (long seed : new long[] {1, fresh}) {
-      Twins twins = new Twins(Members.of(members), Mutant.NONE);
-      Dice dice = Dice.of(seed);
-      long begin = System.nanoTime();
-      for (int i = 0; i < size; i++) {
-        check(twins, TwinsGenerator.random(members, count, dice));
+  @Test
+  @Tag("slow")
+  void moreRandomScenariosAmongFour() {
+    sample(4, 1, 1, FAST_SAMPLE, SAMPLE);
+    sample(4, 1, FreshSeeds.first("twins of 4"), 0, SAMPLE);
+  }
+
+  @Test
+  @Tag("slow")
+  void moreRandomScenariosAmongSeven() {
+    sample(7, 2, 1, FAST_SAMPLE / 4, SAMPLE / 4);
+    sample(7, 2, FreshSeeds.first("twins of 7"), 0, SAMPLE / 4);
+  }
+
+  /** Plays the scenarios of a seed whose index is at least {@code from} and below {@code to}. */
+  private static void sample(int members, int count, long seed, int from, int to) {
+    if (to <= from) {
+      return; // twins.sample is so small that the fast tier has played them all.
+    }
+    Twins twins = new Twins(Members.of(members), Mutant.NONE);
+    Dice dice = Dice.of(seed);
+    for (int i = 0; i < to; i++) {
+      TwinsScenario scenario = TwinsGenerator.random(members, count, dice);
+      if (i >= from) {
+        check(twins, scenario);
       }
-      report(count + " twins of " + members + ", seed " + seed, twins, begin);
-      for (Sight sight : Sight.values()) {
-        assertTrue(
-            twins.sights().getOrDefault(sight, 0L) > 0, () -> "no scenario brings about " + sight);
-      }
+    }
+    report(count + " twins of " + members + ", seed " + seed, twins);
+    for (Sight sight : Sight.values()) {
+      assertTrue(
+          twins.sights().getOrDefault(sight, 0L) > 0, () -> "no scenario brings about " + sight);
     }
   }
 
@@ -85,6 +106,7 @@ class TwinsTest {
   }
 
   @Test
+  @Tag("slow")
   @EnabledIfSystemProperty(named = "twins.replay", matches = ".+")
   void replay() throws IOException {
     TwinsScenario scenario =
@@ -107,10 +129,7 @@ class TwinsTest {
     }
   }
 
-  private static void report(String what, Twins twins, long begin) {
-    double seconds = (System.nanoTime() - begin) / 1e9;
-    System.out.printf(
-        "twins: %s: %d scenarios in %.1f s (%.0f/s), %s%n",
-        what, twins.scenarios(), seconds, twins.scenarios() / seconds, twins.sights());
+  private static void report(String what, Twins twins) {
+    System.out.printf("twins: %s: %d scenarios, %s%n", what, twins.scenarios(), twins.sights());
   }
 }
