@@ -115,7 +115,9 @@
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-transport-cdn</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-light</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-micrometer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-query</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-vid</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-contracts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-ethereum</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-sequencer</artifactId><version>${project.version}</version></dependency>

@@ -29,6 +29,7 @@
 
   <modules>
     <module>chaos</module>
+    <module>common</module>
     <module>contracts</module>
     <module>ethereum</module>
     <module>hello-consensus</module>

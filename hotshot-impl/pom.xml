@@ -21,6 +21,7 @@
     <module>crypto</module>
     <module>light</module>
     <module>micrometer</module>
+    <module>query</module>
     <module>runtime</module>
     <module>starter</module>
     <module>storage</module>

@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-crypto</artifactId>
     </dependency>
     <dependency>
@@ -31,6 +35,10 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-light</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-query</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
@@ -61,16 +69,8 @@
       <artifactId>javalin</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.zaxxer</groupId>
-      <artifactId>HikariCP</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -85,10 +85,6 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-transport-memory</artifactId>
       <scope>test</scope>
@@ -100,6 +96,13 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-query</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-testkit</artifactId>
       <scope>test</scope>
     </dependency>
@@ -107,17 +110,6 @@
 
   <build>
     <finalName>hotshot-sequencer</finalName>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-        <includes><include>version.properties</include></includes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes><exclude>version.properties</exclude></excludes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.l2adaptor;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
-import io.hotshot4j.examples.sequencer.http.TrustedProxies;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

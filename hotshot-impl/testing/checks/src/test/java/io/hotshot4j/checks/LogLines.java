@@ -21,6 +21,8 @@ final class LogLines {
           "hotshot-impl/runtime",
           "hotshot-impl/storage",
           "hotshot-impl/transport/cdn",
+          "hotshot-impl/query",
+          "examples/common",
           "examples/sequencer",
           "examples/l2-adaptor");
 

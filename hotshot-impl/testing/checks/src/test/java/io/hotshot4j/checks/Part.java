@@ -45,6 +45,11 @@ enum Part {
   MICROMETER(
       "hotshot-impl/micrometer", "micrometer..", List.of(API), List.of("io.micrometer.core..")),
   CLIENT("hotshot-impl/client", "client..", List.of(API, LIGHT, CRYPTO), List.of()),
+  QUERY(
+      "hotshot-impl/query",
+      "query..",
+      List.of(API, LIGHT),
+      List.of("com.google.common..", "com.zaxxer.hikari..", "org.sqlite..", "org.slf4j..")),
   SIM(
       "hotshot-impl/testing/sim",
       "sim..",

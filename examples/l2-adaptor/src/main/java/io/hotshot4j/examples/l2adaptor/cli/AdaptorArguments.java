@@ -1,11 +1,11 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.ServiceArguments;
+import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.sequencer.cli.Converters;
-import io.hotshot4j.examples.sequencer.cli.Programs;
-import io.hotshot4j.examples.sequencer.cli.ServiceArguments;
-import io.hotshot4j.examples.sequencer.http.TrustedProxies;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

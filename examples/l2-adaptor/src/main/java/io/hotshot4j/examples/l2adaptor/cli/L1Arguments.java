@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Secret;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.ethereum.Mnemonic;
-import io.hotshot4j.examples.sequencer.cli.ProgramException;
-import io.hotshot4j.examples.sequencer.cli.Secret;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

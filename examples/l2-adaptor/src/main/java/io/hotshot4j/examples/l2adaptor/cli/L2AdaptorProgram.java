@@ -1,13 +1,13 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Passwords;
+import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.ServiceArguments;
+import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
-import io.hotshot4j.examples.sequencer.cli.Passwords;
-import io.hotshot4j.examples.sequencer.cli.ProgramException;
-import io.hotshot4j.examples.sequencer.cli.Programs;
-import io.hotshot4j.examples.sequencer.cli.ServiceArguments;
-import io.hotshot4j.examples.sequencer.cli.Version;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;

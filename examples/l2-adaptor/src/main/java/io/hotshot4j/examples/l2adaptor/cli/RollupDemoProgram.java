@@ -1,11 +1,11 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.l2adaptor.demo.RollupDemo;
-import io.hotshot4j.examples.sequencer.cli.Converters;
 import io.hotshot4j.examples.sequencer.cli.DemoSteps;
-import io.hotshot4j.examples.sequencer.cli.ProgramException;
-import io.hotshot4j.examples.sequencer.cli.Programs;
-import io.hotshot4j.examples.sequencer.cli.Version;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -8,15 +8,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotshot4j.examples.sequencer.http.HttpBounds;
-import io.hotshot4j.examples.sequencer.http.PortFault;
-import io.hotshot4j.examples.sequencer.http.TrustedProxies;
+import io.hotshot4j.examples.common.http.Errors;
+import io.hotshot4j.examples.common.http.HttpBounds;
+import io.hotshot4j.examples.common.http.PortFault;
+import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.javalin.Javalin;
 import io.javalin.http.Context;
 import io.javalin.util.JavalinBindException;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +32,6 @@ public final class RpcServer implements AutoCloseable {
 
   private final Methods methods;
   private final Javalin server;
-  private final AtomicBoolean closing = new AtomicBoolean();
 
   /**
    * Starts to serve.
@@ -62,7 +61,7 @@ public final class RpcServer implements AutoCloseable {
               config.routes.get("/", RpcServer::explain);
               config.routes.get("/healthz", c -> c.result("{\"status\":\"ok\"}"));
               config.routes.get("/readyz", c -> ready(c, problem.get()));
-              HttpBounds.errors(config.routes, closing::get);
+              Errors.register(config.routes);
             });
     try {
       server.start();
@@ -188,7 +187,6 @@ public final class RpcServer implements AutoCloseable {
 
   @Override
   public void close() {
-    closing.set(true);
     server.stop();
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.contracts.Contracts;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.ethereum.AbiWriter;
@@ -13,7 +14,6 @@ import io.hotshot4j.examples.ethereum.Keccak;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.Wallet;
-import io.hotshot4j.examples.sequencer.http.TrustedProxies;
 import java.io.InputStream;
 import java.math.BigInteger;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.node.StateDirectory;
 import io.hotshot4j.examples.sequencer.state.StateBackup;
 import java.nio.file.Files;

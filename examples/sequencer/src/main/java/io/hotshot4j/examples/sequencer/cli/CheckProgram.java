@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.state.StateCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,8 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.Version;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import java.nio.file.Path;

@@ -1,5 +1,8 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.state.ChainExport;
 import io.hotshot4j.examples.sequencer.state.ChainReport;
 import io.hotshot4j.examples.sequencer.state.NewFile;

@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.state.ChainImport;
 import io.hotshot4j.examples.sequencer.state.ChainReport;

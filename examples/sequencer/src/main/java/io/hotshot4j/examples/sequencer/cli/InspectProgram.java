@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.state.Inspection;
 import io.hotshot4j.examples.sequencer.state.Inspector;
 import java.nio.file.Path;

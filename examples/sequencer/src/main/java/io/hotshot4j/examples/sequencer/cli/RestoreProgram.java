@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.state.StateBackup;
 import java.nio.file.Path;
 import java.util.Objects;

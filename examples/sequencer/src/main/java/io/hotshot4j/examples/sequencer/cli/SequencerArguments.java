@@ -1,8 +1,12 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.sequencer.http.PageOrigins;
-import io.hotshot4j.examples.sequencer.http.TrustedProxies;
-import io.hotshot4j.examples.sequencer.query.Retention;
+import io.hotshot4j.examples.common.cli.AccessArguments;
+import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.ServiceArguments;
+import io.hotshot4j.examples.common.http.PageOrigins;
+import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.query.internal.db.Retention;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -158,7 +162,7 @@ final class SequencerArguments {
       names = "--spin-wait",
       defaultValue = "0s",
       paramLabel = "DURATION",
-      converter = Converters.Spin.class,
+      converter = NodeConverters.Spin.class,
       description =
           "How long to stay awake for the next message, up to 10ms. Lowers latency where views take"
               + " less than that, and keeps up to one processor busy then. [default: 0s]")
@@ -168,7 +172,7 @@ final class SequencerArguments {
       names = "--retain",
       defaultValue = "all",
       paramLabel = "BLOCKS|TIME",
-      converter = Converters.Kept.class,
+      converter = NodeConverters.Kept.class,
       description =
           "Which blocks to keep, with their transactions: all, the latest so many such as 1000000,"
               + " from 1000 on, or those of the last days or hours such as 30d. Older ones are not"

@@ -1,8 +1,14 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Passwords;
+import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.ServiceArguments;
+import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
-import io.hotshot4j.examples.sequencer.query.DatabaseAddress;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.internal.db.DatabaseAddress;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +83,8 @@ public final class SequencerProgram implements Callable<Integer> {
               + " 127.0.0.1 binds it to this machine, --host 0.0.0.0 says that all are meant",
           settings.port());
     }
-    try (Sequencer sequencer = Programs.expecting(() -> Sequencer.start(settings))) {
+    try (Sequencer sequencer =
+        Programs.expecting(() -> Sequencer.start(settings), QueryException.class)) {
       Programs.closeAtExit(sequencer);
       sequencer.ended().toCompletableFuture().join();
       return 0;

@@ -1,7 +1,10 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.cli.LogLevel;
+import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.sequencer.state.ChainReport;
 import io.hotshot4j.examples.sequencer.state.Progress;
+import io.hotshot4j.query.QueryException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Objects;
@@ -25,7 +28,8 @@ abstract class StateProgram implements Callable<Integer> {
         () -> {
           run();
           return this;
-        });
+        },
+        QueryException.class);
     return 0;
   }
 

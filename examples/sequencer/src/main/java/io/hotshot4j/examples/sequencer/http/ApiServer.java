@@ -1,6 +1,13 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import io.hotshot4j.examples.sequencer.query.ChainReader;
+import io.hotshot4j.examples.common.http.ApiServerException;
+import io.hotshot4j.examples.common.http.ApiSettings;
+import io.hotshot4j.examples.common.http.Guards;
+import io.hotshot4j.examples.common.http.HttpBounds;
+import io.hotshot4j.examples.common.http.PortFault;
+import io.hotshot4j.examples.common.http.ReaderTimeout;
+import io.hotshot4j.examples.common.http.Throttle;
+import io.hotshot4j.query.internal.db.ChainReader;
 import io.javalin.Javalin;
 import io.javalin.http.HandlerType;
 import io.javalin.router.Endpoint;
@@ -84,7 +91,7 @@ public final class ApiServer implements AutoCloseable {
               new NodeRoutes(chain, node, Clock.systemUTC()).register(config.routes, BASE);
               new Operations(node, settings.version()).register(config.routes, BASE);
               page.register(config.routes);
-              Errors.register(config.routes, closing::get);
+              QueryErrors.register(config.routes, closing::get);
             });
     answerHead(server.unsafe.internalRouter);
     try {

@@ -2,7 +2,7 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
-import io.hotshot4j.examples.sequencer.query.ArchivedBlock;
+import io.hotshot4j.query.ArchivedBlock;
 import io.javalin.http.Context;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

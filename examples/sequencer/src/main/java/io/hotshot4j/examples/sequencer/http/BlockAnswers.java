@@ -4,9 +4,9 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.examples.sequencer.query.ArchivedBlock;
-import io.hotshot4j.examples.sequencer.query.NamespaceReader;
 import io.hotshot4j.light.NamespaceProof;
+import io.hotshot4j.query.ArchivedBlock;
+import io.hotshot4j.query.internal.db.NamespaceReader;
 import java.util.List;
 import java.util.Optional;
 

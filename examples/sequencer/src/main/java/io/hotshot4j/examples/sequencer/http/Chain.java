@@ -3,9 +3,10 @@ package io.hotshot4j.examples.sequencer.http;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.examples.sequencer.query.ArchivedBlock;
-import io.hotshot4j.examples.sequencer.query.ChainReader;
+import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.query.ArchivedBlock;
+import io.hotshot4j.query.internal.db.ChainReader;
 import io.javalin.http.Context;
 import java.util.Optional;
 

@@ -2,9 +2,12 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.sequencer.query.LatestReader;
-import io.hotshot4j.examples.sequencer.query.Totals;
-import io.hotshot4j.examples.sequencer.query.TransactionPlace;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.Json;
+import io.hotshot4j.examples.common.http.Throttle;
+import io.hotshot4j.query.TransactionPlace;
+import io.hotshot4j.query.internal.db.LatestReader;
+import io.hotshot4j.query.internal.db.Totals;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;

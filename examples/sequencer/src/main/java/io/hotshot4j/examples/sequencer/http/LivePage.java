@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.http;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.examples.sequencer.live.MemberActivity;
 import io.hotshot4j.examples.sequencer.live.RecentBlock;

@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.sequencer.metrics.Meters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.NotFoundResponse;

@@ -3,6 +3,8 @@ package io.hotshot4j.examples.sequencer.http;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.ethereum.EthereumCommittee;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.ethereum.FinalizedState;

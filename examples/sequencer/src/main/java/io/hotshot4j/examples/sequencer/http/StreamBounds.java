@@ -1,11 +1,13 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import io.hotshot4j.examples.common.http.AddressRange;
+import io.hotshot4j.examples.common.http.ApiError;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Bounds the streams of each client and of all together, below what {@link ConnectionBounds} has,
+ * Bounds the streams of each client and of all together, below what {@code ConnectionBounds} has,
  * so that some connections are left for requests.
  *
  * <p>Threads: any.

@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import io.hotshot4j.examples.common.http.ApiError;
+
 /**
  * How a stream is ended: with the status of the error a request would get, in the range of codes
  * that WebSockets leave to applications, and the word for programs before the one for people.

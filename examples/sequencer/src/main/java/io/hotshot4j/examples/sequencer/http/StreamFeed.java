@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.examples.common.http.ApiError;
 import java.util.Optional;
 import java.util.function.LongFunction;
 

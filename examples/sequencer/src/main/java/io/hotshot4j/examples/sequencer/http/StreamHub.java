@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import io.hotshot4j.examples.sequencer.query.QueryException;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.query.QueryException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -138,7 +139,7 @@ final class StreamHub {
         close(reader, e);
       }
     } catch (QueryException e) {
-      if (e.mayPass()) {
+      if (e.isTransient()) {
         LOG.debug("a stream cannot be read from the database", e);
       } else {
         LOG.error("a stream cannot be read from the database", e);

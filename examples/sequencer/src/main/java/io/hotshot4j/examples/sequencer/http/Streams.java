@@ -1,7 +1,13 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.sequencer.query.ArchivedBlock;
+import io.hotshot4j.examples.common.http.AddressRange;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.ForeignPages;
+import io.hotshot4j.examples.common.http.Json;
+import io.hotshot4j.examples.common.http.PageOrigins;
+import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.query.ArchivedBlock;
 import io.javalin.config.RoutesConfig;
 import io.javalin.websocket.WsConnectContext;
 import io.javalin.websocket.WsContext;

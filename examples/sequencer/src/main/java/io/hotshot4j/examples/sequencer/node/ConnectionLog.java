@@ -15,37 +15,37 @@ final class ConnectionLog implements CdnClientListener {
   /** How the client begins its notice that it has given up for good. */
   private static final String REFUSED = "refused: ";
 
-  private final SequencerGateway gateway;
+  private final RunState state;
   private final Consumer<String> onRefused;
 
-  ConnectionLog(CdnAddress server, SequencerGateway gateway, Consumer<String> onRefused) {
+  ConnectionLog(CdnAddress server, RunState state, Consumer<String> onRefused) {
     this.server = server;
-    this.gateway = gateway;
+    this.state = state;
     this.onRefused = onRefused;
   }
 
   @Override
   public void onConnected(CdnAddress address) {
     LOG.info("connected to the CDN server at {}", address);
-    gateway.connected("connected to the CDN server at " + address + ", waiting for the start");
+    state.connected("connected to the CDN server at " + address + ", waiting for the start");
   }
 
   @Override
   public void onDisconnected(String reason) {
     LOG.warn("lost the CDN server at {}: {}", server, reason);
-    gateway.disconnected(waiting(reason));
+    state.disconnected(waiting(reason));
   }
 
   @Override
   public void onProgress(int connected, int expected) {
     LOG.info("{}/{} nodes connected", connected, expected);
-    gateway.waitingFor(connected + "/" + expected + " nodes connected");
+    state.waitingFor(connected + "/" + expected + " nodes connected");
   }
 
   @Override
   public void onNotice(String text) {
     LOG.warn("CDN server at {}: {}", server, text);
-    gateway.stillDisconnected(waiting(text));
+    state.stillDisconnected(waiting(text));
     if (text.startsWith(REFUSED)) {
       onRefused.accept(text.substring(REFUSED.length()));
     }

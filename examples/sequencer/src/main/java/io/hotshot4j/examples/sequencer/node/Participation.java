@@ -10,12 +10,12 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.sequencer.app.BlockArchive;
-import io.hotshot4j.examples.sequencer.app.ForgettingSequencer;
-import io.hotshot4j.examples.sequencer.app.SequencerApplication;
 import io.hotshot4j.examples.sequencer.live.WatchedTransport;
-import io.hotshot4j.examples.sequencer.query.Backlog;
-import io.hotshot4j.examples.sequencer.query.QueryDatabase;
+import io.hotshot4j.query.internal.app.BlockArchive;
+import io.hotshot4j.query.internal.app.ForgettingSequencer;
+import io.hotshot4j.query.internal.app.SequencerApplication;
+import io.hotshot4j.query.internal.db.Backlog;
+import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
@@ -76,12 +76,12 @@ final class Participation implements AutoCloseable {
     this.gateway = gateway;
     this.outcome = outcome;
     try {
-      state.ifPresent(directory -> gateway.keepIn(parts.add(acceptedLog(directory))));
+      state.ifPresent(directory -> gateway.submissions().keepIn(parts.add(acceptedLog(directory))));
       client =
           parts.add(
               CdnClient.create(
                   identity.clientOptions(settings),
-                  new ConnectionLog(settings.cdn(), gateway, this::refused)));
+                  new ConnectionLog(settings.cdn(), gateway.state(), this::refused)));
     } catch (RuntimeException e) {
       // Whatever it was, what is open already must not stay so.
       parts.close();
@@ -153,11 +153,12 @@ final class Participation implements AutoCloseable {
     state.ifPresent(directory -> directory.store(genesis));
     LOG.info("node runs as {} in view {}", node.status().role(), node.status().view());
     gateway.started(node, network.timing());
+    parts.add(new Watch(gateway.state(), gateway.submissions(), System::nanoTime).begin());
     node.termination().thenAccept(this::terminated);
   }
 
   private SequencerApplication application(BlockArchive blocks) {
-    DecideLog archive = new DecideLog(blocks, gateway.activity(), gateway::waitingFor);
+    DecideLog archive = new DecideLog(blocks, gateway.activity(), gateway.state()::waitingFor);
     return settings.retention().isAll()
         ? new SequencerApplication(archive)
         : new ForgettingSequencer(archive);

@@ -2,10 +2,10 @@ package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.examples.common.log.LogOutput;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.sequencer.http.ApiServer;
-import io.hotshot4j.examples.sequencer.log.LogOutput;
-import io.hotshot4j.examples.sequencer.query.QueryDatabase;
+import io.hotshot4j.query.internal.db.QueryDatabase;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,14 +51,14 @@ public final class Sequencer implements AutoCloseable {
       identity = Identity.of(settings, state);
       gateway =
           new SequencerGateway(
+              new RunState(waitingForServer(), System::nanoTime),
               PoolLimits.defaults(),
-              waitingForServer(),
               settings.retrieval(),
               EthereumKey.ofMember(identity.key()));
       database =
           parts.add(
               settings.queryServer().map(QueryDatabase::onServer).orElseGet(() -> embedded(state)));
-      gateway.needs(database::trouble);
+      gateway.state().needs(database::trouble);
       database.retain(settings.retention());
       identity.genesis().ifPresent(this::learn);
       state.ifPresent(directory -> gateway.registry().watchDisk(directory.path()));
@@ -188,13 +188,13 @@ public final class Sequencer implements AutoCloseable {
         new DiskWatch.Node() {
           @Override
           public void leave(String why) {
-            gateway.leave(why);
+            gateway.state().suspend(why);
             replaceBy(null).ifPresent(Participation::close);
           }
 
           @Override
           public void comeBack() {
-            gateway.comeBack(waitingForServer());
+            gateway.state().resume(waitingForServer());
             enterAgain();
           }
         });

@@ -1,11 +1,11 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.examples.sequencer.http.Access;
-import io.hotshot4j.examples.sequencer.http.ApiSettings;
-import io.hotshot4j.examples.sequencer.http.PageOrigins;
-import io.hotshot4j.examples.sequencer.http.TrustedProxies;
-import io.hotshot4j.examples.sequencer.query.DatabaseAddress;
-import io.hotshot4j.examples.sequencer.query.Retention;
+import io.hotshot4j.examples.common.http.Access;
+import io.hotshot4j.examples.common.http.ApiSettings;
+import io.hotshot4j.examples.common.http.PageOrigins;
+import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.query.internal.db.DatabaseAddress;
+import io.hotshot4j.query.internal.db.Retention;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.nio.file.Path;
 import java.time.Duration;

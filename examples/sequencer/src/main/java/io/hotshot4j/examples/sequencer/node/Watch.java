@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 final class Watch implements Runnable, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
 
-  private final SequencerGateway gateway;
+  private final RunState state;
+  private final Submissions submissions;
   private final LongSupplier nanoClock;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
@@ -30,8 +31,9 @@ final class Watch implements Runnable, AutoCloseable {
   private long sinceNanos;
 
   /** Of a node that has just started. */
-  Watch(SequencerGateway gateway, LongSupplier nanoClock) {
-    this.gateway = gateway;
+  Watch(RunState state, Submissions submissions, LongSupplier nanoClock) {
+    this.state = state;
+    this.submissions = submissions;
     this.nanoClock = nanoClock;
   }
 
@@ -44,9 +46,12 @@ final class Watch implements Runnable, AutoCloseable {
 
   @Override
   public void run() {
-    gateway.offerAgain();
-    gateway.judged().ifPresent(this::tell);
-    gateway.progress().ifPresent(text -> LOG.info("getting blocks from others: {}", text));
+    if (state.refusal().isPresent()) {
+      return;
+    }
+    submissions.offerAgain();
+    state.judged().ifPresent(this::tell);
+    state.progress().ifPresent(text -> LOG.info("getting blocks from others: {}", text));
   }
 
   private void tell(Readiness now) {

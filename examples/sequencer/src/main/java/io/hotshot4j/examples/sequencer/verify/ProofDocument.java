@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.examples.sequencer.text.StrictJson;
+import io.hotshot4j.examples.common.text.StrictJson;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.light.NamespaceEntry;

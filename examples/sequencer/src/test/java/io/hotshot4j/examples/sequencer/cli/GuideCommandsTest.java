@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.examples.sequencer.Guides;
-import io.hotshot4j.examples.sequencer.PostgresServer;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.query.PostgresServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

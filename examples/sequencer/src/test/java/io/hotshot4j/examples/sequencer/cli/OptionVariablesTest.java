@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotshot4j.examples.common.cli.ServiceArguments;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

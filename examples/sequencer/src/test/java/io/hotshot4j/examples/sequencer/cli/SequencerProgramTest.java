@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
-import io.hotshot4j.examples.sequencer.SampleChain;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.examples.sequencer.node.StateDirectory;
+import io.hotshot4j.query.SampleChain;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;

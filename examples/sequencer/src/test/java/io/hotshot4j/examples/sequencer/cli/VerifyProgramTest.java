@@ -1,14 +1,14 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
 import static io.hotshot4j.examples.sequencer.cli.CdnServerProgramTest.assertOneLine;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.examples.sequencer.SampleChain;
 import io.hotshot4j.examples.sequencer.http.SampleAnswers;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.query.SampleChain;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

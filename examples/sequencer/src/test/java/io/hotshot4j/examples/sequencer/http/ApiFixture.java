@@ -7,8 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.examples.sequencer.SampleChain;
-import io.hotshot4j.examples.sequencer.query.QueryDatabase;
+import io.hotshot4j.examples.common.http.Access;
+import io.hotshot4j.examples.common.http.ApiSettings;
+import io.hotshot4j.examples.common.http.PageOrigins;
+import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.examples.ethereum.MemberAddress;
+import io.hotshot4j.examples.sequencer.node.MemberAddresses;
+import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.query.internal.db.QueryDatabase;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,6 +28,14 @@ import java.util.Optional;
 
 /** A real server on a free port, a real client, and a node that does as told. */
 final class ApiFixture implements AutoCloseable {
+  /** The sample genesis with the Ethereum addresses of its members. */
+  static final Genesis WITH_ADDRESSES =
+      SampleChain.GENESIS.withApplication(
+          new MemberAddresses()
+              .of(
+                  SampleChain.GENESIS.committee(),
+                  SampleChain.KEYS.stream().map(key -> MemberAddress.of(key).encoded()).toList()));
+
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   final QueryDatabase database = QueryDatabase.inMemory();

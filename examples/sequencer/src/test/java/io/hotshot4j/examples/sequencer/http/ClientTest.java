@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,7 +15,7 @@ import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.NamespaceStream;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.client.TransactionStatus;
-import io.hotshot4j.examples.sequencer.SampleChain;
+import io.hotshot4j.query.SampleChain;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

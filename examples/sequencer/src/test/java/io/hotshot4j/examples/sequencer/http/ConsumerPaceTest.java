@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.types.Bytes;
@@ -8,9 +8,10 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.NamespaceStream;
-import io.hotshot4j.examples.sequencer.SampleChain;
-import io.hotshot4j.examples.sequencer.query.QueryDatabase;
+import io.hotshot4j.examples.common.http.ApiSettings;
 import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.query.internal.db.QueryDatabase;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.DISPERSED;
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.DISPERSED;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,10 +13,10 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.examples.sequencer.SampleChain;
 import io.hotshot4j.examples.sequencer.verify.ProofChecker;
 import io.hotshot4j.examples.sequencer.verify.ProofDocument;
 import io.hotshot4j.examples.sequencer.verify.Verdict;
+import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.vid.Dispersal;
 import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.Recovery;

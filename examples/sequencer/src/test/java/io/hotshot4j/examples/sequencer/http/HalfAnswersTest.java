@@ -3,6 +3,9 @@ package io.hotshot4j.examples.sequencer.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.Json;
+import io.hotshot4j.examples.common.http.ReaderTimeout;
 import io.javalin.Javalin;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -33,7 +36,7 @@ class HalfAnswersTest {
                 config.jetty.port = 0;
                 config.jetty.modifyServer(
                     jetty -> jetty.setHandler(new ReaderTimeout(LIMIT_MILLIS)));
-                Errors.register(config.routes, () -> false);
+                QueryErrors.register(config.routes, () -> false);
                 config.routes.get("/range/{length}", HalfAnswersTest::failingRange);
                 config.routes.get("/slow", this::slow);
               })

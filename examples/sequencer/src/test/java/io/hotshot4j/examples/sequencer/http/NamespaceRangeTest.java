@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,11 +11,11 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.sequencer.SampleChain;
-import io.hotshot4j.examples.sequencer.query.Retention;
 import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.light.RangeProof;
+import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.query.internal.db.Retention;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.examples.sequencer.SampleChain;
+import io.hotshot4j.query.SampleChain;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,7 +23,7 @@ class OpenApiTest {
   private final Transaction transaction = transaction(2, "b");
 
   /** For what serves rollups, which need every member to keep the payloads. */
-  private final ApiFixture whole = new ApiFixture(SampleChain.WITH_ADDRESSES);
+  private final ApiFixture whole = new ApiFixture(ApiFixture.WITH_ADDRESSES);
 
   @BeforeAll
   void decide() {

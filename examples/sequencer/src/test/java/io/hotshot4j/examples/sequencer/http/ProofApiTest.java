@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,13 +12,13 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.examples.sequencer.SampleChain;
 import io.hotshot4j.examples.sequencer.verify.ProofChecker;
 import io.hotshot4j.examples.sequencer.verify.ProofDocument;
 import io.hotshot4j.examples.sequencer.verify.Verdict;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.NamespaceProof;
 import io.hotshot4j.light.TransactionProof;
+import io.hotshot4j.query.SampleChain;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,8 +12,9 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.sequencer.SampleChain;
-import io.hotshot4j.examples.sequencer.query.QueryDatabase;
+import io.hotshot4j.examples.common.http.ApiSettings;
+import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.query.internal.db.QueryDatabase;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;

@@ -1,10 +1,11 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.examples.common.http.PageOrigins;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;

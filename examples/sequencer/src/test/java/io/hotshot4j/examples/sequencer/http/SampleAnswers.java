@@ -2,7 +2,7 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.examples.sequencer.SampleChain;
+import io.hotshot4j.query.SampleChain;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.hotshot4j.examples.ethereum.EthereumCommittee;
 import io.hotshot4j.examples.ethereum.EthereumSignature;
 import io.hotshot4j.examples.ethereum.FinalizedState;
 import io.hotshot4j.examples.ethereum.StateCertificate;
-import io.hotshot4j.examples.sequencer.SampleChain;
+import io.hotshot4j.query.SampleChain;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,7 @@ class StateSignatureApiTest {
 
   @Test
   void membersMakeACertificate() throws Exception {
-    Genesis genesis = SampleChain.WITH_ADDRESSES;
+    Genesis genesis = ApiFixture.WITH_ADDRESSES;
     EthereumCommittee committee = EthereumCommittee.of(genesis).orElseThrow();
     try (ApiFixture api = new ApiFixture(genesis)) {
       api.decide(api.chain.next());
@@ -62,9 +62,9 @@ class StateSignatureApiTest {
     }
     Genesis damaged =
         SampleChain.GENESIS.withApplication(
-            SampleChain.WITH_ADDRESSES
+            ApiFixture.WITH_ADDRESSES
                 .application()
-                .slice(0, SampleChain.WITH_ADDRESSES.application().length() - 1));
+                .slice(0, ApiFixture.WITH_ADDRESSES.application().length() - 1));
     try (ApiFixture api = new ApiFixture(damaged)) {
       api.error(404, "no_addresses", api.send(api.request(ROUTE + 0)));
     }

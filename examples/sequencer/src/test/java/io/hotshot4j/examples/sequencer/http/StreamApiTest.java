@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.app.DecidedBlock;
-import io.hotshot4j.examples.sequencer.SampleChain;
-import io.hotshot4j.examples.sequencer.query.Retention;
+import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.query.internal.db.Retention;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;

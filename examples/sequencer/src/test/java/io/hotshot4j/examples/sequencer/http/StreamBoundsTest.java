@@ -3,6 +3,8 @@ package io.hotshot4j.examples.sequencer.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.hotshot4j.examples.common.http.AddressRange;
+import io.hotshot4j.examples.common.http.ApiError;
 import org.junit.jupiter.api.Test;
 
 class StreamBoundsTest {

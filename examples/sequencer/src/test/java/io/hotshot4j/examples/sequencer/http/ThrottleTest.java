@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.examples.common.http.Json;
+import io.hotshot4j.examples.common.http.Throttle;
 import io.javalin.Javalin;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Handler;
@@ -34,7 +36,7 @@ class ThrottleTest {
               config.startup.showJavalinBanner = false;
               config.jetty.host = "127.0.0.1";
               config.jetty.port = 0;
-              Errors.register(config.routes, () -> false);
+              QueryErrors.register(config.routes, () -> false);
               routes.accept(config.routes);
             })
         .start();

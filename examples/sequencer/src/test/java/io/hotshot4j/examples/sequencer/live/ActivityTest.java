@@ -9,7 +9,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.examples.sequencer.SampleChain;
+import io.hotshot4j.query.SampleChain;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;

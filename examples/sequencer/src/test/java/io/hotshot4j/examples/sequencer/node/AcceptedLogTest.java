@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,11 +9,11 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.examples.sequencer.SampleChain;
-import io.hotshot4j.examples.sequencer.query.QueryDatabase;
-import io.hotshot4j.examples.sequencer.query.QueryException;
-import io.hotshot4j.examples.sequencer.query.Retention;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.hotshot4j.query.internal.db.Retention;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.GENESIS;
+import static io.hotshot4j.query.SampleChain.GENESIS;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;

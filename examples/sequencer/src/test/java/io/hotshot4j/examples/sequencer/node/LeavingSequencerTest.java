@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.GENESIS;
+import static io.hotshot4j.query.SampleChain.GENESIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,12 +12,12 @@ import io.hotshot4j.api.StartMode;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.sequencer.app.SequencerApplication;
-import io.hotshot4j.examples.sequencer.http.PageOrigins;
-import io.hotshot4j.examples.sequencer.http.TrustedProxies;
+import io.hotshot4j.examples.common.http.PageOrigins;
+import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.sequencer.process.Eventually;
-import io.hotshot4j.examples.sequencer.query.QueryDatabase;
-import io.hotshot4j.examples.sequencer.query.Retention;
+import io.hotshot4j.query.internal.app.SequencerApplication;
+import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.hotshot4j.query.internal.db.Retention;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.transport.cdn.CdnAddress;

@@ -8,8 +8,9 @@ import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.sequencer.SampleChain;
+import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.micrometer.HotShotMeters;
+import io.hotshot4j.query.SampleChain;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -24,6 +25,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dashboard and alerts ask for meters that there are. */
 class MonitoringTest {
+  private final SequencerGateway gateway =
+      new SequencerGateway(
+          new RunState("waiting", () -> 0),
+          PoolLimits.defaults(),
+          true,
+          EthereumKey.ofMember(Ed25519.insecureKeyPair(0)));
+
   private static final Pattern METER = Pattern.compile("\\b(?:hotshot|jvm|process)_[a-z_]+\\b");
 
   @TempDir private Path directory;
@@ -39,7 +47,6 @@ class MonitoringTest {
   }
 
   private String scrape() {
-    SequencerGateway gateway = new SequencerGateway(PoolLimits.defaults(), "waiting");
     gateway.registry().watchDisk(directory);
     // Those that exist once something has happened.
     HotShotMeters events = new HotShotMeters(Optional::empty);
@@ -62,14 +69,12 @@ class MonitoringTest {
 
   @Test
   void readinessIsAMeter() {
-    SequencerGateway gateway = new SequencerGateway(PoolLimits.defaults(), "waiting");
     assertTrue(gateway.meters().contains("\nhotshot_ready 0.0\n"), gateway::meters);
   }
 
   /** An observer in the place of a lost member must not hide that one is missing. */
   @Test
   void onlyMembersCountAsMembers() {
-    SequencerGateway gateway = new SequencerGateway(PoolLimits.defaults(), "waiting");
     Committee committee = SampleChain.GENESIS.committee();
     gateway.learned(SampleChain.GENESIS, committee.member(0).key());
     gateway.activity().onPeer(committee.member(1).key().toPeerId(), true);

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.GENESIS;
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.GENESIS;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -32,15 +32,14 @@ class SequencerGatewayTest {
 
   private SequencerGateway gateway(PoolLimits limits) {
     return new SequencerGateway(
+        new RunState("waiting for the CDN server", () -> TimeUnit.SECONDS.toNanos(seconds)),
         limits,
-        "waiting for the CDN server",
         true,
-        EthereumKey.ofMember(Ed25519.insecureKeyPair(0)),
-        () -> TimeUnit.SECONDS.toNanos(seconds));
+        EthereumKey.ofMember(Ed25519.insecureKeyPair(0)));
   }
 
   private void start() {
-    gateway.startedUnwatched(node, Timing.defaults());
+    gateway.started(node, Timing.defaults());
   }
 
   private static Transaction ofLength(int bytes) {
@@ -57,7 +56,7 @@ class SequencerGatewayTest {
     start();
     assertEquals(SubmitResult.ACCEPTED, submit(transaction(1, "c")));
     assertEquals(List.of(first, second, transaction(1, "c")), node.submitted);
-    assertEquals(0, gateway.earlyTransactions());
+    assertEquals(0, gateway.submissions().early());
   }
 
   @Test
@@ -79,12 +78,12 @@ class SequencerGatewayTest {
     assertEquals(SubmitResult.ACCEPTED, submit(transaction(1, "x".repeat(42))));
     assertEquals(SubmitResult.ACCEPTED, submit(transaction(2, "x".repeat(42))));
     assertEquals(SubmitResult.POOL_FULL, submit(transaction(3, "x")));
-    assertEquals(2, gateway.earlyTransactions());
+    assertEquals(2, gateway.submissions().early());
   }
 
   @Test
   void bytesAreBoundedToo() {
-    SequencerGateway byBytes = new SequencerGateway(new PoolLimits(100, 100, 60), "");
+    SequencerGateway byBytes = gateway(new PoolLimits(100, 100, 60));
     byBytes.submit(transaction(1, "x".repeat(52)));
     assertEquals(
         SubmitResult.POOL_FULL,
@@ -98,7 +97,7 @@ class SequencerGatewayTest {
   void saysWhatItWaitsFor() {
     assertFalse(gateway.readiness().ready());
     assertEquals("waiting for the CDN server", gateway.readiness().detail());
-    gateway.waitingFor("3/5 nodes connected");
+    gateway.state().waitingFor("3/5 nodes connected");
     assertEquals("3/5 nodes connected", gateway.readiness().detail());
   }
 
@@ -114,19 +113,19 @@ class SequencerGatewayTest {
   @Test
   void aRunningNodeIsNotReadyWhileTheCdnServerIsGone() {
     gateway.learned(GENESIS, GENESIS.committee().member(2).key());
-    gateway.connected("connected, waiting for the start");
+    gateway.state().connected("connected, waiting for the start");
     assertFalse(gateway.readiness().ready());
     start();
     seconds = 2;
     assertTrue(gateway.readiness().ready(), gateway.readiness().detail());
-    gateway.stillDisconnected("not true");
+    gateway.state().stillDisconnected("not true");
     assertTrue(gateway.readiness().ready());
-    gateway.disconnected("waiting for the CDN server");
+    gateway.state().disconnected("waiting for the CDN server");
     assertEquals("waiting for the CDN server", gateway.readiness().detail());
-    gateway.stillDisconnected("it is for 5 nodes");
+    gateway.state().stillDisconnected("it is for 5 nodes");
     assertFalse(gateway.readiness().ready());
     assertEquals("it is for 5 nodes", gateway.readiness().detail());
-    gateway.connected("");
+    gateway.state().connected("");
     assertTrue(gateway.readiness().ready());
   }
 
@@ -144,13 +143,13 @@ class SequencerGatewayTest {
     node.room = 2;
     assertEquals(SubmitResult.POOL_FULL, submit(transaction(2, "c")), "it came later");
     node.room = 1;
-    gateway.offerAgain();
+    gateway.submissions().offerAgain();
     assertEquals(List.of(first), node.submitted);
     node.room = 2;
-    gateway.offerAgain();
-    gateway.offerAgain();
+    gateway.submissions().offerAgain();
+    gateway.submissions().offerAgain();
     assertEquals(List.of(first, second), node.submitted);
-    assertEquals(0, gateway.earlyTransactions());
+    assertEquals(0, gateway.submissions().early());
   }
 
   @Test
@@ -175,9 +174,11 @@ class SequencerGatewayTest {
     logged.start();
     log.addAppender(logged);
     gateway.learned(GENESIS, GENESIS.committee().member(2).key());
-    gateway.connected("");
+    gateway.state().connected("");
     start();
-    try (Watch watch = new Watch(gateway, () -> TimeUnit.SECONDS.toNanos(seconds))) {
+    try (Watch watch =
+        new Watch(
+            gateway.state(), gateway.submissions(), () -> TimeUnit.SECONDS.toNanos(seconds))) {
       node.waiting = 1;
       for (seconds = 2; seconds < 62; seconds++) {
         watch.run();

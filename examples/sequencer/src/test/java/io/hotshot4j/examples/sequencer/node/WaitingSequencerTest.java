@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.GENESIS;
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.GENESIS;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,9 +11,9 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.examples.sequencer.http.PageOrigins;
-import io.hotshot4j.examples.sequencer.http.TrustedProxies;
-import io.hotshot4j.examples.sequencer.query.Retention;
+import io.hotshot4j.examples.common.http.PageOrigins;
+import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.query.internal.db.Retention;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -27,7 +27,7 @@ class ClassArchiveTest {
     assertTrue(
         output
             .lines()
-            .filter(line -> line.contains("io.hotshot4j.examples.sequencer.cli.Programs "))
+            .filter(line -> line.contains("io.hotshot4j.examples.common.cli.Programs "))
             .anyMatch(line -> line.contains("shared objects file")),
         output);
   }

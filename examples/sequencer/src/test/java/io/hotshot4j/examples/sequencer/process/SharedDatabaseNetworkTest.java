@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.examples.sequencer.PostgresServer;
-import io.hotshot4j.examples.sequencer.Relay;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.query.PostgresServer;
+import io.hotshot4j.query.Relay;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

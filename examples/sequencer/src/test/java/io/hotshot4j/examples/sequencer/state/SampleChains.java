@@ -2,7 +2,7 @@ package io.hotshot4j.examples.sequencer.state;
 
 import java.nio.file.Path;
 
-/** State directories with a chain of {@link io.hotshot4j.examples.sequencer.SampleChain}. */
+/** State directories with a chain of {@link io.hotshot4j.query.SampleChain}. */
 public final class SampleChains {
   private SampleChains() {}
 

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.verify;
 
-import static io.hotshot4j.examples.sequencer.SampleChain.transaction;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,8 +11,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.examples.sequencer.SampleChain;
 import io.hotshot4j.examples.sequencer.http.SampleAnswers;
+import io.hotshot4j.query.SampleChain;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -5,6 +5,8 @@ import static io.hotshot4j.fuzz.Laws.require;
 import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.Durations;
 import io.hotshot4j.fuzz.Laws;
 import io.hotshot4j.fuzz.Samples;
 import io.hotshot4j.transport.Topic;

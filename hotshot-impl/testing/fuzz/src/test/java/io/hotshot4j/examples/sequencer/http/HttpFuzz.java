@@ -11,6 +11,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.fuzz.Samples;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.javalin.http.Context;

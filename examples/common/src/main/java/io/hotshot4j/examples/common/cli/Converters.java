@@ -1,0 +1,255 @@
+package io.hotshot4j.examples.common.cli;
+
+import io.hotshot4j.api.Ratio;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.examples.common.http.PageOrigins;
+import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.examples.common.log.LogOutput;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Values of options; each failure says what is allowed. */
+public final class Converters {
+  private static final Duration LONGEST = Duration.ofHours(1);
+
+  private Converters() {}
+
+  /** A TCP port. */
+  public static final class Port implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String value) {
+      return (int) number(value, 1, 65_535);
+    }
+  }
+
+  /** An address of a machine, by number or name. */
+  public static final class Address implements ITypeConverter<InetAddress> {
+    @Override
+    public InetAddress convert(String value) {
+      try {
+        return InetAddress.getByName(value);
+      } catch (UnknownHostException e) {
+        throw new TypeConversionException(
+            "'" + value + "' is no address of a machine, such as 127.0.0.1");
+      }
+    }
+  }
+
+  /** A number of nodes. */
+  public static final class Nodes implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String value) {
+      return (int) number(value, 1, io.hotshot4j.api.types.Committee.MAX_MEMBERS);
+    }
+  }
+
+  /** A count of at least one. */
+  public static final class Count implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String value) {
+      return (int) number(value, 1, 1_000_000_000);
+    }
+  }
+
+  /** A chain id. */
+  public static final class ChainId implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String value) {
+      return number(value, 0, Long.MAX_VALUE);
+    }
+  }
+
+  /** A height of the chain. */
+  public static final class Height implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String value) {
+      return number(value, 0, View.MAX_VALUE);
+    }
+  }
+
+  /** A namespace, an unsigned 64-bit number. */
+  public static final class Namespace implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String value) {
+      try {
+        return Long.parseUnsignedLong(value.trim());
+      } catch (NumberFormatException e) {
+        throw new TypeConversionException(
+            "'" + value + "' is not a whole number from 0 to 18446744073709551615");
+      }
+    }
+  }
+
+  /** A hash. */
+  public static final class HashValue implements ITypeConverter<Hash> {
+    @Override
+    public Hash convert(String value) {
+      try {
+        return Hash.parse(value.trim());
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException("'" + value + "' is not a hash: 0x and 64 hex digits");
+      }
+    }
+  }
+
+  /** A duration from zero to an hour. */
+  public static final class Wait implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String value) {
+      return duration(value, Duration.ZERO, LONGEST);
+    }
+  }
+
+  /** A duration from a millisecond to an hour. */
+  public static final class Timeout implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String value) {
+      return duration(value, Duration.ofMillis(1), LONGEST);
+    }
+  }
+
+  /** A factor such as {@code 11:10}. */
+  public static final class Factor implements ITypeConverter<Ratio> {
+    @Override
+    public Ratio convert(String value) {
+      try {
+        return Ratio.parse(value);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(
+            "'" + value + "' is not a ratio such as 11:10, from 1:1 to 1000000:1");
+      }
+    }
+  }
+
+  /** Reverse proxies. */
+  public static final class Proxies implements ITypeConverter<TrustedProxies> {
+    @Override
+    public TrustedProxies convert(String value) {
+      try {
+        return TrustedProxies.parse(value);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(
+            e.getMessage() + ": addresses and ranges such as 127.0.0.1,10.0.0.0/8 are expected");
+      }
+    }
+  }
+
+  /** Origins of web pages. */
+  public static final class Origins implements ITypeConverter<PageOrigins> {
+    @Override
+    public PageOrigins convert(String value) {
+      try {
+        return PageOrigins.parse(value);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(
+            e.getMessage()
+                + ": scheme, host and port such as https://explorer.example are expected, or *");
+      }
+    }
+  }
+
+  /** True or false. */
+  public static final class YesNo implements ITypeConverter<Boolean> {
+    @Override
+    public Boolean convert(String value) {
+      String word = value.trim().toLowerCase(Locale.ROOT);
+      if (word.equals("true") || word.equals("false")) {
+        return word.equals("true");
+      }
+      throw new TypeConversionException("'" + value + "' is not true or false");
+    }
+  }
+
+  /** A level of logging. */
+  public static final class Level implements ITypeConverter<LogLevel> {
+    @Override
+    public LogLevel convert(String value) {
+      try {
+        return LogLevel.valueOf(value.toUpperCase(Locale.ROOT));
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(
+            "'" + value + "' is not a log level: error, warn, info, debug or trace");
+      }
+    }
+  }
+
+  /** What the lines of a log look like. */
+  public static final class LogFormat implements ITypeConverter<LogOutput.Format> {
+    @Override
+    public LogOutput.Format convert(String value) {
+      try {
+        return LogOutput.Format.valueOf(value.toUpperCase(Locale.ROOT));
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException("'" + value + "' is not a log format: text or json");
+      }
+    }
+  }
+
+  /** How many full log files may stay. */
+  public static final class LogFiles implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String value) {
+      return (int) number(value, 1, 20);
+    }
+  }
+
+  /** Bytes of a file. */
+  public static final class Size implements ITypeConverter<Long> {
+    private static final Pattern SIZE = Pattern.compile("([0-9]{1,9}) ?([KMG])I?B?");
+    private static final long LEAST = 10 << 10;
+    private static final long MOST = 100L << 30;
+
+    @Override
+    public Long convert(String value) {
+      Matcher size = SIZE.matcher(value.trim().toUpperCase(Locale.ROOT));
+      if (size.matches()) {
+        int shift = 10 * (1 + "KMG".indexOf(size.group(2)));
+        long bytes = Long.parseLong(size.group(1)) << shift;
+        if (bytes >= LEAST && bytes <= MOST) {
+          return bytes;
+        }
+      }
+      throw new TypeConversionException(
+          "'" + value + "' is not a size from 10K to 100G, such as 100M");
+    }
+  }
+
+  /** Parses a duration within a range. */
+  public static Duration duration(String value, Duration least, Duration most) {
+    try {
+      Duration duration = Durations.parse(value);
+      if (duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0) {
+        return duration;
+      }
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(e.getMessage());
+    }
+    throw new TypeConversionException(
+        "'"
+            + value
+            + "' is not between "
+            + Durations.format(least)
+            + " and "
+            + Durations.format(most));
+  }
+
+  private static long number(String value, long least, long most) {
+    try {
+      long number = Long.parseLong(value.trim());
+      if (number >= least && number <= most) {
+        return number;
+      }
+    } catch (NumberFormatException e) {
+      // Said below, with the range.
+    }
+    throw new TypeConversionException(
+        "'" + value + "' is not a whole number from " + least + " to " + most);
+  }
+}

@@ -1,0 +1,54 @@
+package io.hotshot4j.examples.common.cli;
+
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.text.UserText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Passwords and tokens: from the first line of a file, else from an environment variable. */
+public final class Passwords {
+  private static final long MAX_BYTES = 4096;
+
+  private Passwords() {}
+
+  /** The password that was said, if one was. */
+  public static Optional<char[]> find(
+      @Nullable Path file, String variable, Map<String, String> environment) {
+    return find("password", file, variable, environment);
+  }
+
+  /**
+   * What was said, if something was.
+   *
+   * @param what it is, for messages
+   * @throws ProgramException if the file cannot be used
+   */
+  public static Optional<char[]> find(
+      String what, @Nullable Path file, String variable, Map<String, String> environment) {
+    if (file != null) {
+      return Optional.of(read("the " + what + " file " + file, file));
+    }
+    String value = environment.get(variable);
+    return value == null || value.isEmpty() ? Optional.empty() : Optional.of(value.toCharArray());
+  }
+
+  /** The first line of a file. */
+  private static char[] read(String name, Path file) {
+    try {
+      if (Files.size(file) > MAX_BYTES) {
+        throw new ProgramException(name + " is longer than " + MAX_BYTES + " bytes");
+      }
+      String line = UserText.decode(Files.readAllBytes(file)).lines().findFirst().orElse("");
+      if (line.isEmpty()) {
+        throw new ProgramException(name + " has an empty first line");
+      }
+      return line.toCharArray();
+    } catch (IOException e) {
+      throw new ProgramException("cannot read " + name + ": " + e, e);
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package io.hotshot4j.examples.common.cli;
+
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.log.LogOutput;
+import io.hotshot4j.transport.TransportException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** What the programs have in common: environment variables, and errors of one line. */
+public final class Programs {
+  /** Set by the launchers. */
+  private static final String STATE_PROPERTY = "hotshot4j.state";
+
+  private final Sources sources;
+
+  private Programs(Sources sources) {
+    this.sources = sources;
+  }
+
+  /**
+   * The command line of a program.
+   *
+   * @param command an annotated object
+   * @param variables names of options and the environment variables that stand in for them
+   * @param environment the environment
+   */
+  public static CommandLine commandLine(
+      Object command, Map<String, String> variables, Map<String, String> environment) {
+    Sources sources = new Sources(variables, environment);
+    Programs programs = new Programs(sources);
+    CommandLine program = new CommandLine(command);
+    program.getCommandSpec().preprocessor(sources);
+    VariableNames.describe(program.getCommandSpec(), variables);
+    return program
+        .setDefaultValueProvider(sources)
+        .setParameterExceptionHandler((error, arguments) -> programs.explain(error, arguments))
+        .setExecutionExceptionHandler((failure, commandLine, parsed) -> fail(commandLine, failure));
+  }
+
+  /**
+   * Runs a step and turns failures that the user can fix into a {@link ProgramException}.
+   *
+   * @param expected such failures other than an illegal argument and a failure of the transport
+   */
+  public static <T> T expecting(Supplier<T> step, Class<?>... expected) {
+    try {
+      return step.get();
+    } catch (RuntimeException e) {
+      boolean isExpected =
+          e instanceof IllegalArgumentException
+              || e instanceof TransportException
+              || Stream.of(expected).anyMatch(type -> type.isInstance(e));
+      throw isExpected ? new ProgramException(message(e), e) : e;
+    }
+  }
+
+  /** What to tell of a failure. */
+  public static String message(Throwable failure) {
+    Throwable told =
+        failure instanceof CompletionException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    return String.valueOf(told.getMessage());
+  }
+
+  /** Where state directories are made unless told otherwise. */
+  public static Path stateRoot() {
+    return Path.of(System.getProperty(STATE_PROPERTY, ".state"));
+  }
+
+  /**
+   * Where a program keeps its state; absent if in memory.
+   *
+   * @param storage what {@code --storage} says
+   * @param name of the directory if it says nothing
+   */
+  public static Optional<Path> storageDirectory(@Nullable String storage, String name) {
+    if (storage == null) {
+      return Optional.of(stateRoot().resolve(name));
+    }
+    return storage.equals("memory") ? Optional.empty() : Optional.of(Path.of(storage));
+  }
+
+  /** Closes a part of the program in good order when the process is told to end. */
+  public static void closeAtExit(AutoCloseable part) {
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () -> {
+                  try {
+                    part.close();
+                  } catch (Exception e) {
+                    // The process ends in any case.
+                    LoggerFactory.getLogger(Programs.class).warn("closing failed", e);
+                  }
+                },
+                "shutdown"));
+  }
+
+  private int explain(ParameterException error, String[] arguments) {
+    String message = String.valueOf(error.getMessage());
+    if (error instanceof MissingParameterException missing) {
+      message = "missing " + missing.getMissing().stream().map(this::naming).collect(joined());
+    } else if (error.getArgSpec() instanceof OptionSpec option
+        && Stream.of(arguments).noneMatch(argument -> names(option, argument))) {
+      message += sources.place(option).map(place -> " (from " + place + ")").orElse("");
+    }
+    String first = message.lines().findFirst().orElse("");
+    if (Stream.of(arguments).anyMatch(argument -> argument.startsWith("@"))) {
+      first += " (options in a file: one a line, UTF-8 without a byte order mark)";
+    }
+    CommandLine commandLine = error.getCommandLine();
+    say(commandLine, first + "; see --help");
+    return commandLine.getCommandSpec().exitCodeOnInvalidInput();
+  }
+
+  private String naming(ArgSpec argument) {
+    String name =
+        argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
+    String variable = sources.variable(argument);
+    return variable.isEmpty() ? name : name + " (or " + variable + ")";
+  }
+
+  private static boolean names(OptionSpec option, String argument) {
+    return Stream.of(option.names())
+        .anyMatch(
+            name ->
+                name.startsWith("--")
+                    ? argument.equals(name) || argument.startsWith(name + "=")
+                    : argument.startsWith(name));
+  }
+
+  /** Expected failures are one line; anything else is a bug and shows where it happened. */
+  private static int fail(CommandLine commandLine, Exception failure) {
+    boolean isBug = !(failure instanceof ProgramException);
+    if (LogOutput.isFile() || LogOutput.isJsonOnStandardError()) {
+      // Who reads that log wants to know why it ends.
+      LoggerFactory.getLogger(Programs.class)
+          .error("the program ends: {}", failure.getMessage(), isBug ? failure : null);
+    }
+    if (!LogOutput.isJsonOnStandardError()) {
+      say(commandLine, String.valueOf(failure.getMessage()));
+      if (isBug) {
+        failure.printStackTrace(commandLine.getErr());
+      }
+    }
+    return commandLine.getCommandSpec().exitCodeOnExecutionException();
+  }
+
+  private static void say(CommandLine commandLine, String message) {
+    PrintWriter err = commandLine.getErr();
+    err.println(commandLine.getCommandName() + ": " + message);
+    err.flush();
+  }
+
+  private static java.util.stream.Collector<CharSequence, ?, String> joined() {
+    return Collectors.joining(", ");
+  }
+}

@@ -1,0 +1,173 @@
+package io.hotshot4j.examples.common.cli;
+
+import io.hotshot4j.examples.common.ProgramException;
+import java.lang.reflect.AnnotatedElement;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Stack;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Where options have their values from: the command line, else their environment variables, else
+ * the file that {@code --config} names, else their defaults.
+ */
+public final class Sources implements IDefaultValueProvider, IParameterPreprocessor {
+  private static final String COMMAND_LINE = "command line";
+  private static final String ENVIRONMENT = "environment";
+
+  private final Map<String, String> variables;
+  private final Map<String, String> environment;
+  private ConfigFile file = ConfigFile.NONE;
+
+  /**
+   * Those of a program.
+   *
+   * @param variables names of options and the environment variables that stand in for them
+   */
+  Sources(Map<String, String> variables, Map<String, String> environment) {
+    this.variables = variables;
+    this.environment = environment;
+  }
+
+  /** The variable that stands in for an option; empty if it has none. */
+  String variable(ArgSpec argument) {
+    return argument instanceof OptionSpec option
+        ? variables.getOrDefault(option.longestName(), "")
+        : "";
+  }
+
+  /** Reads the file before anybody asks for defaults. */
+  @Override
+  public boolean preprocess(
+      Stack<String> arguments,
+      CommandSpec program,
+      @Nullable ArgSpec argument,
+      Map<String, Object> info) {
+    file = ConfigFile.NONE;
+    OptionSpec config = program.findOption(ServiceArguments.CONFIG);
+    if (config != null && arguments.stream().noneMatch(word -> asksForHelp(program, word))) {
+      List<String> names =
+          program.options().stream()
+              .filter(option -> isSetting(option) && !option.equals(config))
+              .map(Sources::name)
+              .toList();
+      try {
+        given(arguments)
+            .or(() -> fromEnvironment(config))
+            .ifPresent(path -> file = ConfigFile.read(Path.of(path), names));
+      } catch (ProgramException e) {
+        throw new ParameterException(program.commandLine(), e.getMessage(), e);
+      }
+    }
+    return false;
+  }
+
+  private static boolean asksForHelp(CommandSpec program, String word) {
+    OptionSpec option = program.findOption(word);
+    return option != null && !isSetting(option);
+  }
+
+  private static boolean isSetting(OptionSpec option) {
+    return !option.usageHelp() && !option.versionHelp();
+  }
+
+  private static String name(OptionSpec option) {
+    return option.longestName().replaceFirst("^--", "");
+  }
+
+  /**
+   * The file that the command line names.
+   *
+   * @param arguments the last one first
+   */
+  private static Optional<String> given(List<String> arguments) {
+    for (int i = arguments.size() - 1; i >= 0; i--) {
+      String word = arguments.get(i);
+      if (word.startsWith(ServiceArguments.CONFIG + "=")) {
+        return Optional.of(word.substring(ServiceArguments.CONFIG.length() + 1));
+      }
+      if (word.equals(ServiceArguments.CONFIG) && i > 0) {
+        return Optional.of(arguments.get(i - 1));
+      }
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public @Nullable String defaultValue(ArgSpec argument) {
+    return fromEnvironment(argument)
+        .or(() -> fromFile(argument).map(ConfigFile.Setting::value))
+        .orElse(null);
+  }
+
+  /** Files of variables that Windows saved leave a carriage return at the end of each value. */
+  private Optional<String> fromEnvironment(ArgSpec argument) {
+    return Optional.of(environment.getOrDefault(variable(argument), "").strip())
+        .filter(value -> !value.isEmpty());
+  }
+
+  private Optional<ConfigFile.Setting> fromFile(ArgSpec argument) {
+    return argument instanceof OptionSpec option ? file.find(name(option)) : Optional.empty();
+  }
+
+  /** Where a value comes from that is not on the command line, for a message. */
+  Optional<String> place(ArgSpec argument) {
+    return fromEnvironment(argument)
+        .map(value -> "the environment variable " + variable(argument))
+        .or(() -> fromFile(argument).map(ConfigFile.Setting::place));
+  }
+
+  /** The settings of a program that are not its defaults, by where they come from. */
+  public static String inForce(CommandSpec program) {
+    return program.defaultValueProvider() instanceof Sources sources
+        ? sources.inForce(program.commandLine().getParseResult())
+        : "";
+  }
+
+  private String inForce(ParseResult parsed) {
+    Map<String, List<String>> said = new LinkedHashMap<>();
+    for (OptionSpec option : parsed.commandSpec().options()) {
+      @Nullable OptionSpec given = parsed.matchedOption(option.longestName());
+      @Nullable String value =
+          given == null ? defaultValue(option) : String.join(",", given.originalStringValues());
+      if (value != null && !value.equals(option.defaultValue())) {
+        String source =
+            given != null
+                ? COMMAND_LINE
+                : fromEnvironment(option).isPresent()
+                    ? ENVIRONMENT
+                    : fromFile(option).map(ConfigFile.Setting::file).map(Path::toString).orElse("");
+        said.computeIfAbsent(source, key -> new ArrayList<>())
+            .add(option.longestName() + " " + shown(option, value));
+      }
+    }
+    return said.entrySet().stream()
+        .map(source -> String.join(", ", source.getValue()) + " (" + source.getKey() + ")")
+        .collect(Collectors.joining("; "));
+  }
+
+  /** Without what is nobody's business: providers of L1 have keys in the paths of URLs, too. */
+  private static String shown(OptionSpec option, String value) {
+    boolean isSecret =
+        option.userObject() instanceof AnnotatedElement field
+            && field.isAnnotationPresent(Secret.class);
+    return isSecret
+        ? "(secret)"
+        : value
+            .replaceAll("\\p{Cntrl}", " ")
+            .replaceAll("://[^/?#\\s]*@", "://")
+            .replaceAll("(://[^/?#,\\s]+)[/?#][^,\\s]+", "$1/...");
+  }
+}

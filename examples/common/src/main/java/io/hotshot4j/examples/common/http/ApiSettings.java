@@ -1,0 +1,37 @@
+package io.hotshot4j.examples.common.http;
+
+import java.util.Optional;
+
+/**
+ * How a node serves its API.
+ *
+ * @param host what to bind; absent for all interfaces
+ * @param port 0 for any free one
+ * @param trustedProxies who is believed to say whose request it is
+ * @param pageOrigins whose web pages may read
+ * @param access who may submit, and whether over TLS
+ * @param version of the program
+ */
+public record ApiSettings(
+    Optional<String> host,
+    int port,
+    TrustedProxies trustedProxies,
+    PageOrigins pageOrigins,
+    Access access,
+    String version) {
+  /** Over plain HTTP and for everybody. */
+  public ApiSettings(
+      Optional<String> host,
+      int port,
+      TrustedProxies trustedProxies,
+      PageOrigins pageOrigins,
+      String version) {
+    this(host, port, trustedProxies, pageOrigins, Access.OPEN, version);
+  }
+
+  /** On loopback and a free port, as programs need it that talk to their own API. */
+  public static ApiSettings local(String version) {
+    return new ApiSettings(
+        Optional.of("127.0.0.1"), 0, TrustedProxies.NONE, PageOrigins.OWN, version);
+  }
+}

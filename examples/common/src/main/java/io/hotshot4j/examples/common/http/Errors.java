@@ -1,0 +1,110 @@
+package io.hotshot4j.examples.common.http;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpResponseException;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns every failure into {@code {status, code, message}}; causes stay in the log. */
+public final class Errors {
+  private static final Logger LOG = LoggerFactory.getLogger(Errors.class);
+
+  private Errors() {}
+
+  /** Handles the failures of all routes. */
+  public static void register(RoutesConfig routes) {
+    routes.exception(ApiError.class, (error, context) -> answer(context, error));
+    routes.exception(
+        HttpResponseException.class,
+        (e, c) -> {
+          if (e.getStatus() == 405) {
+            c.header("Allow", allowed(e));
+          }
+          answer(c, ofRouting(e, c));
+        });
+    routes.exception(EOFException.class, (e, c) -> answer(c, incomplete()));
+    routes.exception(
+        IOException.class,
+        (e, c) -> {
+          LOG.debug("connection lost while answering {}", c.path(), e);
+          answer(c, incomplete());
+        });
+    // A bug of ours must not take the server down, nor tell the client more than that.
+    routes.exception(
+        Exception.class,
+        (e, c) -> {
+          LOG.error("request {} {} failed", c.method(), ApiError.echo(c.path()), e);
+          answer(c, ApiError.of(500, "internal", "the request failed for a reason of the node's"));
+        });
+  }
+
+  private static ApiError ofRouting(HttpResponseException e, Context context) {
+    String request = context.method() + " " + ApiError.echo(context.path());
+    return switch (e.getStatus()) {
+      case 404 -> ApiError.notFound("unknown_route", "there is no route " + request);
+      case 405 ->
+          ApiError.of(
+              405,
+              "method_not_allowed",
+              request + " is not allowed on this route, it takes " + allowed(e));
+      case 413 -> ApiError.tooLarge("the body is too large");
+      default -> ApiError.of(e.getStatus(), "http_" + e.getStatus(), request + " was refused");
+    };
+  }
+
+  private static String allowed(HttpResponseException e) {
+    return e.getDetails().getOrDefault("availableMethods", "");
+  }
+
+  private static ApiError incomplete() {
+    return ApiError.badRequest("incomplete_body", "the body ended before it was complete");
+  }
+
+  /** Instead of what the handler may have written before it failed. */
+  public static void answer(Context context, ApiError error) {
+    HttpServletResponse response = context.res();
+    if (response.isCommitted()) {
+      cutOff(context);
+      return;
+    }
+    response.resetBuffer();
+    response.setHeader("Cache-Control", null);
+    ApiError.ErrorBody body = error.body();
+    context.status(body.status());
+    context.contentType("application/json");
+    if (body.status() == 408 || body.status() == 413 || body.status() == 415) {
+      // The rest of the body is not worth reading.
+      context.header("Connection", "close");
+    }
+    if (response.getHeader("Content-Encoding") == null) {
+      context.result(Json.bytes(body));
+    } else {
+      writePlain(response, Json.bytes(body));
+    }
+  }
+
+  /** Past the compression, which has begun with the answer that failed. */
+  private static void writePlain(HttpServletResponse response, byte[] body) {
+    response.setHeader("Content-Encoding", null);
+    try (OutputStream out = response.getOutputStream()) {
+      out.write(body);
+    } catch (IOException e) {
+      LOG.debug("connection lost while telling an error", e);
+    }
+  }
+
+  /** Half an answer is under way: who gets it must not take it for the whole. */
+  private static void cutOff(Context context) {
+    ServletContextRequest.getServletContextRequest(context.req())
+        .getConnectionMetaData()
+        .getConnection()
+        .getEndPoint()
+        .close();
+  }
+}

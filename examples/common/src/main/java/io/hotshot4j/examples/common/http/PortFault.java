@@ -1,0 +1,73 @@
+package io.hotshot4j.examples.common.http;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Says why a port cannot be listened on, as far as the machine tells who has it. */
+public final class PortFault {
+  /** Where Linux lists TCP sockets: number, own address and port in hex, the other's, state. */
+  private static final List<Path> SOCKETS =
+      List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
+
+  private static final Path OUTGOING = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
+  private static final String LISTENS = "0A";
+
+  private PortFault() {}
+
+  /**
+   * What is wrong, for the operator.
+   *
+   * @param failure why it could not be bound
+   */
+  public static String describe(int port, Throwable failure) {
+    Throwable first = failure;
+    while (first.getCause() != null) {
+      first = first.getCause();
+    }
+    String said = String.valueOf(first.getMessage());
+    if (said.contains("in use")) {
+      Stream<String> sockets = SOCKETS.stream().flatMap(PortFault::lines);
+      return "port " + port + " is in use by " + holder(sockets, port);
+    }
+    return "port "
+        + port
+        + " cannot be used: "
+        + said
+        + (said.contains("denied") ? ", as is usual below 1024 without a privilege" : "");
+  }
+
+  static String holder(Stream<String> sockets, int port) {
+    String end = String.format(":%04X", port);
+    List<String> states =
+        sockets
+            .map(line -> line.trim().split("\\s+"))
+            .filter(words -> words.length > 3 && words[1].endsWith(end))
+            .map(words -> words[3])
+            .toList();
+    if (states.contains(LISTENS)) {
+      return "another program that listens there";
+    }
+    return states.isEmpty()
+        ? "another program, or by an outgoing connection of this machine"
+        : "an outgoing connection of this machine, which get ports " + outgoing();
+  }
+
+  private static String outgoing() {
+    return lines(OUTGOING)
+        .findFirst()
+        .map(range -> range.trim().replaceAll("\\s+", " to "))
+        .orElse("like it");
+  }
+
+  /** None where there is no such file. */
+  private static Stream<String> lines(Path file) {
+    try {
+      return Files.readAllLines(file).stream();
+    } catch (IOException e) {
+      return Stream.empty();
+    }
+  }
+}

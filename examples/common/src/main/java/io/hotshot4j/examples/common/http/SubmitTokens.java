@@ -1,0 +1,122 @@
+package io.hotshot4j.examples.common.http;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who may submit: names and tokens in a file, one {@code name token} a line, which may change at
+ * any time. Of the tokens only hashes are kept, and nothing here says one.
+ *
+ * <p>Threads: any.
+ */
+public final class SubmitTokens implements AutoCloseable {
+  private static final Pattern LINE = Pattern.compile("(\\S{1,64})\\s+(\\S+)");
+
+  /** What a header can carry; shorter ones can be guessed. */
+  private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]{16,256}={0,2}");
+
+  private static final Pattern HEADER = Pattern.compile("(?i:bearer) +(\\S+) *");
+
+  private record Submitter(String name, byte[] hash) {}
+
+  private final WatchedFiles files;
+  private volatile List<Submitter> submitters = List.of();
+
+  /**
+   * Reads the file.
+   *
+   * @throws ApiServerException if it cannot be used
+   */
+  SubmitTokens(Path file) {
+    files = new WatchedFiles(List.of(file), contents -> take(file, contents.get(0)));
+  }
+
+  private void take(Path file, String text) {
+    List<Submitter> read = new ArrayList<>();
+    List<String> lines = text.lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i).replace('\u00a0', ' ').strip();
+      if (!line.isEmpty() && !line.startsWith("#")) {
+        add(read, line, file + " line " + (i + 1) + ": ");
+      }
+    }
+    if (read.isEmpty()) {
+      throw new IllegalArgumentException(
+          "--submit-tokens " + file + " names nobody: a line with a name and a token is expected");
+    }
+    submitters = List.copyOf(read);
+  }
+
+  private static void add(List<Submitter> known, String line, String place) {
+    Matcher said = LINE.matcher(line);
+    if (!said.matches()) {
+      throw new IllegalArgumentException(
+          place + "a name of up to 64 characters, a space and a token are expected");
+    }
+    String name = said.group(1);
+    if (!TOKEN.matcher(said.group(2)).matches()) {
+      throw new IllegalArgumentException(
+          place
+              + "the token of "
+              + name
+              + " is not 16 to 256 letters, digits or -._~+/ such as 'openssl rand -hex 32' makes");
+    }
+    Submitter next = new Submitter(name, hash(said.group(2)));
+    for (Submitter other : known) {
+      if (other.name().equals(name)) {
+        throw new IllegalArgumentException(place + name + " is there already");
+      }
+      if (MessageDigest.isEqual(other.hash(), next.hash())) {
+        throw new IllegalArgumentException(place + name + " has the token of " + other.name());
+      }
+    }
+    known.add(next);
+  }
+
+  /**
+   * The name that a request may submit under.
+   *
+   * @param authorization its header of that name
+   */
+  public Optional<String> submitter(@Nullable String authorization) {
+    Matcher said = HEADER.matcher(authorization == null ? "" : authorization);
+    if (!said.matches()) {
+      return Optional.empty();
+    }
+    byte[] hash = hash(said.group(1));
+    Optional<String> found = Optional.empty();
+    // All of them, so that the time does not tell how far one got.
+    for (Submitter submitter : submitters) {
+      if (MessageDigest.isEqual(submitter.hash(), hash)) {
+        found = Optional.of(submitter.name());
+      }
+    }
+    return found;
+  }
+
+  private static byte[] hash(String token) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JVM has SHA-256", e);
+    }
+  }
+
+  /** Looks for other tokens now. */
+  public void look() {
+    files.look();
+  }
+
+  @Override
+  public void close() {
+    files.close();
+  }
+}

@@ -1,0 +1,42 @@
+package io.hotshot4j.examples.common.http;
+
+import io.javalin.http.Handler;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Bounds how many answers with a whole payload are in memory at once; the rest waits its turn, and
+ * whoever reads slowly meanwhile is cut off.
+ */
+public final class Throttle {
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  private final Semaphore permits;
+  private final Duration patience;
+
+  public Throttle(int atOnce) {
+    this(atOnce, PATIENCE);
+  }
+
+  public Throttle(int atOnce, Duration patience) {
+    this.permits = new Semaphore(atOnce, true);
+    this.patience = patience;
+  }
+
+  public Handler around(Handler handler) {
+    return context -> {
+      if (!permits.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+        context.header("Retry-After", "1");
+        throw ApiError.unavailable("busy", "too many blocks are being read, try again later");
+      }
+      ReadingPace pace = ReadingPace.of(context, permits::hasQueuedThreads);
+      try {
+        handler.handle(context);
+      } finally {
+        pace.close();
+        permits.release();
+      }
+    };
+  }
+}

@@ -1,0 +1,113 @@
+package io.hotshot4j.examples.common.http;
+
+import io.hotshot4j.examples.common.text.UserText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Files that are used again when their content changes. What cannot be used then changes nothing
+ * but the log. Content is compared, not times: who renews certificates may replace links.
+ *
+ * <p>Threads: one of its own looks at them.
+ */
+final class WatchedFiles implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(WatchedFiles.class);
+  private static final int MAX_BYTES = 1 << 20;
+  private static final long SECONDS_BETWEEN_LOOKS = 5;
+
+  /** Makes something of what the files say. */
+  interface Use {
+    /**
+     * Takes it over, or nothing of it.
+     *
+     * @param contents of the files, in their order
+     * @throws IllegalArgumentException that says what is wrong with which file
+     */
+    void take(List<String> contents);
+  }
+
+  private final List<Path> files;
+  private final Use use;
+  private final ScheduledExecutorService clock =
+      Executors.newSingleThreadScheduledExecutor(
+          task -> {
+            Thread thread = new Thread(task, "watched-files");
+            thread.setDaemon(true);
+            return thread;
+          });
+
+  // Guarded by this: what was read last, good or bad, and what was last found wrong.
+  private List<String> last;
+  private String fault = "";
+
+  /**
+   * Uses them now, and whenever they change until it is closed.
+   *
+   * @throws ApiServerException if they cannot be used now
+   */
+  WatchedFiles(List<Path> files, Use use) {
+    this.files = List.copyOf(files);
+    this.use = use;
+    try {
+      last = read();
+      use.take(last);
+    } catch (IllegalArgumentException e) {
+      clock.shutdownNow();
+      throw new ApiServerException(String.valueOf(e.getMessage()), e);
+    }
+    clock.scheduleWithFixedDelay(
+        this::look, SECONDS_BETWEEN_LOOKS, SECONDS_BETWEEN_LOOKS, TimeUnit.SECONDS);
+  }
+
+  /** Looks whether they have changed. */
+  synchronized void look() {
+    try {
+      List<String> now = read();
+      if (!now.equals(last)) {
+        last = now;
+        use.take(now);
+        fault = "";
+        LOG.info("took over what has changed in {}", files);
+      }
+    } catch (IllegalArgumentException e) {
+      String found = String.valueOf(e.getMessage());
+      if (!found.equals(fault)) {
+        fault = found;
+        LOG.warn("{}; what was there before stays in use", found);
+      }
+    }
+  }
+
+  private List<String> read() {
+    List<String> contents = new ArrayList<>();
+    for (Path file : files) {
+      try (InputStream in = Files.newInputStream(file)) {
+        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+        if (bytes.length > MAX_BYTES) {
+          throw new IllegalArgumentException(file + " is longer than " + MAX_BYTES + " bytes");
+        }
+        contents.add(UserText.decode(bytes));
+      } catch (NoSuchFileException e) {
+        throw new IllegalArgumentException("there is no file " + file, e);
+      } catch (IOException e) {
+        throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
+      }
+    }
+    return contents;
+  }
+
+  @Override
+  public void close() {
+    clock.shutdownNow();
+  }
+}

@@ -1,0 +1,125 @@
+package io.hotshot4j.examples.common.log;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.joran.spi.ConsoleTarget;
+import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
+import ch.qos.logback.core.rolling.RollingFileAppender;
+import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
+import ch.qos.logback.core.util.Duration;
+import ch.qos.logback.core.util.FileSize;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Iterator;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** Where the log of this process goes: text on standard error, until something else is opened. */
+public final class LogOutput {
+  /** So that a full file is put aside at once, not a minute later. */
+  private static final Duration BETWEEN_LOOKS = Duration.buildByMilliseconds(0);
+
+  private LogOutput() {}
+
+  /** What lines look like. */
+  public enum Format {
+    /** For people. */
+    TEXT,
+    /** For machines: one object a line. */
+    JSON
+  }
+
+  /**
+   * Sends all that is logged from now on somewhere.
+   *
+   * @param file absent for standard error
+   * @throws IOException if the file cannot be written
+   */
+  public static void open(Format format, Optional<LogFile> file) throws IOException {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    OutputStreamAppender<ILoggingEvent> output =
+        file.isPresent() ? rolling(file.get(), context) : standardError();
+    Encoder<ILoggingEvent> lines =
+        switch (format) {
+          case TEXT -> new TextLines();
+          case JSON -> new JsonLines();
+        };
+    lines.setContext(context);
+    lines.start();
+    output.setContext(context);
+    output.setEncoder(lines);
+    output.start();
+    root(context).detachAndStopAllAppenders();
+    root(context).addAppender(output);
+  }
+
+  /** Names the node of this process, for lines in JSON. */
+  public static void setNode(String name) {
+    // A sequencer may run within a program that logs otherwise.
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+      context.putProperty(JsonLines.NODE, name);
+    }
+  }
+
+  /** Whether it is a file. */
+  public static boolean isFile() {
+    return current() instanceof RollingFileAppender;
+  }
+
+  /** Whether standard error is for machines now. */
+  public static boolean isJsonOnStandardError() {
+    return current() instanceof ConsoleAppender<ILoggingEvent> console
+        && console.getEncoder() instanceof JsonLines;
+  }
+
+  private static @Nullable Appender<ILoggingEvent> current() {
+    if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
+      return null;
+    }
+    Iterator<Appender<ILoggingEvent>> all = root(context).iteratorForAppenders();
+    return all.hasNext() ? all.next() : null;
+  }
+
+  private static OutputStreamAppender<ILoggingEvent> standardError() {
+    ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+    console.setTarget(ConsoleTarget.SystemErr.getName());
+    return console;
+  }
+
+  private static OutputStreamAppender<ILoggingEvent> rolling(LogFile file, LoggerContext context)
+      throws IOException {
+    Path path = file.path().toAbsolutePath();
+    Files.createDirectories(path.getParent());
+    // Logback itself would say nothing.
+    Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
+    RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
+    appender.setFile(path.toString());
+    FixedWindowRollingPolicy names = new FixedWindowRollingPolicy();
+    names.setContext(context);
+    names.setParent(appender);
+    names.setFileNamePattern(path + ".%i");
+    names.setMinIndex(1);
+    names.setMaxIndex(file.kept());
+    names.start();
+    SizeBasedTriggeringPolicy<ILoggingEvent> size = new SizeBasedTriggeringPolicy<>();
+    size.setContext(context);
+    size.setMaxFileSize(new FileSize(file.bytes()));
+    size.setCheckIncrement(BETWEEN_LOOKS);
+    size.start();
+    appender.setRollingPolicy(names);
+    appender.setTriggeringPolicy(size);
+    return appender;
+  }
+
+  private static Logger root(LoggerContext context) {
+    return context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+  }
+}

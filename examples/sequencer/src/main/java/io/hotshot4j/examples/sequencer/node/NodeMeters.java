@@ -1,0 +1,50 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.examples.sequencer.http.NodeGateway;
+import io.hotshot4j.examples.sequencer.live.MemberActivity;
+import io.hotshot4j.examples.sequencer.metrics.Meters;
+import io.hotshot4j.micrometer.HotShotMeters;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+
+/** The metrics of a sequencer: the engine's and its own. Thread-safe. */
+final class NodeMeters {
+  private final Meters meters = new Meters();
+  private final HotShotMeters engine;
+
+  /** Registers the metrics. They are read from the node at each scrape. */
+  NodeMeters(NodeGateway node) {
+    engine = new HotShotMeters(node::status);
+    engine.bindTo(meters.registry());
+    Gauge.builder("hotshot.ready", () -> node.readiness().ready() ? 1 : 0)
+        .description("1 if /readyz reports that the node is ready, otherwise 0.")
+        .register(meters.registry());
+    Gauge.builder("hotshot.members", () -> node.genesis().map(g -> g.committee().size()).orElse(0))
+        .description("Number of members in the network.")
+        .register(meters.registry());
+    Gauge.builder("hotshot.members.present", () -> membersPresent(node))
+        .description("Number of reachable members, including this node if it is a member.")
+        .register(meters.registry());
+  }
+
+  private static long membersPresent(NodeGateway node) {
+    return node.activity().members(node.member()).stream().filter(MemberActivity::present).count();
+  }
+
+  void follow(HotShotNode running) {
+    running.events().subscribe(engine);
+  }
+
+  void submittedBy(String name) {
+    Counter.builder("hotshot.submissions")
+        .description("Transactions accepted with a bearer token, by token name.")
+        .tag("submitter", name)
+        .register(meters.registry())
+        .increment();
+  }
+
+  Meters all() {
+    return meters;
+  }
+}

@@ -1,0 +1,125 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks whether the engine is running and ready, and if not, what it waits for. Thread-safe. */
+final class RunState {
+  private final LongSupplier nanoClock;
+  private volatile Supplier<Optional<String>> trouble = Optional::empty;
+  private @Nullable HotShotNode node;
+  private @Nullable Health health;
+  private String waitingFor;
+  private boolean connected;
+  private boolean suspended;
+  private boolean ended;
+
+  RunState(String waitingFor, LongSupplier nanoClock) {
+    this.waitingFor = waitingFor;
+    this.nanoClock = nanoClock;
+  }
+
+  /** Makes the node unready while the supplier gives a reason why queries fail. */
+  void needs(Supplier<Optional<String>> queries) {
+    trouble = queries;
+  }
+
+  synchronized void waitingFor(String what) {
+    if (!suspended) {
+      waitingFor = what;
+    }
+  }
+
+  /** Records that the CDN server has admitted this node. */
+  synchronized void connected(String what) {
+    connected = !suspended;
+    waitingFor(what);
+  }
+
+  synchronized void disconnected(String what) {
+    connected = false;
+    waitingFor(what);
+  }
+
+  /** Updates the reason why the CDN server is unreachable, if it still is. */
+  synchronized void stillDisconnected(String what) {
+    if (!connected && !ended) {
+      waitingFor(what);
+    }
+  }
+
+  /** Records the engine. Returns false if the node was suspended while the engine started. */
+  synchronized boolean start(HotShotNode running, Health judge) {
+    if (suspended) {
+      return false;
+    }
+    node = running;
+    health = judge;
+    judge.judge(running.status(), nanoClock.getAsLong());
+    return true;
+  }
+
+  /** Records that the node has left the network temporarily. */
+  synchronized void suspend(String why) {
+    suspended = true;
+    connected = false;
+    waitingFor = why;
+    node = null;
+    health = null;
+  }
+
+  synchronized void resume(String what) {
+    suspended = false;
+    waitingFor = what;
+  }
+
+  /** Records that the node has stopped for good. Returns false if it already had. */
+  synchronized boolean end(String why) {
+    boolean isFirst = !ended;
+    ended = true;
+    waitingFor = why;
+    return isFirst;
+  }
+
+  /** Returns why the node accepts no transactions; empty if it does. */
+  synchronized Optional<String> refusal() {
+    return ended || suspended ? Optional.of(waitingFor) : Optional.empty();
+  }
+
+  synchronized Optional<HotShotNode> running() {
+    return Optional.ofNullable(node);
+  }
+
+  Readiness readiness() {
+    Readiness engine = judged().orElseGet(this::unready);
+    return trouble
+        .get()
+        .filter(why -> engine.ready())
+        .map(why -> new Readiness(false, why + "; " + engine.detail() + " meanwhile"))
+        .orElse(engine);
+  }
+
+  private synchronized Readiness unready() {
+    return new Readiness(false, waitingFor);
+  }
+
+  /** Returns the engine's readiness; empty unless it runs and is connected to the CDN server. */
+  Optional<Readiness> judged() {
+    Optional<NodeStatus> status = running().map(HotShotNode::status);
+    synchronized (this) {
+      return ended || !connected || status.isEmpty() || health == null
+          ? Optional.empty()
+          : Optional.of(health.judge(status.get(), nanoClock.getAsLong()));
+    }
+  }
+
+  /** Returns a progress line if the engine is far behind and one is due. */
+  synchronized Optional<String> progress() {
+    return health == null ? Optional.empty() : health.progress();
+  }
+}

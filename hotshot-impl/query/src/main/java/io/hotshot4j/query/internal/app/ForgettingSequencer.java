@@ -1,0 +1,77 @@
+package io.hotshot4j.query.internal.app;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.light.BlockTree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The same application where nodes forget old blocks. Who comes later begins with a snapshot: the
+ * roots of the complete subtrees of the tree over all blocks below, a few hundred bytes.
+ */
+public final class ForgettingSequencer extends SequencerApplication implements SnapshotApplication {
+  private final BlockArchive archive;
+
+  /** With the archive that keeps decided blocks. */
+  public ForgettingSequencer(BlockArchive archive) {
+    super(archive);
+    this.archive = archive;
+  }
+
+  @Override
+  public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+    BlockTree tree = decided();
+    if (!tree.root().equals(at.block().header().stateCommitment())) {
+      // The engine's own empty block: the next one commits to the blocks again.
+      return CompletableFuture.failedStage(
+          new IllegalStateException("block " + at.height() + " has the state of the one below"));
+    }
+    CanonicalWriter writer = new CanonicalWriter(8 + Hash.LENGTH * tree.peaks().size());
+    writer.i64(tree.size());
+    tree.peaks().forEach(writer::hash);
+    return CompletableFuture.completedStage(writer.toBytes());
+  }
+
+  @Override
+  public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+    BlockTree tree;
+    try {
+      tree = read(snapshot);
+    } catch (DecodeException e) {
+      return CompletableFuture.failedStage(e);
+    }
+    boolean isTrue =
+        tree.size() == at.height().value() && tree.root().equals(at.header().stateCommitment());
+    return isTrue
+        ? archive.begin(at, tree).thenApply(begun -> rootAfter(tree))
+        : CompletableFuture.failedStage(
+            new IllegalArgumentException("it is not the tree over the blocks below its block"));
+  }
+
+  /** The engine also restores what has started already, and does not start it again. */
+  private Hash rootAfter(BlockTree restored) {
+    resumeFrom(restored);
+    return restored.root();
+  }
+
+  /** The tree that a snapshot holds. */
+  public static BlockTree read(Bytes snapshot) throws DecodeException {
+    CanonicalReader reader = new CanonicalReader(snapshot);
+    long size = reader.counter("the number of blocks below");
+    List<Hash> peaks = new ArrayList<>();
+    for (int i = Long.bitCount(size); i > 0; i--) {
+      peaks.add(reader.hash());
+    }
+    reader.end();
+    return BlockTree.ofPeaks(size, peaks);
+  }
+}

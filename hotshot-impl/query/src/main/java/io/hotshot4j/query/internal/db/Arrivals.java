@@ -1,0 +1,58 @@
+package io.hotshot4j.query.internal.db;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** Who waits for blocks that are still to come. Any thread. */
+final class Arrivals {
+  private final Set<Waiting> all = ConcurrentHashMap.newKeySet();
+
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+  private record Waiting(long height, CompletableFuture<Void> arrival) {}
+
+  /** Completes when there is a block at a height, or fails after a time. */
+  CompletableFuture<Void> await(long height, Duration most, LongSupplier latest) {
+    CompletableFuture<Void> arrival = new CompletableFuture<>();
+    Waiting waiting = new Waiting(height, arrival);
+    all.add(waiting);
+    // Looked at after it is known here, or a block could come between the two.
+    if (latest.getAsLong() >= height) {
+      arrival.complete(null);
+    }
+    return arrival
+        .orTimeout(most.toMillis(), TimeUnit.MILLISECONDS)
+        .whenComplete((done, failure) -> all.remove(waiting));
+  }
+
+  /** There is a block at a height now. */
+  void announce(long height) {
+    for (Waiting waiting : all) {
+      if (waiting.height() <= height) {
+        waiting.arrival().complete(null);
+      }
+    }
+    tellListeners();
+  }
+
+  /** Something came that was missing, though no higher block. */
+  void tellListeners() {
+    listeners.forEach(Runnable::run);
+  }
+
+  /** Has one told of everything that comes from now on. */
+  void listen(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  /** How many wait. */
+  int size() {
+    return all.size();
+  }
+}

@@ -1,0 +1,290 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.light.BlockProof;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.NamespaceTable;
+import io.hotshot4j.query.ArchivedBlock;
+import io.hotshot4j.query.BlockReader;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.TransactionPlace;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads of the chain, by any thread. What was never decided is absent; a {@link QueryException}
+ * means that the database itself failed.
+ */
+public final class ChainReader implements BlockReader {
+  private static final String HEIGHT_BY_PAYLOAD =
+      "SELECT MIN(height) FROM blocks WHERE payload_commitment = ? AND payload_state = ?";
+
+  private final DataSource database;
+  private final Dialect dialect;
+  private final LongSupplier oldest;
+  private final Arrivals arrivals;
+  private final NamespaceReader namespaces;
+  private final LatestReader latest;
+
+  ChainReader(
+      DataSource database,
+      Dialect dialect,
+      LongSupplier oldest,
+      Arrivals arrivals,
+      Consumer<Map<Long, NamespaceTable>> completion,
+      BooleanSupplier isIndexed) {
+    this.database = database;
+    this.dialect = dialect;
+    this.oldest = oldest;
+    this.arrivals = arrivals;
+    this.namespaces = new NamespaceReader(this, completion);
+    this.latest = new LatestReader(this, isIndexed);
+  }
+
+  /**
+   * Completes when there is a block at a height, on the thread that writes; fails with a {@link
+   * java.util.concurrent.TimeoutException} if there is none in time.
+   */
+  public CompletableFuture<Void> arrival(long height, Duration most) {
+    return arrivals.await(height, most, this::height);
+  }
+
+  /**
+   * Tells of every block and every payload that comes from now on.
+   *
+   * @param listener runs on the thread that writes, and must be quick
+   */
+  public void onChange(Runnable listener) {
+    arrivals.listen(listener);
+  }
+
+  /** Reads of what blocks have of a namespace. */
+  public NamespaceReader namespaces() {
+    return namespaces;
+  }
+
+  /** Reads from the end of the chain. */
+  public LatestReader latest() {
+    return latest;
+  }
+
+  @Override
+  public long oldest() {
+    return oldest.getAsLong();
+  }
+
+  @Override
+  public long height() {
+    return number("SELECT MAX(height) FROM blocks", statement -> {}).orElse(0L);
+  }
+
+  /** Leaf and header at a height. */
+  public Optional<Block> headerAt(long height) {
+    return first(
+        "SELECT header FROM blocks WHERE height = ?",
+        statement -> statement.setLong(1, height),
+        row -> decode(row.getBytes(1)));
+  }
+
+  @Override
+  public Optional<ArchivedBlock> blockAt(long height) {
+    return first(
+        "SELECT header, proof FROM blocks WHERE height = ?",
+        statement -> statement.setLong(1, height),
+        row -> new ArchivedBlock(decode(row.getBytes(1)), () -> payloadAt(height), bytes(row, 2)));
+  }
+
+  Optional<Bytes> payloadAt(long height) {
+    return first(
+        "SELECT content FROM payloads WHERE height = ?",
+        statement -> statement.setLong(1, height),
+        row -> Bytes.wrap(row.getBytes(1)));
+  }
+
+  /** When a block was proposed; 0 if it is forgotten, which others may have done just now. */
+  long timestampMillis(long height) {
+    return number(
+            "SELECT timestamp_millis FROM blocks WHERE height = ?",
+            statement -> statement.setLong(1, height))
+        .orElse(0L);
+  }
+
+  @Override
+  public Optional<Long> heightOfBlock(Hash leaf) {
+    return number(
+        "SELECT height FROM blocks WHERE leaf = ?",
+        statement -> statement.setBytes(1, leaf.toByteArray()));
+  }
+
+  /** Height of the first block with a payload commitment, of those whose payload is held if any. */
+  public Optional<Long> heightOfPayload(Hash commitment) {
+    return Stream.of(PayloadState.HELD, PayloadState.MISSING, PayloadState.VOID)
+        .flatMap(state -> heightOfPayload(commitment, state).stream())
+        .findFirst();
+  }
+
+  private Optional<Long> heightOfPayload(Hash commitment, PayloadState state) {
+    return number(
+        HEIGHT_BY_PAYLOAD,
+        statement -> {
+          statement.setBytes(1, commitment.toByteArray());
+          statement.setInt(2, state.ordinal());
+        });
+  }
+
+  /** The lowest height from one up to another, exclusive, whose payload is missing. */
+  public Optional<Long> firstMissing(long from, long until) {
+    return number(
+        "SELECT MIN(height) FROM missing_payloads WHERE height >= ? AND height < ?",
+        statement -> {
+          statement.setLong(1, from);
+          statement.setLong(2, until);
+        });
+  }
+
+  /** Which payloads are missing. */
+  public SyncState syncState() {
+    long missing = number("SELECT COUNT(*) FROM missing_payloads", statement -> {}).orElse(0L);
+    return new SyncState(missing, missingPayloads(SyncState.NAMED));
+  }
+
+  /** The lowest heights whose payload is missing, at most so many. */
+  List<Long> missingPayloads(int most) {
+    return all(
+        "SELECT height FROM missing_payloads ORDER BY height LIMIT ?",
+        statement -> statement.setInt(1, most),
+        row -> row.getLong(1));
+  }
+
+  @Override
+  public Optional<TransactionPlace> transaction(Hash hash) {
+    return first(
+        "SELECT height, position FROM transactions WHERE hash = ?",
+        statement -> statement.setBytes(1, hash.toByteArray()),
+        row -> new TransactionPlace(row.getLong(1), row.getInt(2)));
+  }
+
+  /** The tree over the blocks below a height; there is a block at that height. */
+  public BlockTree treeBelow(long height) {
+    return BlockTree.of(height, this::node);
+  }
+
+  /** That a block lies below a higher one; there are blocks at both heights. */
+  public BlockProof proofOf(long height, long below) {
+    return new BlockProof(BlockTree.path(height, below, this::node));
+  }
+
+  /** Blocks are in the tree from the moment they have a child, which names them. */
+  private Hash node(int level, long index) {
+    return (level == 0
+            ? headerAt(index + 1).map(child -> BlockTree.leafHash(child.leaf().parent()))
+            : first(
+                "SELECT hash FROM tree_nodes WHERE level = ? AND position = ?",
+                statement -> {
+                  statement.setInt(1, level);
+                  statement.setLong(2, index);
+                },
+                row -> Hash.of(row.getBytes(1))))
+        .orElseThrow(
+            () ->
+                new QueryException(
+                    "node " + level + "/" + index + " of the tree over blocks is missing"));
+  }
+
+  /** Sums over the chain up to and including a height; none below genesis. */
+  public Totals totals(long height) {
+    try (Connection connection = database.getConnection()) {
+      return RunningTotals.upTo(connection, height);
+    } catch (SQLException e) {
+      throw failed(e);
+    }
+  }
+
+  private QueryException failed(SQLException e) {
+    return dialect.failure("cannot read the query database", e);
+  }
+
+  private Optional<Long> number(String sql, Parameters parameters) {
+    return first(sql, parameters, ChainReader::number).flatMap(value -> value);
+  }
+
+  private <T> Optional<T> first(String sql, Parameters parameters, Row<T> mapping) {
+    return all(sql, parameters, mapping).stream().findFirst();
+  }
+
+  /** All rows, which are few. */
+  <T> List<T> all(String sql, Parameters parameters, Row<T> mapping) {
+    return read(sql, parameters, select -> {}, mapping, each -> true);
+  }
+
+  /** Stops reading after the first row that wants no more; rows behind it take no memory. */
+  <T> List<T> some(String sql, Parameters parameters, Row<T> mapping, Predicate<T> more) {
+    return read(sql, parameters, dialect::stream, mapping, more);
+  }
+
+  private <T> List<T> read(
+      String sql, Parameters parameters, Parameters way, Row<T> mapping, Predicate<T> more) {
+    try (Connection connection = database.getConnection();
+        PreparedStatement select = connection.prepareStatement(sql)) {
+      way.set(select);
+      parameters.set(select);
+      try (ResultSet rows = select.executeQuery()) {
+        List<T> found = new ArrayList<>();
+        boolean goesOn = true;
+        while (goesOn && rows.next()) {
+          T each = mapping.read(rows);
+          found.add(each);
+          goesOn = more.test(each);
+        }
+        return found;
+      }
+    } catch (SQLException e) {
+      throw failed(e);
+    }
+  }
+
+  private static Optional<Long> number(ResultSet row) throws SQLException {
+    long value = row.getLong(1);
+    return row.wasNull() ? Optional.empty() : Optional.of(value);
+  }
+
+  static Optional<Bytes> bytes(ResultSet row, int column) throws SQLException {
+    byte @Nullable [] value = row.getBytes(column);
+    return value == null ? Optional.empty() : Optional.of(Bytes.wrap(value));
+  }
+
+  static Block decode(byte[] encoded) {
+    try {
+      return Block.read(new CanonicalReader(Bytes.wrap(encoded)));
+    } catch (DecodeException e) {
+      throw new QueryException("a block in the query database is damaged", e);
+    }
+  }
+
+  interface Parameters {
+    void set(PreparedStatement statement) throws SQLException;
+  }
+
+  interface Row<T> {
+    T read(ResultSet row) throws SQLException;
+  }
+}

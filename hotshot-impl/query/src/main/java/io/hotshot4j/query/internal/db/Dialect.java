@@ -1,0 +1,27 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.query.QueryException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+
+/** Where the databases differ; all other statements are the same for both. */
+interface Dialect {
+  /** A definition of {@link Schema}, which is in SQLite's words, in those of this database. */
+  String definition(String sql);
+
+  /** To be called first in a transaction: until it ends nobody else writes. */
+  void lock(Connection connection) throws SQLException;
+
+  /**
+   * Has the rows of a query come as they are read, and not all at once into memory. Before it is
+   * executed; its connection goes back to the pool afterwards.
+   */
+  void stream(PreparedStatement select) throws SQLException;
+
+  /** What a failure means for who wanted something of the database. */
+  QueryException failure(String what, SQLException cause);
+
+  /** What to name so that another database is used. */
+  String elsewhere();
+}

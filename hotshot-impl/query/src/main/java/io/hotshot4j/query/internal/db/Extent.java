@@ -1,0 +1,34 @@
+package io.hotshot4j.query.internal.db;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which blocks a database has. Several sequencers may write to it, so each looks before it writes.
+ *
+ * @param oldest the lowest height above genesis that is kept, or will be
+ * @param height of the highest block; 0 if there is only genesis or nothing at all
+ */
+record Extent(long oldest, long height) {
+  private static final String SELECT =
+      "SELECT COALESCE(MAX(height), 0),"
+          + " (SELECT content FROM settings WHERE name = 'oldest') FROM blocks";
+
+  /** As a transaction sees it. */
+  static Extent read(Connection connection) throws SQLException {
+    try (PreparedStatement select = connection.prepareStatement(SELECT);
+        ResultSet rows = select.executeQuery()) {
+      rows.next();
+      @Nullable String oldest = rows.getString(2);
+      return new Extent(oldest == null ? 1 : Long.parseLong(oldest), rows.getLong(1));
+    }
+  }
+
+  /** Whether a block is there. */
+  boolean contains(long at) {
+    return oldest <= at && at <= height;
+  }
+}

@@ -1,0 +1,183 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.light.NamespaceTable;
+import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.query.TransactionPlace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Reads the chain from its end, as people look at it. What that costs depends on how much is asked
+ * for, not on how long the chain is.
+ *
+ * <p>Threads: any.
+ */
+public final class LatestReader {
+  /** A page of transactions ends when so much was read for it. */
+  private static final int ENOUGH_READ = 32 << 20;
+
+  private static final String BLOCKS =
+      "SELECT header, payload_state FROM blocks WHERE height <= ? ORDER BY height DESC LIMIT ?";
+  private static final String WITH_TRANSACTIONS =
+      "SELECT position FROM totals WHERE level = 0 AND position <= ? AND position >= ?"
+          + " AND payload_bytes > 0 ORDER BY position DESC LIMIT ?";
+  private static final String WITH_NAMESPACE =
+      "SELECT height FROM namespace_blocks WHERE namespace = ? AND height <= ?"
+          + " ORDER BY height DESC LIMIT ?";
+
+  /** Goes from one to the next, so that it does not count their blocks. */
+  private static final String COUNT_NAMESPACES =
+      "WITH RECURSIVE each (number, namespace) AS ("
+          + "SELECT 1, MIN(namespace) FROM namespace_blocks UNION ALL"
+          + " SELECT number + 1, (SELECT MIN(namespace) FROM namespace_blocks"
+          + " WHERE namespace > each.namespace)"
+          + " FROM each WHERE each.namespace IS NOT NULL AND number < ?)"
+          + " SELECT COUNT(namespace) FROM each";
+
+  private final ChainReader chain;
+  private final BooleanSupplier isIndexed;
+
+  LatestReader(ChainReader chain, BooleanSupplier isIndexed) {
+    this.chain = chain;
+    this.isIndexed = isIndexed;
+  }
+
+  /**
+   * What a list says of a block.
+   *
+   * @param block leaf and header
+   * @param isVoid whether what its leader committed to is no payload, so that it has none
+   */
+  public record Line(Block block, boolean isVoid) {}
+
+  /** The block at a height and those below it, at most so many. */
+  public List<Line> blocks(long from, int most) {
+    return chain.all(
+        BLOCKS,
+        statement -> {
+          statement.setLong(1, from);
+          statement.setInt(2, most);
+        },
+        row ->
+            new Line(
+                ChainReader.decode(row.getBytes(1)), row.getInt(2) == PayloadState.VOID.ordinal()));
+  }
+
+  /**
+   * A transaction without what it says.
+   *
+   * @param hash of it
+   * @param namespace it belongs to
+   * @param bytes of its payload
+   * @param index in its block
+   * @param block leaf and header
+   */
+  public record Listed(Hash hash, long namespace, int bytes, int index, Block block) {}
+
+  /**
+   * Some transactions, the latest first.
+   *
+   * @param transactions of the page
+   * @param next where the next page begins; absent behind the last one
+   */
+  public record Page(List<Listed> transactions, Optional<TransactionPlace> next) {}
+
+  /** Which transactions are asked for. */
+  public sealed interface Which {}
+
+  /** All of them. */
+  public record All() implements Which {}
+
+  /** Those of a block. */
+  public record OfBlock(long height) implements Which {}
+
+  /** Those of a namespace. */
+  public record OfNamespace(long namespace) implements Which {}
+
+  /** Whether blocks of an earlier version can be found by namespace yet. */
+  public boolean isIndexed() {
+    return isIndexed.getAsBoolean();
+  }
+
+  /** How many namespaces have transactions, as far as a limit. */
+  public long namespaces(int limit) {
+    return chain
+        .all(COUNT_NAMESPACES, statement -> statement.setInt(1, limit), row -> row.getLong(1))
+        .get(0);
+  }
+
+  /** The height of the latest block that has transactions of a namespace. */
+  public Optional<Long> latestOf(long namespace) {
+    return heights(new OfNamespace(namespace), Long.MAX_VALUE, 1).stream().findFirst();
+  }
+
+  /** The transaction at a place and those before it, at most so many. */
+  public Page transactions(TransactionPlace from, int most, Which which) {
+    List<Listed> found = new ArrayList<>();
+    long read = 0;
+    // A block may have nothing up to the place where this begins.
+    for (long height : heights(which, from.height(), most + 2)) {
+      int start = height == from.height() ? from.index() : Integer.MAX_VALUE;
+      if (found.size() == most || read >= ENOUGH_READ) {
+        return new Page(found, Optional.of(new TransactionPlace(height, start)));
+      }
+      NamespaceReader.Indexed block = chain.namespaces().read(height, height + 1).get(0);
+      read += block.block().header().payloadLength();
+      int next = add(found, block, start, most, which);
+      if (next >= 0) {
+        return new Page(found, Optional.of(new TransactionPlace(height, next)));
+      }
+    }
+    return new Page(found, Optional.empty());
+  }
+
+  /** Gives the index at which to go on in this block; negative if it has no more. */
+  private int add(
+      List<Listed> found, NamespaceReader.Indexed block, int start, int most, Which which) {
+    List<Transaction> all = chain.namespaces().payload(block.height()).transactions();
+    NamespaceTable.Run run =
+        which instanceof OfNamespace one
+            ? block.table().flatMap(table -> table.run(one.namespace())).orElseThrow()
+            : new NamespaceTable.Run(0, all.size());
+    int index = Math.min(start, run.first() + run.count() - 1);
+    for (; index >= run.first() && found.size() < most; index--) {
+      Transaction transaction = all.get(index);
+      found.add(
+          new Listed(
+              transaction.hash(),
+              NamespacedTransaction.namespaceOf(transaction),
+              transaction.bytes().length() - Long.BYTES,
+              index,
+              block.block()));
+    }
+    return index >= run.first() ? index : -1;
+  }
+
+  /** Heights of blocks with such transactions, the latest first. */
+  private List<Long> heights(Which which, long from, int most) {
+    if (which instanceof OfNamespace one) {
+      return chain.all(
+          WITH_NAMESPACE,
+          statement -> {
+            statement.setLong(1, one.namespace());
+            statement.setLong(2, from);
+            statement.setInt(3, most);
+          },
+          row -> row.getLong(1));
+    }
+    long only = which instanceof OfBlock one ? one.height() : -1;
+    return chain.all(
+        WITH_TRANSACTIONS,
+        statement -> {
+          statement.setLong(1, only < 0 ? from : Math.min(only, from));
+          statement.setLong(2, Math.max(only, chain.oldest()));
+          statement.setInt(3, most);
+        },
+        row -> row.getLong(1));
+  }
+}

@@ -1,0 +1,73 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.light.NamespaceEntry;
+import io.hotshot4j.light.NamespaceTable;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** In which blocks a namespace has transactions; the caller commits. */
+final class NamespaceIndex {
+  private static final String INSERT =
+      "INSERT INTO namespace_blocks (namespace, height)"
+          + " SELECT ?, height FROM blocks WHERE height = ? ON CONFLICT DO NOTHING";
+  private static final String DELETE =
+      "DELETE FROM namespace_blocks WHERE namespace = ? AND height = ?";
+  private static final String FROM = "namespaces_from";
+
+  private NamespaceIndex() {}
+
+  /** Adds a block, unless it is not kept any more. */
+  static void insert(Connection connection, long height, NamespaceTable table) throws SQLException {
+    execute(connection, INSERT, height, table);
+  }
+
+  /** Takes out the blocks from a height up to another, exclusive, which are still there. */
+  static void forget(Connection connection, long from, long until) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            "SELECT height, entries FROM namespaces WHERE height >= ? AND height < ?")) {
+      select.setLong(1, from);
+      select.setLong(2, until);
+      try (ResultSet rows = select.executeQuery()) {
+        while (rows.next()) {
+          NamespaceTable table = NamespaceReader.decode(Bytes.wrap(rows.getBytes(2)));
+          execute(connection, DELETE, rows.getLong(1), table);
+        }
+      }
+    }
+  }
+
+  private static void execute(Connection connection, String sql, long height, NamespaceTable table)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (NamespaceEntry entry : table.entries()) {
+        statement.setLong(1, entry.namespace());
+        statement.setLong(2, height);
+        statement.addBatch();
+      }
+      statement.executeBatch();
+    }
+  }
+
+  /**
+   * The height from which on all blocks are in the index. An earlier version had none: what it
+   * wrote lies below.
+   *
+   * @param height of the latest block
+   */
+  static long begin(Connection connection, long height) throws SQLException {
+    Optional<String> from = Schema.setting(connection, FROM);
+    if (from.isEmpty()) {
+      keepFrom(connection, height + 1);
+    }
+    return from.map(Long::parseLong).orElse(height + 1);
+  }
+
+  static void keepFrom(Connection connection, long from) throws SQLException {
+    Schema.putSetting(connection, FROM, Long.toString(from));
+  }
+}

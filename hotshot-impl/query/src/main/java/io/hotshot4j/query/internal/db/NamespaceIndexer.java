@@ -1,0 +1,102 @@
+package io.hotshot4j.query.internal.db;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Puts the blocks that an earlier version wrote into the index of namespaces, the latest first,
+ * while the node does its work. Ends by itself, and goes on at the next start if it was not done.
+ */
+final class NamespaceIndexer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(NamespaceIndexer.class);
+  private static final int AT_ONCE = 64;
+
+  /** It works a fifth of the time. */
+  private static final int PAUSE_FACTOR = 4;
+
+  private static final long LEAST_PAUSE = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private final NamespaceReader reader;
+  private final LongSupplier oldest;
+  private final Writer writer;
+  private final CountDownLatch closing = new CountDownLatch(1);
+
+  private volatile long from;
+
+  /** Puts blocks into the index and returns when they are there. */
+  interface Writer {
+    /**
+     * Writes.
+     *
+     * @param from the height from which on all blocks are in the index then
+     */
+    void write(List<NamespaceReader.Indexed> blocks, long from);
+  }
+
+  /**
+   * With what there is to do.
+   *
+   * @param from all blocks from there on are in the index
+   */
+  NamespaceIndexer(NamespaceReader reader, LongSupplier oldest, long from, Writer writer) {
+    this.reader = reader;
+    this.oldest = oldest;
+    this.from = from;
+    this.writer = writer;
+  }
+
+  /** On a thread of its own, if there is anything to do. */
+  void start() {
+    if (!isDone()) {
+      Thread thread = new Thread(this::run, "query-indexer");
+      thread.setDaemon(true);
+      thread.start();
+    }
+  }
+
+  boolean isDone() {
+    return from <= oldest.getAsLong();
+  }
+
+  private void run() {
+    try {
+      long pause = 0;
+      while (!isDone() && !closing.await(pause, TimeUnit.NANOSECONDS)) {
+        long begin = System.nanoTime();
+        step();
+        pause = Math.max(LEAST_PAUSE, PAUSE_FACTOR * (System.nanoTime() - begin));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      if (closing.getCount() > 0) {
+        LOG.warn("old blocks are not found by namespace before the next start: {}", e.toString());
+      }
+    }
+  }
+
+  private void step() {
+    long until = from;
+    long first = Math.max(oldest.getAsLong(), until - AT_ONCE);
+    List<NamespaceReader.Indexed> blocks = new ArrayList<>();
+    for (long next = first; next < until; next = first + blocks.size()) {
+      List<NamespaceReader.Indexed> part = reader.read(next, until);
+      if (part.isEmpty()) {
+        return; // They are being forgotten.
+      }
+      blocks.addAll(part);
+    }
+    writer.write(blocks, first);
+    from = first;
+  }
+
+  @Override
+  public void close() {
+    closing.countDown();
+  }
+}

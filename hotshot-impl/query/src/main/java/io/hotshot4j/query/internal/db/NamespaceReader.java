@@ -1,0 +1,162 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.light.NamespaceTable;
+import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.query.QueryException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Reads which namespaces blocks have, without their payloads. Where an earlier version wrote a
+ * block this is made of the payload, once.
+ *
+ * <p>Threads: any.
+ */
+public final class NamespaceReader {
+  /** Blocks are read in parts that take about as much memory. */
+  private static final int PART_BYTES = 4 << 20;
+
+  private static final String SELECT =
+      "SELECT blocks.header, blocks.payload_state, namespaces.entries FROM blocks"
+          + " LEFT JOIN namespaces ON namespaces.height = blocks.height"
+          + " WHERE blocks.height >= ? AND blocks.height < ? ORDER BY blocks.height";
+
+  private final ChainReader chain;
+  private final Consumer<Map<Long, NamespaceTable>> completion;
+
+  /**
+   * With where to read.
+   *
+   * @param completion keeps what was missing
+   */
+  NamespaceReader(ChainReader chain, Consumer<Map<Long, NamespaceTable>> completion) {
+    this.chain = chain;
+    this.completion = completion;
+  }
+
+  /**
+   * A block and its namespaces.
+   *
+   * @param block leaf and header
+   * @param table its namespaces; absent if its payload is missing, or if there is none
+   * @param bytesRead what was read to find them
+   */
+  public record Indexed(Block block, Optional<NamespaceTable> table, int bytesRead) {
+    /** Its height. */
+    public long height() {
+      return block.height().value();
+    }
+  }
+
+  private record Row(Block block, PayloadState state, Optional<Bytes> entries) {
+    static Row read(ResultSet row) throws SQLException {
+      return new Row(
+          ChainReader.decode(row.getBytes(1)),
+          PayloadState.values()[row.getInt(2)],
+          ChainReader.bytes(row, 3));
+    }
+
+    boolean isIncomplete() {
+      return state == PayloadState.HELD && entries.isEmpty();
+    }
+
+    int bytes() {
+      return isIncomplete()
+          ? block.header().payloadLength() + 512
+          : entries.map(Bytes::length).orElse(0) + block.header().application().length() + 512;
+    }
+  }
+
+  /**
+   * The blocks from a height on, as many as fit into some memory, but at least one if it is there.
+   *
+   * @param until the height behind the last one
+   */
+  public List<Indexed> read(long from, long until) {
+    int[] bytes = {0};
+    List<Row> rows =
+        chain.some(
+            SELECT,
+            statement -> {
+              statement.setLong(1, from);
+              statement.setLong(2, until);
+            },
+            Row::read,
+            row -> (bytes[0] += row.bytes()) < PART_BYTES);
+    Map<Long, NamespaceTable> made = new LinkedHashMap<>();
+    List<Indexed> blocks = new ArrayList<>();
+    for (Row row : rows) {
+      long height = row.block().height().value();
+      if (row.isIncomplete()) {
+        made.put(height, NamespaceTree.of(payload(height)).table());
+      }
+      blocks.add(
+          new Indexed(
+              row.block(),
+              row.state() == PayloadState.HELD
+                  ? Optional.of(
+                      row.entries().map(NamespaceReader::decode).orElseGet(() -> made.get(height)))
+                  : Optional.empty(),
+              row.bytes()));
+    }
+    if (!made.isEmpty()) {
+      completion.accept(made);
+    }
+    return blocks;
+  }
+
+  /** The transactions of a namespace that a block has; its payload is read if there are some. */
+  public List<Transaction> transactions(Indexed block, long namespace) {
+    return block
+        .table()
+        .flatMap(table -> table.run(namespace))
+        .map(
+            run ->
+                payload(block.height())
+                    .transactions()
+                    .subList(run.first(), run.first() + run.count())
+                    .stream()
+                    .map(NamespaceReader::detached)
+                    .toList())
+        .orElse(List.of());
+  }
+
+  /** Without the payload it was read with, which may be far longer. */
+  private static Transaction detached(Transaction transaction) {
+    return transaction.detached();
+  }
+
+  /** The payload of a block that is there. */
+  Payload payload(long height) {
+    Bytes encoded =
+        chain
+            .payloadAt(height)
+            .orElseThrow(
+                () -> new QueryException("the payload of block " + height + " is missing"));
+    try {
+      return Payload.decode(encoded, Integer.MAX_VALUE);
+    } catch (DecodeException e) {
+      throw new QueryException("the payload of block " + height + " is damaged", e);
+    }
+  }
+
+  static NamespaceTable decode(Bytes entries) {
+    try {
+      return NamespaceTable.read(new CanonicalReader(entries));
+    } catch (DecodeException e) {
+      throw new QueryException("the namespaces of a block in the query database are damaged", e);
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.query.QueryException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Forgets old blocks, or all before a later beginning; the caller commits. What the proofs and sums
+ * of the blocks that stay are made of stays, too.
+ */
+final class Pruning {
+  /** Tables with a height of their own for each row. */
+  private static final List<String> BY_HEIGHT =
+      List.of("payloads", "namespaces", "missing_payloads", "blocks");
+
+  private static final int TREE_LEVELS = 62;
+  private static final String OLDEST = "oldest";
+
+  private Pruning() {}
+
+  /** Forgets the blocks from the oldest one that is kept up to another, exclusive. */
+  static long forget(Connection connection, long oldest, long until) throws SQLException {
+    forgetTransactions(connection, oldest, until);
+    NamespaceIndex.forget(connection, oldest, until);
+    for (String table : BY_HEIGHT) {
+      execute(
+          connection, "DELETE FROM " + table + " WHERE height >= ? AND height < ?", oldest, until);
+    }
+    // A subtree is needed as long as one beside it has a block that is kept.
+    for (int level = 1; level <= TREE_LEVELS && until >> level > 0; level++) {
+      execute(
+          connection,
+          "DELETE FROM tree_nodes WHERE level = ? AND position < ?",
+          level,
+          until >> (level + 1) << 1);
+    }
+    RunningTotals.forget(connection, until);
+    keepOldest(connection, until);
+    return until;
+  }
+
+  private static void forgetTransactions(Connection connection, long from, long until)
+      throws SQLException {
+    try (PreparedStatement select =
+            connection.prepareStatement(
+                "SELECT height, content FROM payloads WHERE height >= ? AND height < ?");
+        PreparedStatement delete =
+            connection.prepareStatement("DELETE FROM transactions WHERE hash = ? AND height = ?")) {
+      select.setLong(1, from);
+      select.setLong(2, until);
+      // Each may have some MiB.
+      select.setFetchSize(1);
+      try (ResultSet rows = select.executeQuery()) {
+        while (rows.next()) {
+          for (Transaction transaction : payload(rows).transactions()) {
+            delete.setBytes(1, transaction.hash().toByteArray());
+            delete.setLong(2, rows.getLong(1));
+            delete.addBatch();
+          }
+          delete.executeBatch();
+        }
+      }
+    }
+  }
+
+  private static Payload payload(ResultSet row) throws SQLException {
+    try {
+      return Payload.decode(Bytes.wrap(row.getBytes(2)), Integer.MAX_VALUE);
+    } catch (DecodeException e) {
+      throw new QueryException("the payload of block " + row.getLong(1) + " is damaged", e);
+    }
+  }
+
+  /**
+   * Begins anew with a block whose payload and proof are not there, so the next one is the oldest
+   * that is kept.
+   */
+  static void begin(Connection connection, Block at, BlockTree below) throws SQLException {
+    for (String table : BY_HEIGHT) {
+      execute(connection, "DELETE FROM " + table + " WHERE height > ?", 0);
+    }
+    for (String table : List.of("transactions", "tree_nodes", "totals", "namespace_blocks")) {
+      execute(connection, "DELETE FROM " + table);
+    }
+    long height = at.height().value();
+    ChainWriter.insert(connection, at, Optional.empty());
+    execute(connection, "DELETE FROM missing_payloads WHERE height = ?", height);
+    insertPeaks(connection, below);
+    keepOldest(connection, height + 1);
+  }
+
+  /** Those of level 0 are in the headers. */
+  private static void insertPeaks(Connection connection, BlockTree tree) throws SQLException {
+    long done = 0;
+    for (Hash peak : tree.peaks()) {
+      int level = Long.SIZE - 1 - Long.numberOfLeadingZeros(tree.size() - done);
+      if (level > 0) {
+        ChainWriter.insertNode(connection, level, done >> level, peak);
+      }
+      done += 1L << level;
+    }
+  }
+
+  private static void keepOldest(Connection connection, long oldest) throws SQLException {
+    Schema.putSetting(connection, OLDEST, Long.toString(oldest));
+  }
+
+  private static void execute(Connection connection, String sql, long... parameters)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (int i = 0; i < parameters.length; i++) {
+        statement.setLong(i + 1, parameters[i]);
+      }
+      statement.executeUpdate();
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package io.hotshot4j.query.internal.db;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tables of the query database, in SQLite's words. Totals are kept as {@link RunningTotals}, so
+ * that a count over a range is a few look-ups.
+ */
+final class Schema {
+  private static final String SETTINGS =
+      "CREATE TABLE IF NOT EXISTS settings (name TEXT PRIMARY KEY, content TEXT NOT NULL)";
+
+  private static final List<String> TABLES =
+      List.of(
+          "CREATE TABLE IF NOT EXISTS blocks ("
+              + "height INTEGER PRIMARY KEY,"
+              + " leaf BLOB NOT NULL UNIQUE,"
+              + " payload_commitment BLOB NOT NULL,"
+              + " payload_state INTEGER NOT NULL,"
+              + " view_number INTEGER NOT NULL,"
+              + " timestamp_millis INTEGER NOT NULL,"
+              + " header BLOB NOT NULL,"
+              + " proof BLOB)",
+          "CREATE INDEX IF NOT EXISTS blocks_by_payload"
+              + " ON blocks (payload_commitment, payload_state, height)",
+          // Beside the blocks, so that a payload that comes later moves nothing.
+          "CREATE TABLE IF NOT EXISTS payloads (height INTEGER PRIMARY KEY, content BLOB NOT NULL)",
+          // Beside them too, so that what a payload lacks is proven without reading it. A block
+          // that an
+          // earlier version wrote has none until it is asked for.
+          "CREATE TABLE IF NOT EXISTS namespaces (height INTEGER PRIMARY KEY, entries BLOB NOT NULL)",
+          "CREATE TABLE IF NOT EXISTS namespace_blocks ("
+              + "namespace INTEGER NOT NULL,"
+              + " height INTEGER NOT NULL,"
+              + " PRIMARY KEY (namespace, height)) WITHOUT ROWID",
+          "CREATE TABLE IF NOT EXISTS missing_payloads (height INTEGER PRIMARY KEY)",
+          "CREATE TABLE IF NOT EXISTS totals ("
+              + "level INTEGER NOT NULL,"
+              + " position INTEGER NOT NULL,"
+              + " transactions INTEGER NOT NULL,"
+              + " payload_bytes INTEGER NOT NULL,"
+              + " PRIMARY KEY (level, position)) WITHOUT ROWID",
+          "CREATE TABLE IF NOT EXISTS transactions ("
+              + "hash BLOB PRIMARY KEY,"
+              + " height INTEGER NOT NULL,"
+              + " position INTEGER NOT NULL) WITHOUT ROWID",
+          // Roots of the complete subtrees of the tree over blocks; level 0 is in blocks.leaf.
+          "CREATE TABLE IF NOT EXISTS tree_nodes ("
+              + "level INTEGER NOT NULL,"
+              + " position INTEGER NOT NULL,"
+              + " hash BLOB NOT NULL,"
+              + " PRIMARY KEY (level, position)) WITHOUT ROWID");
+
+  /**
+   * What leads from one version to the next.
+   *
+   * @param version of the tables when its statements are done
+   * @param statements which change nothing when they are done again
+   */
+  record Step(int version, List<String> statements) {}
+
+  /** Ascending. A new one goes to the end; those that were released stay as they are. */
+  private static final List<Step> STEPS = List.of(new Step(4, TABLES));
+
+  static final String VERSION = "" + STEPS.get(STEPS.size() - 1).version();
+
+  private Schema() {}
+
+  /**
+   * Makes what is missing; returns the version, which is another one if a later version of this
+   * program made the tables, or one from which no step leads here.
+   */
+  static String create(Connection connection, Dialect dialect) throws SQLException {
+    return create(connection, dialect, STEPS);
+  }
+
+  static String create(Connection connection, Dialect dialect, List<Step> steps)
+      throws SQLException {
+    execute(connection, dialect.definition(SETTINGS));
+    int first = steps.get(0).version();
+    int last = steps.get(steps.size() - 1).version();
+    int found = setting(connection, "schema").map(Integer::parseInt).orElse(first);
+    if (found < first || found > last) {
+      return Integer.toString(found);
+    }
+    for (Step step : steps) {
+      if (step.version() >= found) {
+        for (String sql : step.statements()) {
+          execute(connection, dialect.definition(sql));
+        }
+      }
+    }
+    putSetting(connection, "schema", Integer.toString(last));
+    return Integer.toString(last);
+  }
+
+  private static void execute(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  static Optional<String> setting(Connection connection, String name) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement("SELECT content FROM settings WHERE name = ?")) {
+      select.setString(1, name);
+      try (ResultSet rows = select.executeQuery()) {
+        return rows.next() ? Optional.of(rows.getString(1)) : Optional.empty();
+      }
+    }
+  }
+
+  static void putSetting(Connection connection, String name, String content) throws SQLException {
+    try (PreparedStatement insert =
+        connection.prepareStatement(
+            "INSERT INTO settings (name, content) VALUES (?, ?)"
+                + " ON CONFLICT (name) DO UPDATE SET content = excluded.content")) {
+      insert.setString(1, name);
+      insert.setString(2, content);
+      insert.executeUpdate();
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.query.QueryException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** SQLite, of which one process has the files for itself. */
+final class SqliteDialect implements Dialect {
+  private final Optional<Path> directory;
+
+  /** With the directory of the files; absent in memory. */
+  SqliteDialect(Optional<Path> directory) {
+    this.directory = directory;
+  }
+
+  @Override
+  public String definition(String sql) {
+    return sql;
+  }
+
+  /** Transactions begin with the lock, see {@link DatabaseFile}. */
+  @Override
+  public void lock(Connection connection) {}
+
+  /** Rows always come so. */
+  @Override
+  public void stream(PreparedStatement select) {}
+
+  @Override
+  public QueryException failure(String what, SQLException cause) {
+    directory.ifPresent(files -> DatabaseFile.noteDamage(files, cause));
+    return new QueryException(what, cause);
+  }
+
+  @Override
+  public String elsewhere() {
+    return "another --storage directory";
+  }
+}

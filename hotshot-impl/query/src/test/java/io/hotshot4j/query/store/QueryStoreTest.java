@@ -1,0 +1,50 @@
+package io.hotshot4j.query.store;
+
+import static io.hotshot4j.query.SampleChain.GENESIS;
+import static io.hotshot4j.query.SampleChain.transaction;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.query.BlockReader;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.query.TransactionPlace;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class QueryStoreTest {
+  @TempDir private Path directory;
+
+  @Test
+  void readsWhatTheApplicationStoredAfterARestart() {
+    Transaction second = transaction(2, "b");
+    DecidedBlock block = new SampleChain().next(transaction(1, "a"), second);
+    try (QueryStore store = QueryStore.open(directory, GENESIS)) {
+      store.application().onStart(new BlockHeight(0));
+      store.application().onDecide(block).toCompletableFuture().join();
+    }
+    try (QueryStore store = QueryStore.open(directory, GENESIS)) {
+      BlockReader reader = store.reader();
+      assertEquals(new BlockHeight(1), store.application().onStart(new BlockHeight(1)));
+      assertEquals(1, reader.height());
+      assertEquals(Optional.of(new TransactionPlace(1, 1)), reader.transaction(second.hash()));
+      assertEquals(Optional.of(1L), reader.heightOfBlock(block.block().commitment()));
+      assertEquals(Optional.of(block.payload()), reader.blockAt(1).orElseThrow().payload());
+      assertEquals(Optional.empty(), reader.blockAt(2));
+    }
+  }
+
+  @Test
+  void rejectsTheDatabaseOfAnotherNetwork() {
+    QueryStore.open(directory, GENESIS).close();
+    QueryException failure =
+        assertThrows(QueryException.class, () -> QueryStore.open(directory, SampleChain.DISPERSED));
+    assertTrue(failure.toString().contains("another network"), failure::toString);
+  }
+}
