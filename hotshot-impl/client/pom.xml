@@ -24,7 +24,6 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-crypto</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>

@@ -3,6 +3,7 @@ module io.hotshot4j.client {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.light;
   requires transitive java.net.http;
+  requires io.hotshot4j.crypto;
 
   exports io.hotshot4j.client;
 }

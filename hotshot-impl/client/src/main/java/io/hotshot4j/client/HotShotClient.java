@@ -1,5 +1,6 @@
 package io.hotshot4j.client;
 
+import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
@@ -8,6 +9,7 @@ import io.hotshot4j.light.NamespacedTransaction;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +64,7 @@ public final class HotShotClient implements AutoCloseable {
   }
 
   static HotShotClient of(Genesis genesis, List<URI> nodes, Pace pace) {
-    Network network = new Network(genesis);
+    Network network = new Network(genesis, Network.defaultScheme());
     return new HotShotClient(
         network, checked(nodes), new Connections(), pace, new ListenerLog(), Optional.empty());
   }
@@ -77,7 +79,7 @@ public final class HotShotClient implements AutoCloseable {
     List<URI> uris = checked(nodes);
     Connections connections = new Connections();
     try {
-      Network network = new Network(fetch(genesis, uris, connections));
+      Network network = new Network(fetch(genesis, uris, connections), Network.defaultScheme());
       return new HotShotClient(
           network, uris, connections, Pace.DEFAULT, new ListenerLog(), Optional.empty());
     } catch (RuntimeException e) {
@@ -140,6 +142,15 @@ public final class HotShotClient implements AutoCloseable {
       throw new IllegalArgumentException("a token is printable ASCII without spaces");
     }
     return new HotShotClient(network, uris, connections, pace, listener, Optional.of(token));
+  }
+
+  /**
+   * Returns a copy that verifies certificates with this scheme, which must be the network's. The
+   * default is {@code Ed25519.quorumScheme()}. Closing either client closes both.
+   */
+  public HotShotClient withQuorumScheme(QuorumScheme scheme) {
+    Network other = new Network(genesis(), Objects.requireNonNull(scheme));
+    return new HotShotClient(other, uris, connections, pace, listener, token);
   }
 
   /** What the network is. */

@@ -1,23 +1,21 @@
 package io.hotshot4j.client;
 
+import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.light.RangeProof;
 import java.util.Optional;
 
-/** What is known of a network without any node: its genesis, and by that what is true. */
+/** A trusted genesis and the signature scheme, which together verify what nodes return. */
 final class Network {
   private final Genesis genesis;
   private final FinalityVerifier finality;
 
-  /**
-   * With a genesis that is believed.
-   *
-   * @throws IllegalArgumentException if only a committee keeps the payloads
-   */
-  Network(Genesis genesis) {
+  /** Throws an {@link IllegalArgumentException} if the network disperses its payloads. */
+  Network(Genesis genesis, QuorumScheme quorums) {
     if (genesis.availability().isDispersed()) {
       throw new IllegalArgumentException(
           "the network with genesis "
@@ -27,7 +25,11 @@ final class Network {
               + ": what a namespace holds can be proven only where every member keeps them");
     }
     this.genesis = genesis;
-    this.finality = new FinalityVerifier(genesis, MemberKeys.certificatesOf(genesis.committee()));
+    this.finality = new FinalityVerifier(genesis, quorums);
+  }
+
+  static QuorumScheme defaultScheme() {
+    return Ed25519.quorumScheme();
   }
 
   Genesis genesis() {

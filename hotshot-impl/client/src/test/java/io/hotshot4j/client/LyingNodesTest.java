@@ -4,6 +4,8 @@ import static io.hotshot4j.client.TestChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.crypto.QuorumScheme;
+import io.hotshot4j.api.crypto.SignatureList;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.RangeProof;
@@ -171,6 +173,19 @@ class LyingNodesTest {
               truth.blocks(), truth.above(), Optional.of(chain.proof(last, 1, 2)));
         };
     requireFoundOut("no quorum of the network has decided block 9");
+  }
+
+  @Test
+  void theConfiguredSchemeVerifiesCertificates() throws Exception {
+    QuorumScheme rejectsAll = new SignatureList(64, (key, message, signature) -> false);
+    try (HotShotClient client = client(pace(20_000, 20_000));
+        NamespaceStream stream = client.withQuorumScheme(rejectsAll).stream(MINE, 1)) {
+      while (!told.contains("all: 1")) {
+        assertEquals(Optional.empty(), stream.next(Duration.ofMillis(10)));
+      }
+      assertTrue(told.get(1).matches("good: .*no quorum .* block 9"), told::toString);
+      requireTruth(client, 1); // The original client still has the default scheme.
+    }
   }
 
   @Test

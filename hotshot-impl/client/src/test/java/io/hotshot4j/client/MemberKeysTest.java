@@ -14,17 +14,18 @@ import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.crypto.Ed25519;
 import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The JDK's certificates are those of {@code hotshot-crypto}: also for the odd keys and signatures
- * on which libraries differ, which only who holds a key can make.
+ * The client's default scheme accepts exactly what {@code doc/spec/ed25519.md} allows, including
+ * for the keys and signatures on which libraries differ. Each case is verified by a new scheme and
+ * by one that has seen the key often enough to use its precomputed table.
  */
 class MemberKeysTest {
   private static final BigInteger SECRET = new BigInteger("987654321987654321");
@@ -32,8 +33,18 @@ class MemberKeysTest {
       Statement.vote(new SigningDomain(1, 7, Hash.ZERO), Epoch.FIRST, new View(3), Hash.ZERO);
   private static final CurvePoint EIGHT = orderEight();
 
+  private final QuorumScheme warm = Network.defaultScheme();
   private int valid;
   private int invalid;
+
+  @BeforeEach
+  void warmUp() {
+    Bytes key = encoded(CurvePoint.BASE.times(SECRET));
+    for (int i = 1; i <= 20; i++) {
+      BigInteger nonce = BigInteger.valueOf(i);
+      assertTrue(isProven(warm, key, signature(key, nonce, encoded(CurvePoint.BASE.times(nonce)))));
+    }
+  }
 
   /** What is left of a point when its part of prime order is taken away. */
   private static CurvePoint orderEight() {
@@ -81,21 +92,24 @@ class MemberKeysTest {
     return writer.toBytes();
   }
 
-  private void requireSameAnswer(Bytes key, Bytes signature) {
+  private static boolean isProven(QuorumScheme scheme, Bytes key, Bytes signature) {
     Committee committee = Committee.ofEqualStake(List.of(new PublicKey(key)));
-    SignerSet signer = SignerSet.of(0);
-    boolean expected = Ed25519.quorumScheme().isProven(committee, VOTE, signer, signature);
-    QuorumScheme ours = MemberKeys.certificatesOf(committee);
-    assertEquals(
-        expected,
-        ours.isProven(committee, VOTE, signer, signature),
-        () -> "key " + key.toHex() + ", signature " + signature.toHex());
+    return scheme.isProven(committee, VOTE, SignerSet.of(0), signature);
+  }
+
+  private void require(boolean expected, Bytes key, Bytes signature) {
+    for (QuorumScheme scheme : List.of(Network.defaultScheme(), warm)) {
+      assertEquals(
+          expected,
+          isProven(scheme, key, signature),
+          () -> "key " + key.toHex() + ", signature " + signature.toHex());
+    }
     valid += expected ? 1 : 0;
     invalid += expected ? 0 : 1;
   }
 
   @Test
-  void oddKeysAndSignaturesAreJudgedAsByTheOracle() {
+  void oddKeysAndSignaturesAreJudgedAsSpecified() {
     CurvePoint member = CurvePoint.BASE.times(SECRET);
     List<CurvePoint> torsions = new ArrayList<>(List.of(CurvePoint.IDENTITY));
     for (int i = 1; i < 8; i++) {
@@ -106,10 +120,10 @@ class MemberKeysTest {
         BigInteger number = BigInteger.valueOf(nonce);
         Bytes plain = encoded(CurvePoint.BASE.times(number));
         Bytes odd = encoded(CurvePoint.BASE.times(number).plus(torsion));
-        requireSameAnswer(encoded(member), signature(encoded(member), number, odd));
+        require(true, encoded(member), signature(encoded(member), number, odd));
         Bytes mixed = encoded(member.plus(torsion));
-        requireSameAnswer(mixed, signature(mixed, number, plain));
-        requireSameAnswer(encoded(torsion), signature(encoded(torsion), number, plain));
+        require(torsion.isIdentity(), mixed, signature(mixed, number, plain));
+        require(false, encoded(torsion), signature(encoded(torsion), number, plain));
       }
     }
     assertEquals(16 + 2, valid, "with any torsion in the signature, with none in the key");
@@ -122,18 +136,18 @@ class MemberKeysTest {
     BigInteger nonce = BigInteger.valueOf(12345);
     Bytes commitment = encoded(CurvePoint.BASE.times(nonce));
     Bytes signature = signature(key, nonce, commitment);
-    requireSameAnswer(key, signature);
+    require(true, key, signature);
     assertEquals(1, valid);
     BigInteger scalar = CurvePoint.littleEndian(signature.slice(32, 32));
-    requireSameAnswer(key, join(commitment, encoded(scalar.add(CurvePoint.ORDER))));
+    require(false, key, join(commitment, encoded(scalar.add(CurvePoint.ORDER))));
     Bytes one = encoded(CurvePoint.FIELD.add(BigInteger.ONE));
     Bytes negativeZero = encoded(BigInteger.ONE.setBit(255));
     for (Bytes odd : List.of(one, negativeZero)) {
-      requireSameAnswer(key, signature(key, BigInteger.ZERO, odd));
-      requireSameAnswer(odd, signature(odd, nonce, commitment));
+      require(false, key, signature(key, BigInteger.ZERO, odd));
+      require(false, odd, signature(odd, nonce, commitment));
     }
-    requireSameAnswer(key, signature.slice(0, 63));
-    requireSameAnswer(key, join(signature, Bytes.wrap(new byte[1])));
+    require(false, key, signature.slice(0, 63));
+    require(false, key, join(signature, Bytes.wrap(new byte[1])));
     assertEquals(1, valid);
   }
 
@@ -145,7 +159,7 @@ class MemberKeysTest {
     for (int bit = 0; bit < 512; bit += 7) {
       byte[] flipped = signature.toByteArray();
       flipped[bit / 8] ^= (byte) (1 << bit % 8);
-      requireSameAnswer(key, Bytes.wrap(flipped));
+      require(false, key, Bytes.wrap(flipped));
     }
     assertTrue(valid == 0 && invalid > 70);
   }

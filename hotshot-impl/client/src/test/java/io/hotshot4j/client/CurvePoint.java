@@ -6,8 +6,7 @@ import java.util.Optional;
 
 /**
  * A point of edwards25519 in the extended coordinates of RFC 8032, section 5.1.4. In plain
- * arithmetic, which takes milliseconds: for what happens once for each key, and for signatures that
- * the JDK refuses.
+ * arithmetic, which lets tests craft keys and signatures that no signer would produce.
  */
 record CurvePoint(BigInteger x, BigInteger y, BigInteger z, BigInteger t) {
   /** Bytes of an encoded point, and of a scalar. */
@@ -102,17 +101,8 @@ record CurvePoint(BigInteger x, BigInteger y, BigInteger z, BigInteger t) {
     return result;
   }
 
-  CurvePoint negated() {
-    return new CurvePoint(FIELD.subtract(x), y, z, FIELD.subtract(t));
-  }
-
   boolean isIdentity() {
     return x.mod(FIELD).signum() == 0 && y.subtract(z).mod(FIELD).signum() == 0;
-  }
-
-  /** Whether it has the order of the base point, not a small one nor a multiple of it. */
-  boolean hasPrimeOrder() {
-    return !isIdentity() && times(ORDER).isIdentity();
   }
 
   /** Whether the x coordinate is odd. */
