@@ -113,6 +113,7 @@
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-transport-memory</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-transport-cdn</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-transport-netty</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-light</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-micrometer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-query</artifactId><version>${project.version}</version></dependency>
@@ -218,6 +219,7 @@
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-gpg-plugin</artifactId><version>3.2.8</version></plugin>
+        <plugin><groupId>org.moditect</groupId><artifactId>moditect-maven-plugin</artifactId><version>1.2.2.Final</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>

@@ -29,6 +29,7 @@
 
     <module>transport/cdn</module>
     <module>transport/memory</module>
+    <module>transport/netty</module>
 
     <module>testing/runtime-sim</module>
     <module>testing/sim</module>

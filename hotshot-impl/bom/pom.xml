@@ -107,6 +107,11 @@
       </dependency>
       <dependency>
         <groupId>io.hotshot4j</groupId>
+        <artifactId>hotshot-transport-netty</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotshot4j</groupId>
         <artifactId>hotshot-vid</artifactId>
         <version>${project.version}</version>
       </dependency>

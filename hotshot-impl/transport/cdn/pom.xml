@@ -11,7 +11,7 @@
 
   <artifactId>hotshot-transport-cdn</artifactId>
   <name>hotshot-transport-cdn</name>
-  <description>A relay that founds a network and moves its frames, and the transport that uses it.</description>
+  <description>The CDN server, which bootstraps a network and relays its frames, and the transport that connects to it.</description>
 
   <dependencies>
     <dependency>
@@ -21,6 +21,10 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-netty</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -55,11 +59,21 @@
 
   <profiles>
     <profile>
-      <!-- Hosts have a Netty of their own: decision 23. -->
+      <!-- The published jar uses the relocated Netty in hotshot-transport-netty; see ADR 23. -->
       <id>publish</id>
       <activation><property><name>publish</name></property></activation>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <!-- That module's jar is already relocated, so compile against its original classes. -->
+                <arg>--patch-module=io.hotshot4j.transport.netty=${project.basedir}/../netty/target/classes</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-shade-plugin</artifactId>
@@ -70,15 +84,33 @@
                 <configuration>
                   <artifactSet>
                     <includes>
-                      <include>io.netty:*</include>
+                      <include>io.hotshot4j:hotshot-transport-cdn</include>
                     </includes>
                   </artifactSet>
                   <relocations>
                     <relocation>
                       <pattern>io.netty</pattern>
-                      <shadedPattern>io.hotshot4j.transport.cdn.internal.netty</shadedPattern>
+                      <shadedPattern>io.hotshot4j.transport.netty.internal.shaded</shadedPattern>
                     </relocation>
                   </relocations>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Adds both jars to the folder that the starter fills, which has their other dependencies. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem><groupId>io.hotshot4j</groupId><artifactId>hotshot-transport-cdn</artifactId></artifactItem>
+                    <artifactItem><groupId>io.hotshot4j</groupId><artifactId>hotshot-transport-netty</artifactId></artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${maven.multiModuleProjectDirectory}/target/lib</outputDirectory>
                 </configuration>
               </execution>
             </executions>

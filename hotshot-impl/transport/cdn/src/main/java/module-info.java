@@ -1,15 +1,14 @@
-/** Relay server and client over TCP. */
+/** The CDN server, which relays frames over TCP, and its client. */
 module io.hotshot4j.transport.cdn {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
+  requires io.hotshot4j.transport.netty;
   requires org.slf4j;
 
-  // The published jar has a copy of its own, which needs these two.
+  // The published jar uses the copy in io.hotshot4j.transport.netty instead.
   requires static io.netty.buffer;
   requires static io.netty.common;
   requires static io.netty.transport;
-  requires java.logging;
-  requires jdk.unsupported;
 
   exports io.hotshot4j.transport.cdn;
 }

@@ -101,7 +101,8 @@ final class LayerRules {
   static ArchRule nettyStaysInTheTransports(String root) {
     return noClasses()
         .that()
-        .resideOutsideOfPackage(root + ".transport.cdn..")
+        .resideOutsideOfPackages(
+            Part.TRANSPORT_NETTY.packages(root), Part.TRANSPORT_CDN.packages(root))
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")

@@ -21,6 +21,7 @@ final class LogLines {
           "hotshot-impl/runtime",
           "hotshot-impl/storage",
           "hotshot-impl/transport/cdn",
+          "hotshot-impl/transport/netty",
           "hotshot-impl/query",
           "examples/common",
           "examples/sequencer",

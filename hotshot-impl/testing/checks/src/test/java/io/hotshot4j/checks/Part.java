@@ -36,10 +36,12 @@ enum Part {
       "transport.memory..",
       List.of(API, TRANSPORT),
       List.of("com.google.common..", "org.slf4j..")),
+  TRANSPORT_NETTY(
+      "hotshot-impl/transport/netty", "transport.netty..", List.of(), List.of("io.netty..")),
   TRANSPORT_CDN(
       "hotshot-impl/transport/cdn",
       "transport.cdn..",
-      List.of(API, TRANSPORT),
+      List.of(API, TRANSPORT, TRANSPORT_NETTY),
       List.of("com.google.common..", "io.netty..", "org.slf4j..")),
   LIGHT("hotshot-impl/light", "light..", List.of(API), List.of()),
   MICROMETER(

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Connections survive their own defects by closing and logging an error: here that is a finding.
  */
-final class Defects {
+public final class Defects {
   private static final ListAppender<ILoggingEvent> ERRORS = new ListAppender<>();
 
   static {
@@ -26,12 +26,12 @@ final class Defects {
   private Defects() {}
 
   /** Forgets what was logged before. */
-  static void forget() {
+  public static void forget() {
     ERRORS.list.clear();
   }
 
   /** Fails if anything was logged as an error since. */
-  static void requireNone() {
+  public static void requireNone() {
     if (!ERRORS.list.isEmpty()) {
       ILoggingEvent event = ERRORS.list.get(0);
       throw new AssertionError(

@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 
 /** An embedded channel whose halves can be shut down, as a socket's. */
-final class DuplexEmbeddedChannel extends EmbeddedChannel implements DuplexChannel {
+public final class DuplexEmbeddedChannel extends EmbeddedChannel implements DuplexChannel {
   private boolean outputShutdown;
 
   @Override

@@ -3,6 +3,8 @@ package io.hotshot4j.transport.cdn;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.transport.cdn.internal.client.ClientSettings;
+import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.util.Optional;
 
 /**
@@ -112,5 +114,17 @@ public record CdnClientOptions(
   /** The same with data for the application's genesis. */
   public CdnClientOptions withMemberData(Bytes data) {
     return new CdnClientOptions(address, signer, chainId, genesis, hasRun, timeouts, queues, data);
+  }
+
+  ClientSettings settings() {
+    return new ClientSettings(
+        address.host(),
+        address.port(),
+        signer,
+        chainId,
+        genesis,
+        hasRun,
+        memberData,
+        queues.with(timeouts));
   }
 }

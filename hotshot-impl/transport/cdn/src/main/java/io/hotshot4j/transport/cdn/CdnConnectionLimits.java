@@ -1,5 +1,7 @@
 package io.hotshot4j.transport.cdn;
 
+import io.hotshot4j.transport.netty.internal.Admissions;
+
 /**
  * How many connections a server has. A client needs two. When handshakes are at their bound, a
  * newcomer displaces the one that has been under way longest, so that a flood of connections that
@@ -40,14 +42,8 @@ public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
     return new CdnConnectionLimits(2 * nodes + handshakes + DEFAULT_OTHERS, perAddress, handshakes);
   }
 
-  /** Handshakes at a time from one address. */
-  int handshakesPerAddress() {
-    return handshakes / 8;
-  }
-
-  /** Clients that are no members of a network with so many. */
-  int observers(int members) {
-    return (total - handshakes) / 2 - members;
+  Admissions.Limits limits() {
+    return new Admissions.Limits(total, perAddress, handshakes, handshakes / 8);
   }
 
   void checkFor(int nodes) {

@@ -1,5 +1,7 @@
 package io.hotshot4j.transport.cdn;
 
+import io.hotshot4j.transport.cdn.internal.protocol.LinkSettings;
+
 /**
  * Most bytes that wait to be sent on one connection.
  *
@@ -13,8 +15,9 @@ public record CdnQueues(int controlBytes, int bulkBytes) {
     check("bulk queue", bulkBytes, 8 << 20);
   }
 
-  int bytes(Lane lane) {
-    return lane == Lane.CONTROL ? controlBytes : bulkBytes;
+  LinkSettings with(CdnTimeouts timeouts) {
+    return new LinkSettings(
+        timeouts.handshake(), timeouts.heartbeat(), timeouts.idle(), controlBytes, bulkBytes);
   }
 
   private static void check(String what, int value, int least) {

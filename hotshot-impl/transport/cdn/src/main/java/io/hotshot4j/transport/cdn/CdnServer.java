@@ -2,6 +2,8 @@ package io.hotshot4j.transport.cdn;
 
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.transport.cdn.internal.server.RelayServer;
+import io.hotshot4j.transport.cdn.internal.server.ServerStatus;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 
@@ -28,7 +30,7 @@ public final class CdnServer implements AutoCloseable {
    */
   public static CdnServer start(CdnServerOptions options, Verifier verifier) throws IOException {
     long frameBytes = FRAME_BYTES + options.nodes() * FRAME_BYTES_PER_MEMBER;
-    return new CdnServer(RelayServer.start(options, verifier, frameBytes));
+    return new CdnServer(RelayServer.start(options.settings(), verifier, frameBytes));
   }
 
   /** The port it listens on. */
@@ -38,12 +40,24 @@ public final class CdnServer implements AutoCloseable {
 
   /** How it is doing now. */
   public CdnServerStatus status() {
-    return relay.status();
+    ServerStatus now = relay.status();
+    return new CdnServerStatus(
+        now.connections(),
+        now.connected(),
+        now.expected(),
+        now.observers(),
+        now.started(),
+        now.genesis(),
+        now.relayedFrames(),
+        now.relayedBytes(),
+        now.droppedFrames(),
+        now.refusedConnections(),
+        now.slowClients());
   }
 
   /** Completes at the start signal, with the genesis of the network. */
   public CompletionStage<Genesis> started() {
-    return relay.hub().startSignal().minimalCompletionStage();
+    return relay.started();
   }
 
   /** Says goodbye to the clients; returns when the port is free and every thread has ended. */

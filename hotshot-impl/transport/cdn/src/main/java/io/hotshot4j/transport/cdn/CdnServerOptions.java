@@ -4,9 +4,11 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.transport.cdn.internal.server.ServerSettings;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * What a CDN server is and hands out.
@@ -156,187 +158,100 @@ public record CdnServerOptions(
 
   /** The same with another start delay. */
   public CdnServerOptions withStartDelay(Duration delay) {
-    return new CdnServerOptions(
-        port,
-        nodes,
-        delay,
-        timing,
-        maxTransactions,
-        availability,
-        genesis,
-        timeouts,
-        queues,
-        connections,
-        threads,
-        application,
-        address);
+    return with(copy -> copy.startDelay = delay);
   }
 
   /** The same with another timing to hand out. */
   public CdnServerOptions withTiming(Timing other) {
-    return new CdnServerOptions(
-        port,
-        nodes,
-        startDelay,
-        other,
-        maxTransactions,
-        availability,
-        genesis,
-        timeouts,
-        queues,
-        connections,
-        threads,
-        application,
-        address);
+    return with(copy -> copy.timing = other);
   }
 
   /** The same with another bound on the transactions of a block. */
   public CdnServerOptions withMaxTransactions(int count) {
-    return new CdnServerOptions(
-        port,
-        nodes,
-        startDelay,
-        timing,
-        count,
-        availability,
-        genesis,
-        timeouts,
-        queues,
-        connections,
-        threads,
-        application,
-        address);
+    return with(copy -> copy.maxTransactions = count);
   }
 
   /** The same with another way to keep payloads available. */
   public CdnServerOptions withAvailability(Availability other) {
-    return new CdnServerOptions(
-        port,
-        nodes,
-        startDelay,
-        timing,
-        maxTransactions,
-        other,
-        genesis,
-        timeouts,
-        queues,
-        connections,
-        threads,
-        application,
-        address);
+    return with(copy -> copy.availability = other);
   }
 
   /** The same for one network only, which has as many members as there are nodes. */
   public CdnServerOptions withGenesis(Genesis fixed) {
-    return new CdnServerOptions(
-        port,
-        nodes,
-        startDelay,
-        timing,
-        maxTransactions,
-        availability,
-        Optional.of(fixed),
-        timeouts,
-        queues,
-        connections,
-        threads,
-        application,
-        address);
+    return with(copy -> copy.genesis = Optional.of(fixed));
   }
 
   /** The same with other timeouts. */
   public CdnServerOptions withTimeouts(CdnTimeouts other) {
-    return new CdnServerOptions(
-        port,
-        nodes,
-        startDelay,
-        timing,
-        maxTransactions,
-        availability,
-        genesis,
-        other,
-        queues,
-        connections,
-        threads,
-        application,
-        address);
+    return with(copy -> copy.timeouts = other);
   }
 
   /** The same with other queues. */
   public CdnServerOptions withQueues(CdnQueues other) {
-    return new CdnServerOptions(
-        port,
-        nodes,
-        startDelay,
-        timing,
-        maxTransactions,
-        availability,
-        genesis,
-        timeouts,
-        other,
-        connections,
-        threads,
-        application,
-        address);
+    return with(copy -> copy.queues = other);
   }
 
   /** The same with other bounds on connections. */
   public CdnServerOptions withConnections(CdnConnectionLimits other) {
-    return new CdnServerOptions(
-        port,
-        nodes,
-        startDelay,
-        timing,
-        maxTransactions,
-        availability,
-        genesis,
-        timeouts,
-        queues,
-        other,
-        threads,
-        application,
-        address);
+    return with(copy -> copy.connections = other);
   }
 
   /** The same with another number of event loops. */
   public CdnServerOptions withThreads(int count) {
-    return new CdnServerOptions(
-        port,
-        nodes,
-        startDelay,
-        timing,
-        maxTransactions,
-        availability,
-        genesis,
-        timeouts,
-        queues,
-        connections,
-        count,
-        application,
-        address);
+    return with(copy -> copy.threads = count);
   }
 
   /** The same with something of the application's in the genesis of a network founded here. */
   public CdnServerOptions withApplicationGenesis(ApplicationGenesis other) {
-    return new CdnServerOptions(
-        port,
-        nodes,
-        startDelay,
-        timing,
-        maxTransactions,
-        availability,
-        genesis,
-        timeouts,
-        queues,
-        connections,
-        threads,
-        other,
-        address);
+    return with(copy -> copy.application = other);
   }
 
   /** The same on one address of this machine. */
   public CdnServerOptions withAddress(InetAddress one) {
-    return new CdnServerOptions(
+    return with(copy -> copy.address = Optional.of(one));
+  }
+
+  private CdnServerOptions with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return copy.toOptions();
+  }
+
+  /** The components that a {@code with} method may change. */
+  private final class Copy {
+    Duration startDelay = startDelay();
+    Timing timing = timing();
+    int maxTransactions = maxTransactions();
+    Availability availability = availability();
+    Optional<Genesis> genesis = genesis();
+    CdnTimeouts timeouts = timeouts();
+    CdnQueues queues = queues();
+    CdnConnectionLimits connections = connections();
+    int threads = threads();
+    ApplicationGenesis application = application();
+    Optional<InetAddress> address = address();
+
+    CdnServerOptions toOptions() {
+      return new CdnServerOptions(
+          port,
+          nodes,
+          startDelay,
+          timing,
+          maxTransactions,
+          availability,
+          genesis,
+          timeouts,
+          queues,
+          connections,
+          threads,
+          application,
+          address);
+    }
+  }
+
+  ServerSettings settings() {
+    return new ServerSettings(
+        address,
         port,
         nodes,
         startDelay,
@@ -344,11 +259,9 @@ public record CdnServerOptions(
         maxTransactions,
         availability,
         genesis,
-        timeouts,
-        queues,
-        connections,
-        threads,
-        application,
-        Optional.of(one));
+        application::of,
+        queues.with(timeouts),
+        connections.limits(),
+        threads);
   }
 }

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 
 /** Waits for what has to happen, and fails when it does not. */
 public final class Await {
-  static final long SECONDS = 20;
+  public static final long SECONDS = 20;
 
   private Await() {}
 
@@ -25,7 +25,7 @@ public final class Await {
     }
   }
 
-  static <T> T result(CompletionStage<T> stage) {
+  public static <T> T result(CompletionStage<T> stage) {
     try {
       return stage.toCompletableFuture().get(SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException e) {
@@ -34,7 +34,7 @@ public final class Await {
   }
 
   /** The failure the stage ends with. */
-  static Throwable failure(CompletionStage<?> stage) {
+  public static Throwable failure(CompletionStage<?> stage) {
     try {
       return fail("completed with " + stage.toCompletableFuture().get(SECONDS, TimeUnit.SECONDS));
     } catch (ExecutionException e) {

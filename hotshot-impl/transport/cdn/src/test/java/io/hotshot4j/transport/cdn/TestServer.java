@@ -2,13 +2,16 @@ package io.hotshot4j.transport.cdn;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.transport.cdn.internal.client.ClientSettings;
+import io.hotshot4j.transport.cdn.internal.server.RelayServer;
+import io.hotshot4j.transport.cdn.internal.server.ServerSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Servers on a free port of this machine. */
-final class TestServer {
-  static final CdnConnectionLimits ROOMY = new CdnConnectionLimits(200, 100, 64);
+public final class TestServer {
+  public static final CdnConnectionLimits ROOMY = new CdnConnectionLimits(200, 100, 64);
 
   private static final long FRAME_BYTES = 1L << 30;
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -16,17 +19,18 @@ final class TestServer {
   private TestServer() {}
 
   /** For eight nodes, with these deadlines. */
-  static RelayServer start(Duration handshake, Duration idle) {
+  public static RelayServer start(Duration handshake, Duration idle) {
     return start(8, Optional.empty(), handshake, idle, ROOMY, FRAME_BYTES);
   }
 
   /** For a number of nodes, with these bounds on connections. */
-  static RelayServer start(int nodes, Optional<Genesis> genesis, CdnConnectionLimits admission) {
+  public static RelayServer start(
+      int nodes, Optional<Genesis> genesis, CdnConnectionLimits admission) {
     return start(nodes, genesis, MINUTE, MINUTE, admission, FRAME_BYTES);
   }
 
   /** For the members of a genesis, with a bound on what all frames hold. */
-  static RelayServer start(Genesis genesis, long frameBytes) {
+  public static RelayServer start(Genesis genesis, long frameBytes) {
     int nodes = genesis.committee().size();
     return start(nodes, Optional.of(genesis), MINUTE, MINUTE, ROOMY, frameBytes);
   }
@@ -40,14 +44,20 @@ final class TestServer {
       long frameBytes) {
     try {
       return RelayServer.start(
-          options(nodes, genesis, handshake, idle, admission), Ed25519.verifier(), frameBytes);
+          options(nodes, genesis, handshake, idle, admission).settings(),
+          Ed25519.verifier(),
+          frameBytes);
     } catch (IOException e) {
       throw new AssertionError(e);
     }
   }
 
   /** Those of the server for eight nodes. */
-  static CdnServerOptions options() {
+  public static ServerSettings settings() {
+    return options().settings();
+  }
+
+  private static CdnServerOptions options() {
     return options(8, Optional.empty(), MINUTE, MINUTE, ROOMY);
   }
 
@@ -68,9 +78,14 @@ final class TestServer {
   }
 
   /** Those of a client that is as patient as the server. */
-  static CdnClientOptions client(String host, int port) {
+  public static CdnClientOptions client(String host, int port) {
     return CdnClientOptions.of(
             new CdnAddress(host, port), Ed25519.signer(Ed25519.insecureKeyPair(1)), 0)
         .withTimeouts(options().timeouts());
+  }
+
+  /** The same for a client that is started without the public class. */
+  public static ClientSettings clientSettings(String host, int port) {
+    return client(host, port).settings();
   }
 }

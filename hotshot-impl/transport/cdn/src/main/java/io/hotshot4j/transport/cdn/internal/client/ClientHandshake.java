@@ -1,0 +1,31 @@
+package io.hotshot4j.transport.cdn.internal.client;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.transport.cdn.internal.protocol.Lane;
+import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
+import io.hotshot4j.transport.cdn.internal.protocol.Wire;
+import java.util.concurrent.CompletionStage;
+
+/** The client's side of identification. */
+final class ClientHandshake {
+  private ClientHandshake() {}
+
+  /** Signs the answer to a challenge, in the lower of the two versions. */
+  static CompletionStage<Messages.Hello> answer(
+      ClientSettings options, Messages.Challenge challenge, Lane lane, long session) {
+    int version = Math.min(Wire.VERSION, challenge.version());
+    PublicKey key = options.signer().publicKey();
+    Hash nonce = Nonces.next();
+    return options
+        .signer()
+        .sign(
+            Messages.Hello.statement(
+                version, challenge.nonce(), options.chainId(), key, lane, session, nonce))
+        .thenApply(
+            signature ->
+                new Messages.Hello(
+                    version, options.chainId(), key, lane, session, nonce, signature));
+  }
+}

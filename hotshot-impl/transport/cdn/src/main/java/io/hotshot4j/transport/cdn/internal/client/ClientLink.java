@@ -1,0 +1,205 @@
+package io.hotshot4j.transport.cdn.internal.client;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.Lane;
+import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
+import io.hotshot4j.transport.cdn.internal.protocol.Wire;
+import io.hotshot4j.transport.netty.internal.FrameDecoder;
+import io.hotshot4j.transport.netty.internal.RefusedException;
+import io.hotshot4j.transport.netty.internal.SendQueue;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.WriteBufferWaterMark;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One TCP connection at the client: identifies itself, then hands frames to its owner. */
+final class ClientLink extends ChannelInboundHandlerAdapter {
+  private static final Logger LOG = LoggerFactory.getLogger(ClientLink.class);
+
+  /** What a link tells; all on the event loop. */
+  interface Owner {
+    /** The server accepted the key. */
+    void onAccepted(ClientLink link, long session);
+
+    /** Most bytes that the server may send at a time. */
+    int longestFrame();
+
+    /** Any later frame but pings; the buffer is the link's. */
+    void onFrame(ClientLink link, int type, ByteBuf frame) throws DecodeException;
+
+    /** Last call for this link. */
+    void onClosed(ClientLink link, Refusal reason);
+  }
+
+  private final Owner owner;
+  private final ClientSettings options;
+  private final Lane lane;
+  private final long session;
+  private final Channel channel;
+  private final FrameDecoder decoder;
+  private final SendQueue queue;
+  private boolean challenged;
+  private boolean accepted;
+  private Refusal lastWord = new Refusal(CloseReason.SHUTDOWN, "the connection was lost");
+
+  ClientLink(
+      Owner owner,
+      ClientSettings options,
+      Lane lane,
+      long session,
+      Channel channel,
+      FrameDecoder decoder) {
+    this.owner = owner;
+    this.options = options;
+    this.lane = lane;
+    this.session = session;
+    this.channel = channel;
+    this.decoder = decoder;
+    this.queue =
+        new SendQueue(
+            channel, options.link().queueBytes(lane), Wire.MAX_CONTROL_PAYLOAD, System::nanoTime);
+    int ahead = SendQueue.AHEAD_BYTES;
+    channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(ahead / 2, ahead));
+  }
+
+  Lane lane() {
+    return lane;
+  }
+
+  /** Of the server; first asked for while the connection is open, known from then on. */
+  InetAddress address() {
+    return ((InetSocketAddress) channel.remoteAddress()).getAddress();
+  }
+
+  SendQueue queue() {
+    return queue;
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    long nanos = options.link().handshake().toNanos();
+    channel.eventLoop().schedule(this::endHandshake, nanos, TimeUnit.NANOSECONDS);
+  }
+
+  private void endHandshake() {
+    if (!accepted) {
+      long millis = options.link().handshake().toMillis();
+      close(
+          new Refusal(
+              CloseReason.TIMEOUT, "the server did not identify us within " + millis + " ms"));
+    }
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    ByteBuf frame = (ByteBuf) message;
+    try {
+      receive(Wire.type(frame), frame);
+    } catch (DecodeException e) {
+      close(Refusal.protocol("the server sent a bad frame: " + e.getMessage()));
+    } finally {
+      frame.release();
+    }
+  }
+
+  private void receive(int type, ByteBuf frame) throws DecodeException {
+    if (type == Wire.PING || !channel.isActive()) {
+      return;
+    }
+    if (type == Wire.CLOSE) {
+      Messages.Close close = Messages.Close.decode(Wire.body(frame));
+      close(new Refusal(close.reason(), close.text()));
+    } else if (accepted) {
+      owner.onFrame(this, type, frame);
+    } else if (!challenged && type == Wire.CHALLENGE) {
+      challenged = true;
+      answer(Messages.Challenge.decode(Wire.body(frame)));
+    } else if (challenged && type == Wire.ACCEPTED) {
+      long given = Messages.Accepted.decode(Wire.body(frame)).session();
+      accepted = true;
+      decoder.trust(owner::longestFrame);
+      owner.onAccepted(this, given);
+    } else {
+      throw new DecodeException("frame of type " + type + " is not expected now");
+    }
+  }
+
+  private void answer(Messages.Challenge challenge) {
+    if (challenge.version() < Wire.LEAST_VERSION) {
+      close(
+          new Refusal(
+              CloseReason.VERSION,
+              "the server speaks protocol version "
+                  + challenge.version()
+                  + ", this node "
+                  + Wire.VERSION));
+      return;
+    }
+    ClientHandshake.answer(options, challenge, lane, session)
+        .whenComplete(
+            (hello, failure) -> {
+              if (failure == null) {
+                send(Wire.HELLO, hello.encoded());
+              } else {
+                String why = "the signer failed: " + failure.getMessage();
+                channel.eventLoop().execute(() -> close(new Refusal(CloseReason.SHUTDOWN, why)));
+              }
+            });
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    if (channel.isWritable()) {
+      queue.drain();
+    }
+  }
+
+  /** Sends a frame of the protocol, from any thread. */
+  void send(int type, Bytes body) {
+    channel.writeAndFlush(Wire.frame(type, body), channel.voidPromise());
+  }
+
+  /** Stops reading for a moment: what is not read now the server keeps or drops. */
+  void pauseReading(long millis) {
+    channel.config().setAutoRead(false);
+    channel
+        .eventLoop()
+        .schedule(() -> channel.config().setAutoRead(true), millis, TimeUnit.MILLISECONDS);
+  }
+
+  void close(Refusal reason) {
+    if (channel.isOpen()) {
+      lastWord = reason;
+      decoder.discard();
+      channel.close();
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    owner.onClosed(this, lastWord);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (cause instanceof RefusedException refused) {
+      close(Refusal.of(refused));
+    } else if (cause instanceof IOException) {
+      close(new Refusal(CloseReason.SHUTDOWN, "the connection was lost: " + cause.getMessage()));
+    } else {
+      // A defect here or in the engine's handler: it costs this connection, and a new one is made.
+      LOG.error("closing the {} connection after an unexpected failure", lane, cause);
+      close(Refusal.protocol("unexpected failure: " + cause));
+    }
+  }
+}

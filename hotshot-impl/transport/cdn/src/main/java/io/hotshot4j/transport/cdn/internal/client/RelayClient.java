@@ -1,0 +1,327 @@
+package io.hotshot4j.transport.cdn.internal.client;
+
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.Lane;
+import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
+import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
+import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
+import io.hotshot4j.transport.cdn.internal.protocol.Wire;
+import io.hotshot4j.transport.netty.internal.Backoff;
+import io.hotshot4j.transport.netty.internal.Dialer;
+import io.hotshot4j.transport.netty.internal.FrameDecoder;
+import io.hotshot4j.transport.netty.internal.FrameRoom;
+import io.hotshot4j.transport.netty.internal.Loops;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.EventLoop;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's connection to the relay, for as long as the node lives: connects, registers, reconnects.
+ * All state belongs to one event loop.
+ */
+public final class RelayClient implements AutoCloseable {
+  private static final long OVERLOAD_PAUSE_MILLIS = 10;
+  private static final int SHORTCUT_BYTES = RelayHeader.MAX_BYTES + Wire.MAX_CONTROL_PAYLOAD;
+
+  // Frames are handed to the engine, so each is a heap array of its own.
+  private static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
+
+  /** Receives the client's events, on its event loop except for {@link #onClosed}. */
+  public interface Listener {
+    void onConnected();
+
+    void onDisconnected(String reason);
+
+    void onProgress(int connected, int expected);
+
+    void onNotice(String text);
+
+    void onStart(Messages.Start start);
+
+    /** The server rejected this node before the start signal; the client has stopped retrying. */
+    void onRefused(String reason);
+
+    void onClosed();
+  }
+
+  private final ClientSettings options;
+  private final Listener listener;
+  private final Loops loops;
+  private final EventLoop loop;
+  private final Dialer dialer;
+  private final RelayTransport transport;
+  private final Hash instance = Nonces.next();
+  private final Owner owner = new Owner();
+  private volatile boolean closed;
+
+  // Touched by the event loop only.
+  private final Backoff backoff = Backoff.ofConnections();
+  private final Backoff bulkBackoff = Backoff.ofConnections();
+
+  /**
+   * To a server of the first release the newest connection of a key counts: two processes that both
+   * came back at once would push each other out for ever. So the changes become rare.
+   */
+  private final Backoff replacedBackoff = new Backoff(5_000, 300_000);
+
+  private Optional<Genesis> genesis;
+  private boolean hasRun;
+  private boolean started;
+  private boolean registered;
+  private long session;
+  private @Nullable ClientLink control;
+  private @Nullable ClientLink bulk;
+  private String lastNotice = "";
+
+  private RelayClient(ClientSettings options, Listener listener, Dialer.Resolver resolver) {
+    this.options = options;
+    this.listener = listener;
+    this.genesis = options.genesis();
+    this.hasRun = options.hasRun();
+    this.loops = new Loops(1, "hotshot-cdn-client");
+    this.loop = loops.next();
+    this.dialer = new Dialer(loop, resolver, options.host(), options.port(), SHORTCUT_BYTES);
+    this.transport = new RelayTransport(this, options.signer().publicKey().toPeerId());
+  }
+
+  /** Begins to connect in the background. */
+  public static RelayClient start(
+      ClientSettings options, Listener listener, Dialer.Resolver resolver) {
+    RelayClient client = new RelayClient(options, listener, resolver);
+    client.loop.execute(client::connect);
+    return client;
+  }
+
+  /** The transport over this client; closing either closes both. */
+  public Transport transport() {
+    return transport;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    transport.end();
+    loops.stop();
+    listener.onClosed();
+  }
+
+  /** The transport has started. */
+  void subscribe() {
+    try {
+      loop.execute(this::sendSubscription);
+    } catch (RejectedExecutionException e) {
+      transport.end();
+    }
+  }
+
+  private void sendSubscription() {
+    if (control != null && registered && transport.wantsFrames()) {
+      control.send(Wire.SUBSCRIBE, transport.subscription().encoded());
+    }
+  }
+
+  private void connect() {
+    if (!closed) {
+      dialer.dial(
+          channel -> handlers(channel, Lane.CONTROL, 0), failure -> retry(failure, backoff));
+    }
+  }
+
+  private void connectBulk(long forSession) {
+    ClientLink first = control;
+    if (!closed && first != null && registered && session == forSession && bulk == null) {
+      // Not by name: the session is at that address only, and votes would wait for the resolver.
+      dialer.dial(
+          first.address(),
+          channel -> handlers(channel, Lane.BULK, forSession),
+          failure -> later(bulkBackoff, () -> connectBulk(forSession)));
+    }
+  }
+
+  private List<ChannelHandler> handlers(Channel channel, Lane lane, long forSession) {
+    FrameRoom room = FrameRoom.of(HEAP, Integer.MAX_VALUE);
+    FrameDecoder decoder = new FrameDecoder(room, Wire.LIMIT_BEFORE, System::nanoTime);
+    return List.of(
+        options.link().newHeartbeat(),
+        decoder,
+        new ClientLink(owner, options, lane, forSession, channel, decoder));
+  }
+
+  private void retry(String why, Backoff wait) {
+    if (!closed && !why.equals(lastNotice)) {
+      lastNotice = why;
+      transport.problem(Optional.of(why));
+      listener.onNotice(why);
+    }
+    later(wait, this::connect);
+  }
+
+  private void later(Backoff wait, Runnable task) {
+    if (!closed) {
+      loop.schedule(task, wait.nextMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private final class Owner implements ClientLink.Owner {
+    @Override
+    public void onAccepted(ClientLink link, long given) {
+      if (link.lane() == Lane.CONTROL) {
+        control = link;
+        session = given;
+        if (!options.memberData().isEmpty()) {
+          link.send(Wire.PING, options.memberData());
+        }
+        Messages.Register register = new Messages.Register(instance, hasRun, genesis);
+        link.send(Wire.REGISTER, register.encoded());
+      } else {
+        bulk = link;
+        bulkBackoff.reset();
+        transport.connected(Lane.BULK, link.queue());
+      }
+    }
+
+    @Override
+    public int longestFrame() {
+      return Wire.limitAfter(transport.maxFrameLength());
+    }
+
+    @Override
+    public void onFrame(ClientLink link, int type, ByteBuf frame) throws DecodeException {
+      if (closed) {
+        return;
+      }
+      if (type == Wire.DIRECT || type == Wire.BROADCAST) {
+        deliver(link, frame);
+      } else if (link == control) {
+        onControl(link, type, frame);
+      } else {
+        throw new DecodeException("frame of type " + type + " on a bulk connection");
+      }
+    }
+
+    @Override
+    public void onClosed(ClientLink link, Refusal reason) {
+      if (closed) {
+        return;
+      }
+      if (link.lane() == Lane.BULK) {
+        bulkLost(link);
+      } else {
+        controlLost(reason);
+      }
+    }
+  }
+
+  private void deliver(ClientLink link, ByteBuf frame) throws DecodeException {
+    RelayHeader header = RelayHeader.of(frame, transport.maxFrameLength());
+    Admission admission = transport.deliver(frame, header);
+    if (admission == Admission.OVERLOADED && link.lane() == Lane.BULK) {
+      link.pauseReading(OVERLOAD_PAUSE_MILLIS);
+    }
+  }
+
+  private void onControl(ClientLink link, int type, ByteBuf frame) throws DecodeException {
+    switch (type) {
+      case Wire.PROGRESS -> onProgress(link, Messages.Progress.decode(Wire.body(frame)));
+      case Wire.START -> onStart(link, Messages.Start.decode(Wire.body(frame)));
+      case Wire.PEERS -> transport.notePeers(Messages.Peers.decode(Wire.body(frame)).present());
+      case Wire.PEER -> {
+        Messages.Peer peer = Messages.Peer.decode(Wire.body(frame));
+        transport.notePeer(peer.peer(), peer.present());
+      }
+      default -> throw new DecodeException("unknown frame type " + type);
+    }
+  }
+
+  private void onProgress(ClientLink link, Messages.Progress progress) {
+    if (!registered) {
+      registered = true;
+      backoff.reset();
+      lastNotice = "";
+      sendSubscription(); // First, or the server would drop answers to what the engine sends now.
+      transport.connected(Lane.CONTROL, link.queue());
+      transport.problem(Optional.empty());
+      connectBulk(session);
+      listener.onConnected();
+    }
+    if (!started) {
+      listener.onProgress(progress.connected(), progress.expected());
+    }
+  }
+
+  private void onStart(ClientLink link, Messages.Start start) {
+    Genesis offered = start.genesis();
+    if (offered.chainId() != options.chainId()) {
+      link.close(
+          new Refusal(
+              CloseReason.CHAIN_ID,
+              "this node has chain id "
+                  + options.chainId()
+                  + ", but the network's chain id is "
+                  + offered.chainId()));
+    } else if (genesis.isPresent() && !genesis.get().hash().equals(offered.hash())) {
+      link.close(
+          new Refusal(
+              CloseReason.GENESIS,
+              "this node belongs to the network "
+                  + genesis.get().hash()
+                  + ", but the CDN server serves "
+                  + offered.hash()));
+    } else if (!started) {
+      started = true;
+      genesis = Optional.of(offered);
+      transport.maxPayload(Wire.maxPayload(offered));
+      hasRun = true;
+      listener.onStart(start);
+    }
+  }
+
+  private void bulkLost(ClientLink link) {
+    if (bulk == link) {
+      bulk = null;
+      transport.disconnected(Lane.BULK);
+    }
+    long lost = session;
+    if (registered) {
+      later(bulkBackoff, () -> connectBulk(lost));
+    }
+  }
+
+  private void controlLost(Refusal reason) {
+    boolean wasRegistered = registered;
+    control = null;
+    registered = false;
+    if (bulk != null) {
+      bulk.close(reason);
+    }
+    transport.problem(Optional.of(reason.text()));
+    transport.disconnected(Lane.CONTROL);
+    if (wasRegistered) {
+      listener.onDisconnected(reason.text());
+    }
+    if (!started && reason.reason().retryUseless()) {
+      listener.onNotice("refused: " + reason.text());
+      listener.onRefused(reason.text());
+    } else {
+      retry(reason.text(), reason.reason() == CloseReason.REPLACED ? replacedBackoff : backoff);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "client of the relay at " + options.host() + ":" + options.port();
+  }
+}

@@ -1,0 +1,251 @@
+package io.hotshot4j.transport.cdn.internal.client;
+
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.ReportingTransport;
+import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.TransportException;
+import io.hotshot4j.transport.cdn.internal.protocol.Lane;
+import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
+import io.hotshot4j.transport.cdn.internal.protocol.Wire;
+import io.hotshot4j.transport.netty.internal.SendQueue;
+import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The engine's view of a client: sends from any thread, delivers on the client's event loop. */
+final class RelayTransport implements ReportingTransport {
+  private static final int MAX_MUTED = 1_024;
+
+  private record Outgoing(int type, byte[] sender, byte[] target, ByteBuffer payload)
+      implements SendQueue.Frame {
+    @Override
+    public int headerBytes() {
+      return RelayHeader.frameLength(sender, target, 0);
+    }
+
+    @Override
+    public void writeHeader(ByteBuf out) {
+      RelayHeader.write(out, type, sender, target, payload.remaining());
+    }
+  }
+
+  private final RelayClient client;
+  private final PeerId self;
+  private final byte[] key;
+  private final CompletableFuture<Void> subscribed = new CompletableFuture<>();
+  private final Set<PeerId> present = ConcurrentHashMap.newKeySet();
+  private final Set<PeerId> muted = new LinkedHashSet<>();
+  private volatile @Nullable InboundHandler handler;
+  private volatile List<Topic> topics = List.of();
+  private Optional<String> problem = Optional.of("not connected yet"); // Guarded by this.
+  private @Nullable Consumer<Optional<String>> reports; // Guarded by this.
+  private volatile int maxPayload = Wire.MAX_PAYLOAD;
+  private volatile boolean closed;
+  private volatile @Nullable SendQueue control;
+  private volatile @Nullable SendQueue bulk;
+
+  RelayTransport(RelayClient client, PeerId self) {
+    this.client = client;
+    this.self = self;
+    this.key = self.toByteArray();
+  }
+
+  @Override
+  public CompletionStage<Void> start(Set<Topic> wanted, InboundHandler inbound) {
+    if (wanted.size() > Messages.MAX_TOPICS) {
+      return CompletableFuture.failedFuture(
+          new TransportException(
+              "at most " + Messages.MAX_TOPICS + " topics, not " + wanted.size()));
+    }
+    synchronized (this) {
+      if (closed || handler != null) {
+        return CompletableFuture.failedFuture(
+            new TransportException(
+                closed ? "the transport is closed" : "the transport was started before"));
+      }
+      topics = wanted.stream().sorted((a, b) -> a.name().compareTo(b.name())).toList();
+      handler = inbound;
+    }
+    client.subscribe();
+    return subscribed.minimalCompletionStage();
+  }
+
+  @Override
+  public SendResult send(PeerId to, ByteBuffer frame) {
+    check(frame);
+    if (closed || handler == null) {
+      return SendResult.CLOSED;
+    }
+    return present.contains(to)
+        ? queue(Wire.DIRECT, to.toByteArray(), frame)
+        : SendResult.UNREACHABLE;
+  }
+
+  @Override
+  public SendResult broadcast(Topic topic, ByteBuffer frame) {
+    check(frame);
+    if (closed || handler == null) {
+      return SendResult.CLOSED;
+    }
+    return queue(Wire.BROADCAST, topic.name().getBytes(StandardCharsets.US_ASCII), frame);
+  }
+
+  private void check(ByteBuffer frame) {
+    if (!frame.hasArray()) {
+      throw new IllegalArgumentException("a frame is a heap buffer that is not read-only");
+    }
+    if (frame.remaining() > maxPayload) {
+      throw new IllegalArgumentException(
+          "a frame has at most " + maxPayload + " bytes, not " + frame.remaining());
+    }
+  }
+
+  private SendResult queue(int type, byte[] target, ByteBuffer frame) {
+    SendQueue queue = Lane.of(frame.remaining()) == Lane.CONTROL ? control : bulk;
+    if (queue == null) {
+      return SendResult.UNREACHABLE;
+    }
+    Outgoing outgoing = new Outgoing(type, key, target, frame.duplicate());
+    return queue.offer(outgoing) ? SendResult.SENT : SendResult.BACK_PRESSURED;
+  }
+
+  @Override
+  public synchronized void reportTo(Consumer<Optional<String>> listener) {
+    reports = listener;
+    listener.accept(problem);
+  }
+
+  @Override
+  public int maxFrameLength() {
+    return maxPayload;
+  }
+
+  @Override
+  public long unsentBytes() {
+    return unsentBytes(control) + unsentBytes(bulk);
+  }
+
+  private static long unsentBytes(@Nullable SendQueue queue) {
+    return queue == null ? 0 : queue.unsentBytes();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+
+  // What follows is called by the event loop only, close apart.
+
+  /** Why there is no connection; empty if there is one. */
+  synchronized void problem(Optional<String> now) {
+    if (!now.equals(problem) && !closed) {
+      problem = now;
+      if (reports != null) {
+        reports.accept(now);
+      }
+    }
+  }
+
+  /** The network is known, and with it how long its frames may be. */
+  void maxPayload(int bytes) {
+    maxPayload = bytes;
+  }
+
+  boolean wantsFrames() {
+    return handler != null;
+  }
+
+  Messages.Subscribe subscription() {
+    return new Messages.Subscribe(topics);
+  }
+
+  void connected(Lane lane, SendQueue queue) {
+    if (lane == Lane.CONTROL) {
+      control = queue;
+    } else {
+      bulk = queue;
+    }
+  }
+
+  void disconnected(Lane lane) {
+    if (lane == Lane.BULK) {
+      bulk = null;
+      return;
+    }
+    control = null;
+    for (PeerId peer : Set.copyOf(present)) {
+      notePeer(peer, false);
+    }
+  }
+
+  /** The server's answer to a subscription. */
+  void notePeers(List<PeerId> peers) {
+    Set<PeerId> gone = new HashSet<>(present);
+    gone.removeAll(Set.copyOf(peers));
+    gone.forEach(peer -> notePeer(peer, false));
+    peers.forEach(peer -> notePeer(peer, true));
+    subscribed.complete(null);
+  }
+
+  void notePeer(PeerId peer, boolean isPresent) {
+    boolean changed =
+        isPresent
+            ? !peer.equals(self) && present.size() < Messages.MAX_PEERS && present.add(peer)
+            : present.remove(peer);
+    InboundHandler inbound = handler;
+    if (changed && inbound != null && !closed) {
+      inbound.onPeer(peer, isPresent);
+    }
+  }
+
+  /** Hands a relayed frame to the engine; says what it made of it. */
+  Admission deliver(ByteBuf frame, RelayHeader header) {
+    InboundHandler inbound = handler;
+    PeerId sender = header.sender(frame);
+    if (inbound == null || closed || muted.contains(sender)) {
+      return Admission.ACCEPTED;
+    }
+    ByteBuffer payload =
+        ByteBuffer.wrap(
+            frame.array(), frame.arrayOffset() + header.payloadAt(), header.payloadLength());
+    Admission admission = inbound.onFrame(sender, payload);
+    if (admission == Admission.BANNED) {
+      mute(sender);
+    }
+    return admission;
+  }
+
+  private void mute(PeerId peer) {
+    muted.add(peer);
+    if (muted.size() > MAX_MUTED) {
+      Iterator<PeerId> oldest = muted.iterator();
+      oldest.next();
+      oldest.remove();
+    }
+  }
+
+  /** Nothing is sent or delivered from here on. */
+  void end() {
+    synchronized (this) {
+      closed = true;
+    }
+    control = null;
+    bulk = null;
+    subscribed.completeExceptionally(new TransportException("the transport is closed"));
+  }
+}

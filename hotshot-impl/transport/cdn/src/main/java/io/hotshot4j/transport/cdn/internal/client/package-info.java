@@ -1,0 +1,5 @@
+/** The client. Threads: its one event loop, except that any thread may send and close. */
+@NullMarked
+package io.hotshot4j.transport.cdn.internal.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,91 @@
+package io.hotshot4j.transport.cdn.internal.protocol;
+
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.transport.netty.internal.FrameDecoder;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+
+/** Numbers of the wire format. A frame is {@code [u32 length][u8 type][body]}. */
+public final class Wire {
+  /** Highest version of everything in this package; the two ends speak the lower of theirs. */
+  public static final int VERSION = 1;
+
+  /** Most bytes that a member may bring for the application's genesis. */
+  public static final int MAX_MEMBER_DATA = 1024;
+
+  /** Lowest version that is still spoken. */
+  public static final int LEAST_VERSION = 1;
+
+  /** Longest payload unless a network needs more: a block and its envelope. */
+  public static final int MAX_PAYLOAD = (4 << 20) + (64 << 10);
+
+  /** Bound of the length field before authentication. */
+  public static final int LIMIT_BEFORE = 4 << 10;
+
+  /** The same after it, unless a network needs more. */
+  public static final int LIMIT_AFTER = limitAfter(MAX_PAYLOAD);
+
+  /** Bytes in front of the type. */
+  public static final int LENGTH_BYTES = FrameDecoder.LENGTH_BYTES;
+
+  /** Longest payload that travels on the control connection. */
+  public static final int MAX_CONTROL_PAYLOAD = 16 << 10;
+
+  public static final int CHALLENGE = 1;
+  public static final int HELLO = 2;
+  public static final int ACCEPTED = 3;
+  public static final int REGISTER = 4;
+  public static final int PROGRESS = 5;
+  public static final int START = 6;
+  public static final int SUBSCRIBE = 7;
+  public static final int PEERS = 8;
+  public static final int PEER = 9;
+  public static final int PING = 10;
+  public static final int CLOSE = 11;
+  public static final int DIRECT = 16;
+  public static final int BROADCAST = 17;
+
+  private Wire() {}
+
+  /**
+   * Longest payload in a network. Certificates come with a block and grow with the committee: from
+   * 159 members on a full block needs more than {@link #MAX_PAYLOAD}. The engine's bound, for
+   * signatures of 64 bytes: four certificates, the groups of a timeout certificate and an
+   * application's header.
+   */
+  public static int maxPayload(Genesis genesis) {
+    int members = genesis.committee().size();
+    int certificates = 4 * (64 * members + 128) + members * (members / 8 + 32);
+    int envelope = certificates + BlockHeader.MAX_APPLICATION_BYTES;
+    return Math.max(MAX_PAYLOAD, genesis.maxBlockBytes() + envelope);
+  }
+
+  /** Longest length field for payloads of up to so many bytes. */
+  public static int limitAfter(int maxPayload) {
+    return maxPayload + 256;
+  }
+
+  /** A whole frame. */
+  public static ByteBuf frame(int type, Bytes body) {
+    ByteBuf frame = Unpooled.buffer(LENGTH_BYTES + 1 + body.length());
+    frame.writeInt(1 + body.length());
+    frame.writeByte(type);
+    frame.writeBytes(body.toByteArray());
+    return frame;
+  }
+
+  /** Type of a whole frame. */
+  public static int type(ByteBuf frame) {
+    return frame.getUnsignedByte(frame.readerIndex() + LENGTH_BYTES);
+  }
+
+  /** A copy of the body of a whole frame. */
+  public static Bytes body(ByteBuf frame) {
+    int from = LENGTH_BYTES + 1;
+    byte[] body = new byte[frame.readableBytes() - from];
+    frame.getBytes(frame.readerIndex() + from, body);
+    return Bytes.wrap(body);
+  }
+}

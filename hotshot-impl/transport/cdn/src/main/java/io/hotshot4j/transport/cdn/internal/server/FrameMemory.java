@@ -1,0 +1,131 @@
+package io.hotshot4j.transport.cdn.internal.server;
+
+import io.hotshot4j.transport.cdn.internal.protocol.Wire;
+import io.hotshot4j.transport.netty.internal.BoundedPool;
+import io.hotshot4j.transport.netty.internal.FrameRoom;
+import io.hotshot4j.transport.netty.internal.TimeShare;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+
+/**
+ * The memory for the frames of all clients, those that arrive and those that wait. Members have
+ * theirs and everybody else has another: keys cost nothing to make, and whatever is done with them
+ * must not cost a member its blocks. A frame is held once, however many wait for it, so queues
+ * cannot be added up; the pools know what is taken.
+ */
+final class FrameMemory {
+  /** With less there is no room for a few full blocks. */
+  private static final long LEAST_DIRECT_BYTES = 32L << 20;
+
+  /** How long members wait for one of them that does not go on. */
+  static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private static final int LARGEST_PART = 64 << 10;
+  private static final long OTHERS_BYTES = 64L << 20;
+
+  /**
+   * Where they find room who have not proved a key yet: on the heap, so that nobody takes the room
+   * in which a member says who it is. Their frames are short, and their number has a bound.
+   */
+  static final FrameRoom HANDSHAKES =
+      FrameRoom.of(new UnpooledByteBufAllocator(false), Wire.LIMIT_BEFORE);
+
+  /** What strangers may take of the threads' time. */
+  private static final double OTHERS_TIME = 0.25;
+
+  /** What a place in a queue costs on the heap, beside the frame. */
+  private static final int PLACE_BYTES = 256;
+
+  private final BoundedPool memberPool;
+  private final BoundedPool otherPool;
+  private final FrameRoom memberRoom;
+  private final FrameRoom otherRoom;
+  private final long mostQueued;
+  private long shortSince;
+
+  private FrameMemory(long memberBytes, long otherBytes, long mostQueued, int threads) {
+    this.memberPool = new BoundedPool(memberBytes, threads);
+    this.otherPool = new BoundedPool(otherBytes, threads);
+    this.memberRoom = FrameRoom.of(memberPool, LARGEST_PART, PATIENCE_NANOS, TimeShare.unlimited());
+    this.otherRoom =
+        FrameRoom.of(
+            otherPool, LARGEST_PART, 0, new TimeShare(OTHERS_TIME * threads, System.nanoTime()));
+    this.mostQueued = mostQueued;
+  }
+
+  /** What to tell the operator if a JVM has too little direct memory for full blocks. */
+  static Optional<String> shortage(long directBytes) {
+    return directBytes >= LEAST_DIRECT_BYTES
+        ? Optional.empty()
+        : Optional.of(
+            "this JVM has %d MiB of direct memory, and full blocks need %d or more: set -XX:MaxDirectMemorySize"
+                .formatted(directBytes >> 20, LEAST_DIRECT_BYTES >> 20));
+  }
+
+  /**
+   * As much as is wanted for members, if the JVM allows it: five eighths of its direct memory are
+   * for them, one for the others, the rest is left to sockets and whatever else runs there. Places
+   * in queues are on the heap and have a quarter of it.
+   */
+  static FrameMemory within(long directBytes, long heapBytes, long wanted, int threads) {
+    return new FrameMemory(
+        Math.min(wanted, directBytes / 8 * 5),
+        Math.min(OTHERS_BYTES, directBytes / 8),
+        heapBytes / 4 / PLACE_BYTES,
+        threads);
+  }
+
+  /** What Netty reads into and writes from for a member, or for anybody else. */
+  BoundedPool pool(boolean member) {
+    return member ? memberPool : otherPool;
+  }
+
+  /** Where the frames of members, or of the others, find room. */
+  FrameRoom room(boolean member) {
+    return member ? memberRoom : otherRoom;
+  }
+
+  /**
+   * If memory is short, cuts off clients with full queues: those that are no members, or a few
+   * members if it is short without any of the others, so that no stranger costs a member its
+   * connection. Members wait for direct memory, so it may be short for a moment. To be called again
+   * soon: what has become free shows only then.
+   */
+  void relieve(List<Session> sessions, long now) {
+    List<Session> members = sessions.stream().filter(Session::isMember).toList();
+    List<Session> others = sessions.stream().filter(one -> !one.isMember()).toList();
+    long excess = memberPool.excess();
+    if (excess == 0) {
+      shortSince = now;
+    }
+    boolean isCrowded = sum(sessions, Session::queuedFrames) > mostQueued;
+    // The last part of a frame may be twice as long as what is in it.
+    boolean isTheirs =
+        excess > 0 && 2 * sum(others, Session::queuedBytes) >= excess
+            || isCrowded && sum(others, Session::queuedFrames) >= mostQueued / 8;
+    if (isTheirs || otherPool.excess() > 0) {
+      cutOff(others, others.size());
+    }
+    if (!isTheirs && (isCrowded || now - shortSince >= PATIENCE_NANOS)) {
+      cutOff(members, 1 + members.size() / 8);
+    }
+  }
+
+  private static long sum(List<Session> clients, ToLongFunction<Session> value) {
+    return clients.stream().mapToLong(value).sum();
+  }
+
+  /** Who reads has a short queue, also while others have full ones. */
+  private static void cutOff(List<Session> clients, int most) {
+    long fullest = clients.stream().mapToLong(Session::queuedBytes).max().orElse(0);
+    clients.stream()
+        .filter(client -> client.queuedBytes() > fullest / 2)
+        .sorted(Comparator.comparingLong(Session::queuedBytes).reversed())
+        .limit(most)
+        .forEach(client -> client.control().cutOff("the frames of all clients hold too much"));
+  }
+}

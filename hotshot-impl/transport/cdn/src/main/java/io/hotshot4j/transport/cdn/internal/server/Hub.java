@@ -1,0 +1,431 @@
+package io.hotshot4j.transport.cdn.internal.server;
+
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
+import io.hotshot4j.transport.cdn.internal.protocol.Wire;
+import io.hotshot4j.transport.netty.internal.Admissions;
+import io.hotshot4j.transport.netty.internal.LogBudget;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the connections of a server share: sessions, founding, presence. Changes are serial under
+ * one lock and told to the clients in the order in which they happen.
+ */
+final class Hub {
+  private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
+
+  /** How long a client may be silent when another process claims its key. */
+  private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(2);
+
+  /** With more clients than this, news wait for the next round. */
+  private static final int FEW = 100;
+
+  private static final long MOST_PRESENTED_BYTES = 16L << 20;
+
+  /** What a member of a genesis takes on the heap, at most. */
+  private static final int MEMBER_BYTES = 256;
+
+  private final ServerSettings options;
+  private final Verifier verifier;
+  private final Executor executor;
+  private final ServerCounters counters = new ServerCounters();
+  private final Admissions admissions;
+  private final FrameMemory memory;
+  private final LogBudget strangers = new LogBudget(System::nanoTime);
+  private final CompletableFuture<Genesis> startSignal = new CompletableFuture<>();
+  private volatile Routes routes = Routes.NONE;
+  private volatile int maxPayload = Wire.MAX_PAYLOAD;
+
+  // Guarded by this.
+  private final Map<PublicKey, Session> sessions = new LinkedHashMap<>();
+  private final Founding founding;
+  private final Presence presence = new Presence();
+  private final Map<Boolean, ByteBuf> startSignals = new HashMap<>();
+  private boolean progressed;
+  private boolean delayOver;
+
+  /** The executor completes what others wait for, outside of the lock. */
+  Hub(ServerSettings options, Verifier verifier, FrameMemory memory, Executor executor) {
+    this.options = options;
+    this.verifier = verifier;
+    this.memory = memory;
+    this.executor = executor;
+    this.admissions = new Admissions(options.connections());
+    this.founding =
+        new Founding(
+            options.nodes(),
+            options.maxTransactions(),
+            options.availability(),
+            options.genesis(),
+            options.application());
+  }
+
+  Verifier verifier() {
+    return verifier;
+  }
+
+  ServerSettings options() {
+    return options;
+  }
+
+  ServerCounters counters() {
+    return counters;
+  }
+
+  Admissions admissions() {
+    return admissions;
+  }
+
+  FrameMemory memory() {
+    return memory;
+  }
+
+  /** What those may write into the log who need no permission to connect. */
+  LogBudget strangers() {
+    return strangers;
+  }
+
+  /** Most bytes that a client may send at a time. */
+  int longestFrame() {
+    return Wire.limitAfter(maxPayload);
+  }
+
+  /** Longest payload in this network. */
+  int maxPayload() {
+    return maxPayload;
+  }
+
+  Routes routes() {
+    return routes;
+  }
+
+  CompletableFuture<Genesis> startSignal() {
+    return startSignal;
+  }
+
+  /** The genesis that somebody presents: the one instance of it, if it is the network's. */
+  synchronized Genesis known(Genesis presented) {
+    return founding.genesis().filter(presented::equals).orElse(presented);
+  }
+
+  /** Whether the members are known and this is the key of one. */
+  synchronized boolean isMember(PublicKey key) {
+    return founding.isMember(key);
+  }
+
+  synchronized void endDelay() {
+    delayOver = true;
+    startIfTime();
+  }
+
+  /** Registers a client; the connection has proved the key. */
+  synchronized void register(Session session) {
+    Registrant registrant = session.registrant();
+    Optional<Refusal> objection =
+        founding
+            .objection(registrant)
+            .or(() -> objectionToNumber(registrant))
+            .or(() -> objectionToWeight(registrant));
+    if (objection.isPresent()) {
+      session.control().refuse(objection.get());
+      return;
+    }
+    Session older = sessions.get(registrant.key());
+    if (older != null && older.isOtherProcess(registrant) && older.control().isOpen()) {
+      refuseSecond(session, older);
+      return;
+    }
+    if (older != null) {
+      remove(older);
+      older.control().close();
+    }
+    sessions.put(registrant.key(), session);
+    boolean knew = founding.genesis().isPresent();
+    Map<PublicKey, Refusal> evicted = founding.join(registrant);
+    if (!knew && founding.genesis().isPresent()) {
+      noteAdoption(registrant, founding.genesis().get());
+      assignRoles();
+    }
+    evicted.forEach(this::evict);
+    assignRole(session);
+    session.control().post(Wire.PROGRESS, progress().encoded());
+    if (founding.started()) {
+      note("{} joined", registrant);
+      sendStart(session);
+    } else {
+      LOG.info(
+          "{} registered, {}/{} connected",
+          describe(registrant),
+          founding.connected(),
+          founding.expected());
+      tellProgress(session);
+      startIfTime();
+    }
+  }
+
+  /**
+   * Two processes with one key: the one that runs keeps its place for as long as it answers. The
+   * other one comes again, and finds the place free if it does not.
+   */
+  private void refuseSecond(Session session, Session running) {
+    Registrant registrant = session.registrant();
+    if (running.contest() && (founding.isMember(registrant.key()) || strangers.allowsLine())) {
+      LOG.warn(
+          "{} runs at {}: a second process with its key, at {}, has to wait",
+          describe(registrant),
+          running.control().address(),
+          session.control().address());
+    }
+    running.control().question(SIGN_OF_LIFE);
+    session
+        .control()
+        .refuse(
+            new Refusal(
+                CloseReason.BUSY,
+                "this key is in use by another process, at " + running.control().address()));
+  }
+
+  /** The last places are the members': other keys cost nothing to make. */
+  private Optional<Refusal> objectionToNumber(Registrant registrant) {
+    int most = options.maxObservers();
+    return founding.isMember(registrant.key())
+            || registrant.provenGenesis().isPresent()
+            || sessions.containsKey(registrant.key())
+            || sessions.size() - founding.connected() < most
+        ? Optional.empty()
+        : Optional.of(new Refusal(CloseReason.BUSY, "the server has its " + most + " observers"));
+  }
+
+  /** Until the network is known, what strangers present as its genesis is kept, and may be long. */
+  private Optional<Refusal> objectionToWeight(Registrant registrant) {
+    if (founding.genesis().isPresent()
+        || registrant.presented().isEmpty()
+        || registrant.provenGenesis().isPresent()) {
+      return Optional.empty();
+    }
+    long kept =
+        sessions.values().stream()
+            .flatMap(session -> session.registrant().presented().stream())
+            .mapToLong(Hub::weight)
+            .sum();
+    return kept + weight(registrant.presented().get()) <= MOST_PRESENTED_BYTES
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                CloseReason.BUSY, "other nodes that are no members have presented a genesis"));
+  }
+
+  private static long weight(Genesis genesis) {
+    return genesis.application().length() + (long) MEMBER_BYTES * genesis.committee().size();
+  }
+
+  private void noteAdoption(Registrant member, Genesis genesis) {
+    LOG.info("adopted the genesis {} presented by member {}", genesis.hash(), member.key());
+    if (genesis.maxTransactions() != options.maxTransactions()) {
+      LOG.warn(
+          "the adopted genesis allows {} transactions in a block; max-transactions {} is not used",
+          genesis.maxTransactions(),
+          options.maxTransactions());
+    }
+  }
+
+  private void evict(PublicKey key, Refusal refusal) {
+    Session session = sessions.get(key);
+    if (session != null) {
+      remove(session);
+      session.control().refuse(refusal);
+    }
+  }
+
+  private void note(String what, Registrant registrant) {
+    if (founding.isMember(registrant.key()) || strangers.allowsLine()) {
+      LOG.info(what, describe(registrant));
+    }
+  }
+
+  private String describe(Registrant registrant) {
+    String role =
+        founding.genesis().isEmpty()
+            ? "node "
+            : founding.genesis().get().committee().indexOf(registrant.key()).isPresent()
+                ? "member "
+                : "observer ";
+    return role + registrant.key();
+  }
+
+  private void startIfTime() {
+    if (!founding.start(delayOver)) {
+      return;
+    }
+    assignRoles();
+    Genesis genesis = founding.genesis().orElseThrow();
+    LOG.info(
+        "start signal: {} members, chain {}, genesis {}",
+        genesis.committee().size(),
+        genesis.chainId(),
+        genesis.hash());
+    sessions.values().forEach(this::sendStart);
+    executor.execute(() -> startSignal.complete(genesis));
+  }
+
+  private void assignRoles() {
+    maxPayload = founding.genesis().map(Wire::maxPayload).orElse(Wire.MAX_PAYLOAD);
+    sessions.values().forEach(this::assignRole);
+  }
+
+  private void assignRole(Session session) {
+    if (founding.genesis().isPresent()) {
+      boolean member = founding.isMember(session.registrant().key());
+      session.standing(member ? Session.Standing.MEMBER : Session.Standing.OBSERVER);
+    }
+  }
+
+  /** The same bytes for all founders and for all others: a large genesis is long. */
+  private void sendStart(Session session) {
+    ByteBuf signal =
+        startSignals.computeIfAbsent(
+            founding.isFounder(session.registrant()),
+            founder -> {
+              Genesis genesis = founding.genesis().orElseThrow();
+              Messages.Start start = new Messages.Start(founder, options.timing(), genesis);
+              ByteBuf frame = Wire.frame(Wire.START, start.encoded());
+              return Unpooled.directBuffer(frame.readableBytes()).writeBytes(frame);
+            });
+    session.control().post(signal.retainedDuplicate());
+  }
+
+  private Messages.Progress progress() {
+    return new Messages.Progress(founding.connected(), founding.expected());
+  }
+
+  private void tellProgress(@Nullable Session except) {
+    List<Session> others = sessions.values().stream().filter(one -> one != except).toList();
+    progressed = others.size() > FEW;
+    if (!progressed) {
+      Announcement.send(others, Wire.frame(Wire.PROGRESS, progress().encoded()));
+    }
+  }
+
+  private void tellPresence() {
+    if (sessions.size() <= FEW) {
+      publishPresence();
+    }
+  }
+
+  private void publishPresence() {
+    routes = new Routes(sessions.values());
+    presence.tell(sessions.values());
+  }
+
+  /** Tells many clients what has changed since the last time; to be called every now and then. */
+  synchronized void publish() {
+    if (progressed) {
+      progressed = false;
+      Announcement.send(sessions.values(), Wire.frame(Wire.PROGRESS, progress().encoded()));
+    }
+    if (presence.hasChanged()) {
+      publishPresence();
+    }
+  }
+
+  /** A control connection is gone. */
+  synchronized void unregister(Session session) {
+    if (sessions.get(session.registrant().key()) == session) {
+      remove(session);
+      note("{} left", session.registrant());
+      if (!founding.started()) {
+        tellProgress(null);
+        startIfTime();
+      }
+    }
+  }
+
+  private void remove(Session session) {
+    sessions.remove(session.registrant().key());
+    founding.leave(session.registrant().key());
+    ServerConnection bulk = session.bulk();
+    if (bulk != null) {
+      bulk.close();
+    }
+    if (session.topics() != null) {
+      presence.leave(session);
+      tellPresence();
+    }
+  }
+
+  /** Ties a bulk connection to its session; null if there is no such session of that key. */
+  synchronized @Nullable Session attach(PublicKey key, long id, ServerConnection bulk) {
+    Session session = sessions.get(key);
+    if (session == null || session.id() != id) {
+      return null;
+    }
+    ServerConnection older = session.bulk();
+    session.bulk(bulk);
+    if (older != null) {
+      older.close();
+    }
+    return session;
+  }
+
+  synchronized void detach(Session session, ServerConnection bulk) {
+    if (session.bulk() == bulk) {
+      session.bulk(null);
+    }
+  }
+
+  /**
+   * The client's transport has started: it is told who is there, and the others of it. Once: the
+   * answers to more than that would pile up for a client that does not read them.
+   */
+  synchronized void subscribe(Session session, List<Topic> topics) {
+    if (sessions.get(session.registrant().key()) != session || session.topics() != null) {
+      return;
+    }
+    session.topics(topics);
+    presence.come(session);
+    tellPresence();
+  }
+
+  /** Lets go of what is kept for clients that come; there are none any more. */
+  synchronized void close() {
+    startSignals.values().forEach(ByteBuf::release);
+    startSignals.clear();
+  }
+
+  synchronized List<Session> sessions() {
+    return List.copyOf(sessions.values());
+  }
+
+  synchronized ServerStatus status() {
+    int members = founding.connected();
+    return new ServerStatus(
+        admissions.present(),
+        members,
+        founding.expected(),
+        sessions.size() - members,
+        founding.started(),
+        founding.genesis(),
+        counters.relayedFrames.sum(),
+        counters.relayedBytes.sum(),
+        counters.droppedFrames.sum(),
+        counters.refusedConnections.sum(),
+        counters.slowClients.sum());
+  }
+}

@@ -1,0 +1,42 @@
+package io.hotshot4j.transport.cdn.internal.server;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
+import java.util.Optional;
+
+/**
+ * Who wants to be in the network.
+ *
+ * @param key proved by its connection
+ * @param chainId the chain it was told to join
+ * @param instance random, one per client object: tells a lost connection from a lost process
+ * @param hasRun whether it holds state of the genesis it presents; without a genesis, that it takes
+ *     no place in a network that is founded
+ * @param presented the genesis it was given earlier or configured with
+ * @param data what it brings for the application's genesis
+ */
+record Registrant(
+    PublicKey key,
+    long chainId,
+    Hash instance,
+    boolean hasRun,
+    Optional<Genesis> presented,
+    Bytes data) {
+  /** Who brings nothing. */
+  Registrant(
+      PublicKey key, long chainId, Hash instance, boolean hasRun, Optional<Genesis> presented) {
+    this(key, chainId, instance, hasRun, presented, Bytes.EMPTY);
+  }
+
+  /** Whether it only wants to follow a network that others begin. */
+  boolean onlyObserves() {
+    return hasRun && presented.isEmpty();
+  }
+
+  /** The genesis it presents, if that has its key among the members. */
+  Optional<Genesis> provenGenesis() {
+    return presented.filter(genesis -> genesis.committee().indexOf(key).isPresent());
+  }
+}

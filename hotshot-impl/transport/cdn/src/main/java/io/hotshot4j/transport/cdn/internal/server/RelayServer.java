@@ -1,0 +1,158 @@
+package io.hotshot4j.transport.cdn.internal.server;
+
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.transport.cdn.internal.protocol.Wire;
+import io.hotshot4j.transport.netty.internal.FrameDecoder;
+import io.hotshot4j.transport.netty.internal.Loops;
+import io.hotshot4j.transport.netty.internal.Portions;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.internal.PlatformDependent;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The listening side: sockets and threads around a {@link Hub}. */
+public final class RelayServer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RelayServer.class);
+
+  private static final long ROUND_MILLIS = 100;
+
+  /** How long close waits for clients to take the last word. */
+  private static final long GOODBYE_MILLIS = 500;
+
+  private final Loops loops;
+  private final Hub hub;
+  private final Channel listener;
+  private final ChannelGroup connections;
+
+  private RelayServer(Loops loops, Hub hub, Channel listener, ChannelGroup connections) {
+    this.loops = loops;
+    this.hub = hub;
+    this.listener = listener;
+    this.connections = connections;
+  }
+
+  /**
+   * Listens.
+   *
+   * @param frameBytes most that the frames of all clients hold
+   * @throws IOException if the port cannot be had, with a message for the operator
+   */
+  public static RelayServer start(ServerSettings options, Verifier verifier, long frameBytes)
+      throws IOException {
+    FrameMemory.shortage(PlatformDependent.maxDirectMemory()).ifPresent(LOG::warn);
+    Loops loops = new Loops(options.threads(), "hotshot-cdn-server");
+    FrameMemory memory =
+        FrameMemory.within(
+            PlatformDependent.maxDirectMemory(),
+            Runtime.getRuntime().maxMemory(),
+            frameBytes,
+            options.threads());
+    Hub hub = new Hub(options, verifier, memory, loops);
+    ChannelGroup connections = new DefaultChannelGroup(loops.next());
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(loops)
+            .channel(NioServerSocketChannel.class)
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .option(ChannelOption.SO_BACKLOG, 1024)
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.ALLOCATOR, memory.pool(false))
+            .childHandler(initializer(hub, connections))
+            .bind(new InetSocketAddress(options.address().orElse(null), options.port()))
+            .awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      loops.stop();
+      throw failure(options, bound.cause());
+    }
+    loops.schedule(hub::endDelay, options.startDelay().toNanos(), TimeUnit.NANOSECONDS);
+    loops.scheduleWithFixedDelay(
+        () -> {
+          memory.relieve(hub.sessions(), System.nanoTime());
+          hub.publish();
+        },
+        ROUND_MILLIS,
+        ROUND_MILLIS,
+        TimeUnit.MILLISECONDS);
+    return new RelayServer(loops, hub, bound.channel(), connections);
+  }
+
+  private static ChannelInitializer<Channel> initializer(Hub hub, ChannelGroup connections) {
+    return new ChannelInitializer<>() {
+      @Override
+      protected void initChannel(Channel channel) {
+        FrameDecoder decoder =
+            new FrameDecoder(FrameMemory.HANDSHAKES, Wire.LIMIT_BEFORE, System::nanoTime);
+        channel.config().setRecvByteBufAllocator(new Portions(decoder));
+        channel
+            .pipeline()
+            .addLast(
+                hub.options().link().newHeartbeat(),
+                decoder,
+                new ServerConnection(hub, decoder, channel));
+        connections.add(channel);
+      }
+    };
+  }
+
+  private static IOException failure(ServerSettings options, Throwable cause) {
+    String said = String.valueOf(cause.getMessage());
+    boolean taken = cause instanceof BindException && said.contains("in use");
+    return new IOException(
+        "cannot listen on port "
+            + options.port()
+            + options.address().map(address -> " of " + address.getHostAddress()).orElse("")
+            + ": "
+            + said
+            + (taken
+                ? ", by another server there or by an outgoing connection of this machine"
+                : ""),
+        cause);
+  }
+
+  /** The port it listens on. */
+  public int port() {
+    return ((InetSocketAddress) listener.localAddress()).getPort();
+  }
+
+  /** How it is doing. */
+  public ServerStatus status() {
+    return hub.status();
+  }
+
+  public CompletionStage<Genesis> started() {
+    return hub.startSignal().minimalCompletionStage();
+  }
+
+  Hub hub() {
+    return hub;
+  }
+
+  @Override
+  public void close() {
+    listener.close().awaitUninterruptibly();
+    for (Channel channel : connections) {
+      ServerConnection connection = channel.pipeline().get(ServerConnection.class);
+      if (connection != null) {
+        connection.sayGoodbye();
+      }
+    }
+    if (!loops.isCaller()) {
+      connections.newCloseFuture().awaitUninterruptibly(GOODBYE_MILLIS);
+    }
+    loops.stop();
+    hub.close();
+  }
+}

@@ -1,0 +1,34 @@
+package io.hotshot4j.transport.cdn.internal.server;
+
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.transport.cdn.internal.protocol.LinkSettings;
+import io.hotshot4j.transport.netty.internal.Admissions;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** The values of a {@code CdnServerOptions}, which documents and validates them. */
+public record ServerSettings(
+    Optional<InetAddress> address,
+    int port,
+    int nodes,
+    Duration startDelay,
+    Timing timing,
+    int maxTransactions,
+    Availability availability,
+    Optional<Genesis> genesis,
+    BiFunction<Committee, List<Bytes>, Bytes> application,
+    LinkSettings link,
+    Admissions.Limits connections,
+    int threads) {
+  /** Returns how many non-members may connect; every client needs two connections. */
+  int maxObservers() {
+    return (connections.total() - connections.handshakes()) / 2 - nodes;
+  }
+}

@@ -1,0 +1,123 @@
+package io.hotshot4j.transport.cdn.internal.server;
+
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.cdn.internal.protocol.Lane;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A registered client: its control connection and, once there, its bulk connection. */
+final class Session {
+  /** What its key is in the network. */
+  enum Standing {
+    UNKNOWN,
+    MEMBER,
+    OBSERVER
+  }
+
+  private final long id;
+  private final Registrant registrant;
+  private final PeerId peer;
+  private final byte[] key;
+  private final ServerConnection control;
+  private volatile @Nullable ServerConnection bulk;
+  private volatile @Nullable List<Topic> topics;
+  private volatile Standing standing = Standing.UNKNOWN;
+  private boolean contested;
+
+  Session(long id, Registrant registrant, ServerConnection control) {
+    this.id = id;
+    this.registrant = registrant;
+    this.peer = registrant.key().toPeerId();
+    this.key = peer.toByteArray();
+    this.control = control;
+  }
+
+  long id() {
+    return id;
+  }
+
+  Registrant registrant() {
+    return registrant;
+  }
+
+  /** Whether somebody else has this key too; a client that reconnects is no other process. */
+  boolean isOtherProcess(Registrant newcomer) {
+    return !registrant.instance().equals(newcomer.instance());
+  }
+
+  /** Another process claims the key; says whether it is the first time. Under the hub's lock. */
+  boolean contest() {
+    boolean first = !contested;
+    contested = true;
+    return first;
+  }
+
+  PeerId peer() {
+    return peer;
+  }
+
+  /** The bytes of the key; not to be written. */
+  byte[] key() {
+    return key;
+  }
+
+  ServerConnection control() {
+    return control;
+  }
+
+  @Nullable ServerConnection bulk() {
+    return bulk;
+  }
+
+  void bulk(@Nullable ServerConnection connection) {
+    bulk = connection;
+    if (connection != null) {
+      connection.serve(isMember());
+    }
+  }
+
+  /** Null until its transport has started. */
+  @Nullable List<Topic> topics() {
+    return topics;
+  }
+
+  void topics(List<Topic> subscribed) {
+    topics = List.copyOf(subscribed);
+  }
+
+  /** What waits for it on both connections. */
+  long queuedBytes() {
+    ServerConnection second = bulk;
+    return control.outlet().queuedBytes() + (second == null ? 0 : second.outlet().queuedBytes());
+  }
+
+  /** Frames that wait for it on both connections. */
+  long queuedFrames() {
+    ServerConnection second = bulk;
+    return (long) control.outlet().queuedFrames()
+        + (second == null ? 0 : second.outlet().queuedFrames());
+  }
+
+  /** Whether the members are known and its key is not among them. */
+  boolean isObserver() {
+    return standing == Standing.OBSERVER;
+  }
+
+  /** Whether the members are known and its key is among them. */
+  boolean isMember() {
+    return standing == Standing.MEMBER;
+  }
+
+  void standing(Standing now) {
+    if (standing != now) {
+      standing = now;
+      control.serve(isMember());
+      bulk(bulk);
+    }
+  }
+
+  @Nullable ServerConnection connection(Lane lane) {
+    return lane == Lane.CONTROL ? control : bulk;
+  }
+}

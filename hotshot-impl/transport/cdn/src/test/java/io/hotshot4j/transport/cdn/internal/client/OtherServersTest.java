@@ -1,0 +1,100 @@
+package io.hotshot4j.transport.cdn.internal.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.transport.cdn.CdnClient;
+import io.hotshot4j.transport.cdn.CdnClientListener;
+import io.hotshot4j.transport.cdn.TestServer;
+import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
+import io.hotshot4j.transport.cdn.internal.protocol.Wire;
+import io.netty.buffer.ByteBufUtil;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A client with servers of other releases. */
+class OtherServersTest {
+  private final ServerSocket listener;
+
+  private final CdnClient client;
+
+  OtherServersTest() throws IOException {
+    listener = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+    client =
+        CdnClient.create(
+            TestServer.client("127.0.0.1", listener.getLocalPort()), new CdnClientListener() {});
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    client.close();
+    listener.close();
+  }
+
+  private static void send(Socket socket, int type, Bytes body) throws IOException {
+    socket.getOutputStream().write(ByteBufUtil.getBytes(Wire.frame(type, body)));
+  }
+
+  private static Bytes read(Socket socket, int type) throws IOException {
+    DataInputStream input = new DataInputStream(socket.getInputStream());
+    while (true) {
+      int length = input.readInt();
+      int read = input.readUnsignedByte();
+      Bytes body = Bytes.wrap(input.readNBytes(length - 1));
+      if (read != Wire.PING) {
+        assertEquals(type, read);
+        return body;
+      }
+    }
+  }
+
+  /** A server that speaks up to this version takes the client in. */
+  private Socket accept(int version) throws IOException, DecodeException {
+    Socket socket = listener.accept();
+    socket.setSoTimeout(20_000);
+    Hash nonce = Nonces.next();
+    send(socket, Wire.CHALLENGE, new Messages.Challenge(version, nonce).encoded());
+    Messages.Hello hello = Messages.Hello.decode(read(socket, Wire.HELLO));
+    assertEquals(1, hello.version());
+    assertTrue(
+        Ed25519.verifier().verify(hello.key(), hello.statement(nonce), hello.signature()),
+        "the signature is over the version that is spoken");
+    send(socket, Wire.ACCEPTED, new Messages.Accepted(5).encoded());
+    return socket;
+  }
+
+  @Test
+  void n13_serverOfAHigherVersionIsSpokenToInTheClients() throws IOException, DecodeException {
+    try (Socket control = accept(7)) {
+      Messages.Register.decode(read(control, Wire.REGISTER));
+      send(control, Wire.PROGRESS, new Messages.Progress(1, 4).encoded());
+      accept(7).close();
+    }
+    assertFalse(client.network().toCompletableFuture().isDone(), "it was refused");
+  }
+
+  /** Servers of the first release end the older connection of a key. */
+  @Test
+  void n14_clientThatWasReplacedComesBack() throws IOException, DecodeException {
+    try (Socket control = accept(1)) {
+      send(
+          control,
+          Wire.CLOSE,
+          new Messages.Close(CloseReason.REPLACED, "another one has taken over").encoded());
+    }
+    accept(1).close();
+    assertFalse(client.network().toCompletableFuture().isDone(), "it was refused");
+  }
+}

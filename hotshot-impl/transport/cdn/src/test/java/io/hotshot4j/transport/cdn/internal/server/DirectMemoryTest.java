@@ -1,0 +1,142 @@
+package io.hotshot4j.transport.cdn.internal.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.transport.cdn.internal.protocol.Lane;
+import io.hotshot4j.transport.cdn.internal.protocol.RawPeer;
+import io.hotshot4j.transport.cdn.internal.protocol.Wire;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A server in a JVM with 64 MiB of direct memory: whatever strangers do with it, full blocks go
+ * from member to member.
+ */
+class DirectMemoryTest {
+  private static final byte[] TOPIC = "all".getBytes(StandardCharsets.US_ASCII);
+  private static final int STRANGERS = 80;
+  private static final int MEMBERS = 16;
+
+  private final List<AutoCloseable> open = new ArrayList<>();
+  private final ServerProcess server =
+      new ServerProcess(MEMBERS, "-Xmx256m", "-XX:MaxDirectMemorySize=64m");
+  private final RawPeer sender;
+  private final RawPeer receiver;
+  private final RawPeer bulk;
+
+  DirectMemoryTest() throws IOException, DecodeException {
+    open.add(server);
+    sender = peer(1).register();
+    receiver = peer(0).register().subscribe();
+    bulk = peer(0).authenticate(Lane.BULK, receiver.session);
+  }
+
+  private RawPeer peer(int seed) throws IOException, DecodeException {
+    RawPeer peer = new RawPeer(server.port, seed);
+    open.add(0, peer);
+    return peer;
+  }
+
+  @BeforeEach
+  void blocksArrive() throws IOException {
+    for (int i = 0; i < 10; i++) {
+      sender.relay(Wire.BROADCAST, sender.peer(), TOPIC, Wire.MAX_PAYLOAD);
+      assertTrue(bulk.next(Wire.BROADCAST).length() > Wire.MAX_PAYLOAD);
+    }
+  }
+
+  private void serverIsWell() throws IOException, DecodeException {
+    blocksArrive();
+    RawPeer newcomer = peer(2).register();
+    newcomer.relay(Wire.BROADCAST, newcomer.peer(), TOPIC, Wire.MAX_PAYLOAD);
+    assertTrue(bulk.next(Wire.BROADCAST).length() > Wire.MAX_PAYLOAD);
+    List<String> complaints =
+        server.output().stream()
+            .filter(line -> line.contains("Memory") || line.contains("unexpected"))
+            .toList();
+    assertEquals(List.of(), complaints);
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    for (AutoCloseable resource : open) {
+      resource.close();
+    }
+  }
+
+  private static void sendIfPossible(RawPeer peer, byte[] bytes) {
+    try {
+      peer.sendRaw(bytes);
+    } catch (IOException e) {
+      // The server has closed the connection, as it should.
+    }
+  }
+
+  /** More than there is memory for: nobody's is lost, and who reads them is not cut off. */
+  @Test
+  void membersSendFullBlocksAtTheSameTime() throws Exception {
+    List<RawPeer> members = new ArrayList<>();
+    for (int i = 3; i < MEMBERS; i++) {
+      members.add(peer(i).register());
+    }
+    ExecutorService lines = Executors.newCachedThreadPool();
+    open.add(0, lines::shutdownNow);
+    List<Future<?>> sending = new ArrayList<>();
+    for (RawPeer member : members) {
+      sending.add(
+          lines.submit(
+              () -> {
+                member.relay(Wire.BROADCAST, member.peer(), TOPIC, Wire.MAX_PAYLOAD);
+                return null;
+              }));
+    }
+    Set<Bytes> senders = new HashSet<>();
+    for (int i = 0; i < members.size(); i++) {
+      senders.add(bulk.next(Wire.BROADCAST).slice(1, 32));
+    }
+    assertEquals(members.size(), senders.size());
+    for (Future<?> line : sending) {
+      line.get();
+    }
+    serverIsWell();
+  }
+
+  /** A frame that never ends, from clients that have registered and others that have not. */
+  @Test
+  void strangersHoldBackTheEndOfTheirFrames() throws IOException, DecodeException {
+    byte[] unfinished = new byte[4 + Wire.LIMIT_AFTER - 1];
+    byte[] length = new CanonicalWriter(4).i32(Wire.LIMIT_AFTER).toBytes().toByteArray();
+    System.arraycopy(length, 0, unfinished, 0, length.length);
+    for (int i = 0; i < STRANGERS; i++) {
+      RawPeer stranger = peer(100 + i);
+      sendIfPossible(
+          i % 2 == 0 ? stranger.authenticate(Lane.CONTROL, 0) : stranger.register(), unfinished);
+    }
+    serverIsWell();
+  }
+
+  @Test
+  void observersReadNothing() throws IOException, DecodeException {
+    for (int i = 0; i < STRANGERS / 3; i++) {
+      RawPeer observer = peer(100 + i).register().subscribe();
+      peer(100 + i).authenticate(Lane.BULK, observer.session);
+      sender.relay(Wire.BROADCAST, sender.peer(), TOPIC, Wire.MAX_PAYLOAD);
+      bulk.next(Wire.BROADCAST);
+    }
+    serverIsWell();
+  }
+}

@@ -1,0 +1,276 @@
+package io.hotshot4j.transport.netty.internal;
+
+import static io.hotshot4j.transport.netty.internal.RefusedException.Kind.BUSY;
+import static io.hotshot4j.transport.netty.internal.RefusedException.Kind.MALFORMED;
+import static io.hotshot4j.transport.netty.internal.RefusedException.Kind.TIMEOUT;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Cuts the stream into whole frames, length field included, each in memory of its own: a small
+ * frame that waits for a slow receiver must not keep a large read buffer alive. A length beyond the
+ * limit is refused before anything is allocated for it. A frame is made of parts that are allocated
+ * as its bytes arrive, so the memory is at most twice what has come. One that dribbles in ends the
+ * connection: what is held for it is held for so long only.
+ */
+public final class FrameDecoder extends ChannelInboundHandlerAdapter
+    implements UnfinishedFrames.Holder, Portions.Progress {
+  /** Size of the big-endian length field that starts a frame and counts the bytes after it. */
+  public static final int LENGTH_BYTES = 4;
+
+  private static final long FRAME_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long WAIT_MILLIS = 10;
+
+  private final LongSupplier nanoClock;
+  private volatile FrameRoom nextRoom;
+  private IntSupplier limit;
+  private boolean discarding;
+  private @Nullable ChannelHandlerContext context;
+
+  // The frame under way.
+  private int headerBytes;
+  private int length;
+  private final List<ByteBuf> parts = new ArrayList<>();
+  private FrameRoom room;
+  private int held;
+  private int missing;
+  private long begun;
+
+  /** How many have arrived whole in this turn. */
+  private int frames;
+
+  /** What has arrived since there was no room or no time. */
+  private final Deque<ByteBuf> waiting = new ArrayDeque<>();
+
+  /** Accepts length fields of up to {@code untrustedLimit} until {@link #trust} is called. */
+  public FrameDecoder(FrameRoom room, int untrustedLimit, LongSupplier nanoClock) {
+    this.limit = () -> untrustedLimit;
+    this.nextRoom = room;
+    this.room = room;
+    this.nanoClock = nanoClock;
+  }
+
+  /** The peer is authenticated: frames of up to this length are taken. */
+  public void trust(IntSupplier longest) {
+    limit = longest;
+  }
+
+  /** Where frames find room that begin from now on. Any thread. */
+  public void moveTo(FrameRoom other) {
+    nextRoom = other;
+  }
+
+  @Override
+  public int missing() {
+    return missing;
+  }
+
+  @Override
+  public int frames() {
+    return frames;
+  }
+
+  /** Nothing that still arrives is looked at. */
+  public void discard() {
+    discarding = true;
+    drop();
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext added) {
+    context = added;
+  }
+
+  @Override
+  public void letGo() {
+    ChannelHandlerContext mine = context;
+    if (mine != null) {
+      mine.executor().execute(() -> refuse(mine, BUSY, "too many frames have not arrived whole"));
+    }
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    ByteBuf input = (ByteBuf) message;
+    if (!waiting.isEmpty()) {
+      waiting.add(input);
+      return;
+    }
+    boolean done = true;
+    try {
+      done = read(context, input);
+    } finally {
+      if (done) {
+        input.release();
+      }
+    }
+    if (!done) {
+      waiting.add(input);
+      context.channel().config().setAutoRead(false);
+      context.executor().schedule(() -> resume(context), WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Takes what has arrived, or says that there is no room or no time for it yet. */
+  private boolean read(ChannelHandlerContext context, ByteBuf input) {
+    while (input.isReadable() && !discarding) {
+      if (missing == 0 && !nextRoom.time().isLeft(nanoClock.getAsLong())
+          || (missing > 0 || begin(context, input)) && !fill(context, input)) {
+        return false;
+      }
+    }
+    if (missing > 0 && nanoClock.getAsLong() - begun > FRAME_NANOS) {
+      refuse(context, TIMEOUT, "a frame that takes longer than 60 s to arrive");
+    }
+    return true;
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    long begin = nanoClock.getAsLong();
+    context.fireChannelReadComplete();
+    room.time().take(nanoClock.getAsLong() - begin);
+    frames = 0;
+  }
+
+  private void resume(ChannelHandlerContext context) {
+    Deque<ByteBuf> again = new ArrayDeque<>(waiting);
+    waiting.clear();
+    again.forEach(input -> channelRead(context, input));
+    if (waiting.isEmpty()) {
+      context.channel().config().setAutoRead(true);
+    }
+    channelReadComplete(context);
+  }
+
+  /** Says whether the length is there. */
+  private boolean begin(ChannelHandlerContext context, ByteBuf input) {
+    while (headerBytes < LENGTH_BYTES && input.isReadable()) {
+      length = length << 8 | input.readUnsignedByte();
+      headerBytes++;
+    }
+    if (headerBytes < LENGTH_BYTES) {
+      return false;
+    }
+    int longest = limit.getAsInt();
+    if (length < 1 || length > longest) {
+      String claimed = Integer.toUnsignedString(length);
+      refuse(
+          context,
+          MALFORMED,
+          "a frame of " + claimed + " bytes where 1 to " + longest + " are allowed");
+      return false;
+    }
+    room = nextRoom;
+    missing = LENGTH_BYTES + length;
+    begun = nanoClock.getAsLong();
+    return true;
+  }
+
+  private void refuse(ChannelHandlerContext context, RefusedException.Kind kind, String why) {
+    discard();
+    context.fireExceptionCaught(new RefusedException(kind, why));
+  }
+
+  /** Says whether there was room. */
+  private boolean fill(ChannelHandlerContext context, ByteBuf input) {
+    while (missing > 0 && input.isReadable()) {
+      ByteBuf part = parts.isEmpty() ? null : parts.get(parts.size() - 1);
+      if (part == null || !part.isWritable()) {
+        part = nextPart(input.readableBytes());
+        if (part == null) {
+          return noRoom(context);
+        }
+      }
+      int arrived = Math.min(part.writableBytes(), input.readableBytes());
+      part.writeBytes(input, arrived);
+      missing -= arrived;
+    }
+    if (missing == 0) {
+      ByteBuf frame = finish();
+      frames++;
+      long begin = nanoClock.getAsLong();
+      context.fireChannelRead(frame);
+      room.time().take(nanoClock.getAsLong() - begin);
+    }
+    return true;
+  }
+
+  /** Memory for more of the frame, or null if there is none now. */
+  private @Nullable ByteBuf nextPart(int readable) {
+    int bytes = partBytes(readable);
+    ByteBuf part = room.parts().take(bytes);
+    if (part == null) {
+      return null;
+    }
+    boolean isWholeFrame = parts.isEmpty() && bytes == missing;
+    if (!isWholeFrame && !room.unfinished().hold(this, bytes, nanoClock.getAsLong())) {
+      part.release();
+      return null;
+    }
+    if (parts.isEmpty()) {
+      part.writeInt(length);
+      missing -= LENGTH_BYTES;
+    }
+    held += bytes;
+    parts.add(part);
+    return part;
+  }
+
+  /** As much as has arrived or is held already: a claim alone buys next to nothing. */
+  private int partBytes(int readable) {
+    int arrived = parts.isEmpty() ? LENGTH_BYTES + readable : readable;
+    int wanted = Math.max(arrived, Math.max(held, room.largestPart() / 64));
+    return Math.min(missing, Math.min(wanted, room.largestPart()));
+  }
+
+  private boolean noRoom(ChannelHandlerContext context) {
+    if (room.isWaitedFor()) {
+      return false;
+    }
+    refuse(context, BUSY, "there is no room for more frames");
+    return true;
+  }
+
+  private ByteBuf finish() {
+    ByteBuf frame =
+        parts.size() == 1
+            ? parts.get(0)
+            : Unpooled.wrappedBuffer(parts.size(), parts.toArray(ByteBuf[]::new));
+    parts.clear();
+    forget();
+    return frame;
+  }
+
+  private void forget() {
+    room.unfinished().release(this);
+    headerBytes = 0;
+    length = 0;
+    held = 0;
+    missing = 0;
+  }
+
+  @Override
+  public void handlerRemoved(ChannelHandlerContext context) {
+    drop();
+  }
+
+  private void drop() {
+    parts.forEach(ByteBuf::release);
+    parts.clear();
+    waiting.forEach(ByteBuf::release);
+    waiting.clear();
+    forget();
+  }
+}

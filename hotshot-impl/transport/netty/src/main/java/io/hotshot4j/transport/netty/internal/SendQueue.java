@@ -1,0 +1,170 @@
+package io.hotshot4j.transport.netty.internal;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import java.nio.ByteBuffer;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way out of a client on one connection, for any thread. What waits stays on the heap, where it
+ * is shared with the engine: only what the socket takes soon is copied to direct memory, in pieces
+ * of a size that is pooled. Many small frames share a piece, and cost one wake-up of the event loop
+ * and one flush. A small frame that comes alone is written by its sender: waking the loop for a
+ * vote costs as much as sending it.
+ */
+public final class SendQueue {
+  /** The channel takes frames until so much is ahead of the socket, one frame more at most. */
+  public static final int AHEAD_BYTES = 512 << 10;
+
+  private static final int PIECE_BYTES = 64 << 10;
+
+  /** A frame that follows another so soon is part of a burst, which the loop writes at once. */
+  static final long BURST_NANOS = 20_000;
+
+  /** A channel that can be written to without its event loop. */
+  interface Shortcut {
+
+    /** Has a whole frame put into a buffer and sends it, or does neither. Never blocks. */
+    boolean tryWrite(Consumer<ByteBuf> frame);
+  }
+
+  /** A frame to send: a short header in the transport's own format, followed by a payload. */
+  public interface Frame {
+    int headerBytes();
+
+    void writeHeader(ByteBuf out);
+
+    /** Returns the same buffer each time; the queue advances its position. */
+    ByteBuffer payload();
+  }
+
+  private final Channel channel;
+  private final int limit;
+  private final int shortcutPayload;
+  private final LongSupplier nanoClock;
+  private final Queue<Frame> queue = new ConcurrentLinkedQueue<>();
+  private final AtomicLong queuedBytes = new AtomicLong();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
+
+  /** Frames that were queued and are not flushed; the shortcut would overtake them. */
+  private final AtomicInteger unflushed = new AtomicInteger();
+
+  private volatile long lastOfferNanos;
+  private @Nullable ByteBuf piece; // Touched by the event loop only.
+
+  /**
+   * Queues up to {@code limit} bytes; payloads up to {@code shortcutPayload} may skip the queue.
+   */
+  public SendQueue(Channel channel, int limit, int shortcutPayload, LongSupplier nanoClock) {
+    this.channel = channel;
+    this.limit = limit;
+    this.shortcutPayload = shortcutPayload;
+    this.nanoClock = nanoClock;
+    this.lastOfferNanos = nanoClock.getAsLong() - BURST_NANOS;
+  }
+
+  /** Takes a frame, or not for want of room. */
+  public boolean offer(Frame frame) {
+    boolean taken = writeAlone(frame) || enqueue(frame);
+    lastOfferNanos = nanoClock.getAsLong();
+    return taken;
+  }
+
+  private boolean writeAlone(Frame frame) {
+    ByteBuffer payload = frame.payload();
+    if (!(channel instanceof Shortcut shortcut)
+        || payload.remaining() > shortcutPayload
+        || unflushed.get() > 0
+        || nanoClock.getAsLong() - lastOfferNanos < BURST_NANOS) {
+      return false;
+    }
+    return shortcut.tryWrite(
+        out -> {
+          frame.writeHeader(out);
+          out.writeBytes(payload);
+        });
+  }
+
+  private boolean enqueue(Frame frame) {
+    int size = frame.headerBytes() + frame.payload().remaining();
+    if (queuedBytes.addAndGet(size) > limit) {
+      queuedBytes.addAndGet(-size);
+      return false;
+    }
+    unflushed.incrementAndGet();
+    queue.add(frame);
+    if (!scheduled.getAndSet(true)) {
+      try {
+        channel.eventLoop().execute(this::drain);
+      } catch (RejectedExecutionException e) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** What waits here and in front of the socket. */
+  public long unsentBytes() {
+    long ahead = channel.config().getWriteBufferHighWaterMark() - channel.bytesBeforeUnwritable();
+    return queuedBytes.get() + Math.max(0, ahead);
+  }
+
+  /** Writes what the channel takes now; to be called again when it takes more. Event loop only. */
+  public void drain() {
+    scheduled.set(false);
+    int written = 0;
+    while (channel.isWritable()) {
+      Frame next = queue.poll();
+      if (next == null) {
+        break;
+      }
+      write(next);
+      written++;
+    }
+    endPiece();
+    channel.flush();
+    unflushed.addAndGet(-written);
+  }
+
+  /** A frame is written in one go: whatever else is sent on the channel comes before or after. */
+  private void write(Frame frame) {
+    ByteBuffer payload = frame.payload();
+    frame.writeHeader(pieceWith(frame.headerBytes()));
+    queuedBytes.addAndGet(-frame.headerBytes());
+    while (payload.hasRemaining()) {
+      ByteBuf next = pieceWith(1);
+      int length = Math.min(next.writableBytes(), payload.remaining());
+      next.writeBytes(payload.slice(payload.position(), length));
+      payload.position(payload.position() + length);
+      queuedBytes.addAndGet(-length);
+    }
+  }
+
+  /** The piece under way, or a new one that is no larger than what waits. */
+  private ByteBuf pieceWith(int bytes) {
+    ByteBuf current = piece;
+    if (current == null || current.writableBytes() < bytes) {
+      endPiece();
+      int size = (int) Math.min(PIECE_BYTES, Math.max(bytes, queuedBytes.get()));
+      current = channel.alloc().directBuffer(size, size);
+      piece = current;
+    }
+    return current;
+  }
+
+  private void endPiece() {
+    ByteBuf full = piece;
+    piece = null;
+    if (full != null) {
+      channel.write(full, channel.voidPromise());
+    }
+  }
+}

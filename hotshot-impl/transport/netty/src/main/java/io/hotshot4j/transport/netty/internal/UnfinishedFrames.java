@@ -1,0 +1,72 @@
+package io.hotshot4j.transport.netty.internal;
+
+import java.util.LinkedHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What frames hold that have not arrived whole, all connections together. Beyond the bound only the
+ * one grows that has been under way longest, so that there is always one that comes to its end. If
+ * it keeps the others waiting for too long, it makes room: an honest frame takes as long as its
+ * line needs, and whoever holds back the rest of many is the first to go.
+ *
+ * <p>Threads: any.
+ */
+final class UnfinishedFrames {
+  /** The receiving end of a connection. */
+  interface Holder {
+    /** Gives up its frame and its connection. */
+    void letGo();
+  }
+
+  private final long limit;
+  private final long patienceNanos;
+
+  // Guarded by this; in order of beginning.
+  private final LinkedHashMap<Holder, Long> held = new LinkedHashMap<>();
+  private long total;
+  private @Nullable Holder waitedFor;
+  private long waitingSince;
+
+  /** With the most bytes for all, and how long they wait for the eldest. */
+  UnfinishedFrames(long limit, long patienceNanos) {
+    this.limit = limit;
+    this.patienceNanos = patienceNanos;
+  }
+
+  /** Counts more for a frame, or says that it has to wait for the others. */
+  boolean hold(Holder holder, int bytes, long now) {
+    Holder leaving = null;
+    synchronized (this) {
+      Holder eldest = held.isEmpty() ? holder : held.keySet().iterator().next();
+      if (total + bytes > limit && eldest != holder) {
+        if (waitedFor != eldest) {
+          waitedFor = eldest;
+          waitingSince = now;
+        }
+        if (now - waitingSince < patienceNanos) {
+          return false;
+        }
+        leaving = eldest;
+        release(eldest);
+      }
+      held.merge(holder, (long) bytes, Long::sum);
+      total += bytes;
+    }
+    if (leaving != null) {
+      leaving.letGo();
+    }
+    return true;
+  }
+
+  /** A frame is complete or given up. */
+  synchronized void release(Holder holder) {
+    Long bytes = held.remove(holder);
+    total -= bytes == null ? 0 : bytes;
+    waitedFor = waitedFor == holder ? null : waitedFor;
+  }
+
+  /** Bytes held. */
+  synchronized long total() {
+    return total;
+  }
+}

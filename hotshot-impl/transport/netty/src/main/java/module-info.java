@@ -1,0 +1,12 @@
+/** Connection code shared by the TCP transports. It has no public API. */
+@SuppressWarnings("module") // The transports are compiled later.
+module io.hotshot4j.transport.netty {
+  requires static transitive org.jspecify;
+  requires io.netty.buffer;
+  requires io.netty.common;
+  requires io.netty.transport;
+
+  // The published jar contains Netty and has its own descriptor, in pom.xml.
+  exports io.hotshot4j.transport.netty.internal to
+      io.hotshot4j.transport.cdn;
+}

@@ -1,0 +1,66 @@
+package io.hotshot4j.transport.netty.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.RecvByteBufAllocator.Handle;
+import io.netty.channel.embedded.EmbeddedChannel;
+import org.junit.jupiter.api.Test;
+
+class PortionsTest {
+  private final EmbeddedChannel channel = new EmbeddedChannel();
+
+  /** A peer that always has more to say. */
+  private static final class Peer implements Portions.Progress {
+    private final int frameBytes;
+    private int read;
+
+    Peer(int frameBytes) {
+      this.frameBytes = frameBytes;
+    }
+
+    @Override
+    public int missing() {
+      return frameBytes - read % frameBytes;
+    }
+
+    @Override
+    public int frames() {
+      return read / frameBytes;
+    }
+  }
+
+  /** The most that is read before others are heard. */
+  @SuppressWarnings("deprecation") // Netty has no other name for it.
+  private int mostAtATime(int frameBytes) {
+    Peer peer = new Peer(frameBytes);
+    Handle handle = new Portions(peer).newHandle();
+    int most = 0;
+    for (int turn = 0; turn < 50; turn++) {
+      handle.reset(channel.config());
+      peer.read = 0;
+      do {
+        ByteBuf buffer = handle.allocate(UnpooledByteBufAllocator.DEFAULT);
+        int length = buffer.writableBytes();
+        buffer.release();
+        handle.attemptedBytesRead(length);
+        handle.lastBytesRead(length);
+        handle.incMessagesRead(1);
+        peer.read += length;
+      } while (handle.continueReading());
+      handle.readComplete();
+      most = Math.max(most, peer.read);
+    }
+    return most;
+  }
+
+  @Test
+  void othersWaitForFewFramesButManyBytes() {
+    assertEquals(Portions.SMALL, mostAtATime(50));
+    assertTrue(mostAtATime(1_000) <= (Portions.FRAMES + 16) * 1_000);
+    assertTrue(mostAtATime(16_000) >= Portions.LARGE);
+    assertTrue(mostAtATime(4 << 20) >= 2 << 20);
+  }
+}

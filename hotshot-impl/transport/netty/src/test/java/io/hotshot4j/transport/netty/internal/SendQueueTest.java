@@ -1,0 +1,80 @@
+package io.hotshot4j.transport.netty.internal;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+
+/** What a node holds for a server that does not read. */
+class SendQueueTest {
+
+  private static final int BLOCK = 4 << 20;
+
+  private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
+  private boolean isReading;
+  private final EmbeddedChannel channel =
+      new EmbeddedChannel() {
+        @Override
+        protected void doWrite(ChannelOutboundBuffer waiting) throws Exception {
+          if (isReading) {
+            super.doWrite(waiting);
+          }
+        }
+      };
+  private final SendQueue queue = new SendQueue(channel, 5 * BLOCK, TestFrame.SMALL, () -> 0);
+
+  SendQueueTest() {
+    int ahead = SendQueue.AHEAD_BYTES;
+    channel.config().setAllocator(allocator);
+    channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(ahead / 2, ahead));
+    channel
+        .pipeline()
+        .addLast(
+            new ChannelInboundHandlerAdapter() {
+              @Override
+              public void channelWritabilityChanged(ChannelHandlerContext context) {
+                queue.drain();
+              }
+            });
+  }
+
+  @Test
+  void whatWaitsIsNotInDirectMemoryAndArrivesWhole() {
+    ByteBuf expected = Unpooled.buffer();
+    for (int length : new int[] {BLOCK, 3, 0, BLOCK, 100_000, BLOCK, 7, BLOCK}) {
+      byte[] payload = new byte[length];
+      Arrays.fill(payload, (byte) (length >> 1));
+      TestFrame frame = new TestFrame(1, ByteBuffer.wrap(payload));
+      expected.writeBytes(frame.encoded());
+      assertTrue(queue.offer(frame));
+    }
+    assertFalse(queue.offer(new TestFrame(1, ByteBuffer.allocate(BLOCK))), "the queue is full");
+    channel.runPendingTasks();
+    long direct = allocator.metric().usedDirectMemory();
+    assertTrue(direct <= BLOCK + SendQueue.AHEAD_BYTES, direct + " bytes of direct memory");
+    isReading = true;
+    channel.flush();
+    channel.runPendingTasks();
+    ByteBuf sent = Unpooled.buffer();
+    for (ByteBuf piece = channel.readOutbound(); piece != null; piece = channel.readOutbound()) {
+      sent.writeBytes(piece);
+      piece.release();
+    }
+    assertArrayEquals(ByteBufUtil.getBytes(expected), ByteBufUtil.getBytes(sent));
+    assertEquals(0, allocator.metric().usedDirectMemory());
+    assertEquals(0, queue.unsentBytes());
+  }
+}
