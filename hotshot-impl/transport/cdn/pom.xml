@@ -62,7 +62,12 @@
       <!-- The published jar uses the relocated Netty in hotshot-transport-netty; see ADR 23. -->
       <id>publish</id>
       <activation><property><name>publish</name></property></activation>
+      <properties>
+        <maven.jar.forceCreation>true</maven.jar.forceCreation>
+      </properties>
       <build>
+        <!-- A later build without this profile must not mistake the relocated jar for its own. -->
+        <finalName>${project.artifactId}-published</finalName>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
