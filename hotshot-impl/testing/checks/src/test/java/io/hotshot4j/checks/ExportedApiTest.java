@@ -39,7 +39,7 @@ class ExportedApiTest {
     Path list = LISTS.resolve(part.artifact().replaceFirst("^hotshot-(?!api)", "") + ".txt");
     List<String> exported = ExportedApi.lines(classes(part));
     if (Boolean.getBoolean("golden.update")) {
-      Files.writeString(list, String.join("\n", exported) + "\n");
+      Files.write(list, exported);
     }
     List<String> listed = Files.exists(list) ? Files.readAllLines(list) : List.of();
     assertEquals(
