@@ -52,23 +52,23 @@ function draw(id, values, format) {
     shape('polyline', { class: 'line', points: points.join(' ') }),
   )
   const highest = Math.max(...values)
-  find(id).setAttribute('aria-label', `now ${format(values.at(-1))}, highest ${format(highest)}`)
-  setText(id + '-top', 'highest ' + format(highest))
+  find(id).setAttribute('aria-label', `current ${format(values.at(-1))}, peak ${format(highest)}`)
+  setText(id + '-top', 'peak ' + format(highest))
 }
 
 function memberState(member) {
-  if (member.contradicted) return make('td', 'contradicts itself', 'bad')
-  if (!member.present) return make('td', 'gone', 'bad')
-  if (member.votes.length >= 10 && !member.votes.includes('1')) return make('td', 'silent', 'bad')
+  if (member.contradicted) return make('td', 'equivocating', 'bad')
+  if (!member.present) return make('td', 'offline', 'bad')
+  if (member.votes.length >= 10 && !member.votes.includes('1')) return make('td', 'not voting', 'bad')
   const latest = member.votes.slice(-20)
-  return latest.length >= 20 && latest.split('1').length - 1 < 4 ? make('td', 'late', 'warn') : make('td', 'votes', 'good')
+  return latest.length >= 20 && latest.split('1').length - 1 < 4 ? make('td', 'lagging', 'warn') : make('td', 'voting', 'good')
 }
 
 function memberRow(member, index, state) {
   const votes = make('span', [...member.votes].map(vote => make('i', '', vote === '1' ? 'yes' : '')), 'votes')
   votes.setAttribute('role', 'img')
-  votes.setAttribute('aria-label', `in ${member.votes.split('1').length - 1} of the latest ${member.votes.length} certificates`)
-  const name = make('th', [`${index} ${member.key.slice(0, 8)}`, index === state.member ? make('span', ' (here)', 'warn') : ''])
+  votes.setAttribute('aria-label', `voted in ${member.votes.split('1').length - 1} of the last ${member.votes.length} certificates`)
+  const name = make('th', [`${index} ${member.key.slice(0, 8)}`, index === state.member ? make('span', ' (this node)', 'warn') : ''])
   name.scope = 'row'
   return make('tr', [
     name,
@@ -100,7 +100,7 @@ function show(state) {
   const slowest = state.blocks.find(block => block.transactions > 0)
   setText('height', state.height === null ? '–' : whole.format(state.height))
   setText('view', state.view === null ? '–' : whole.format(state.view))
-  setText('leader', state.leader === null || state.leader < 0 ? '' : `led by member ${state.leader}`)
+  setText('leader', state.leader === null || state.leader < 0 ? '' : `leader: member ${state.leader}`)
   setText('tps', whole.format(Math.round(sum(one => one.transactions) / 5)))
   setText('bps', size(sum(one => one.bytes) / 5))
   setText('latency', slowest ? time(slowest.decided_after_millis) : '–')
@@ -122,7 +122,7 @@ function watch() {
     show(JSON.parse(message.data))
   }
   socket.onclose = () => {
-    setText('status', 'no connection')
+    setText('status', 'disconnected')
     find('status').className = 'pill bad'
     setTimeout(watch, pause)
     pause = Math.min(2 * pause, 8000)
@@ -141,8 +141,7 @@ async function ask(path) {
 }
 
 function facts(pairs) {
-  const list = make('dl', pairs.flatMap(([name, value]) => [make('dt', name), make('dd', value)]), 'facts')
-  return list
+  return make('dl', pairs.flatMap(([name, value]) => [make('dt', name), make('dd', value)]), 'facts')
 }
 
 /** Titles of columns with numbers begin with #, those that small screens do without with *. */
@@ -197,11 +196,11 @@ const pages = {
         ['Proposed', when(header.timestamp_millis)],
         ['View', whole.format(header.view)],
         ['Payload', `${count(header.num_transactions, 'transaction')}, ${size(header.payload_length)}`],
-        ['Signed by', leaf.commit_proof ? 'members ' + leaf.commit_proof.child_qc.signers.join(', ') : 'the genesis needs nobody'],
-        ['Neighbours', [number > 0 ? link('the one below', '#/block/' + (number - 1)) : '', ' ', link('the one above', '#/block/' + (number + 1))]],
+        ['Signed by', leaf.commit_proof ? 'members ' + leaf.commit_proof.child_qc.signers.join(', ') : 'no signatures (genesis block)'],
+        ['Adjacent blocks', [number > 0 ? link('previous', '#/block/' + (number - 1)) : '', ' ', link('next', '#/block/' + (number + 1))]],
       ]),
       shown.length ? transactions(shown) : '',
-      rest > 0 ? make('p', `and ${count(rest, 'transaction')} more`) : '',
+      rest > 0 ? make('p', `and ${count(rest, 'more transaction')}`) : '',
     ]
   },
   async transaction(...place) {
@@ -212,13 +211,13 @@ const pages = {
         ['Hash', make('code', answer.hash)],
         ['Namespace', link(answer.transaction.namespace, '#/namespace/' + answer.transaction.namespace)],
         ['Block', link(whole.format(answer.block_height), '#/block/' + answer.block_height)],
-        ['Content', payloadText(answer.transaction.payload)],
+        ['Payload', payloadText(answer.transaction.payload)],
       ]),
     ]
   },
   async namespace(number) {
     const list = (await ask(`explorer/transactions/latest/100/namespace/${number}`)).transaction_summaries
-    return [make('h1', 'Namespace ' + number), list.length ? transactions(list) : make('p', 'It has no transactions here.')]
+    return [make('h1', 'Namespace ' + number), list.length ? transactions(list) : make('p', 'This node has no transactions in this namespace.')]
   },
   async search(query) {
     const { blocks, transactions: found, namespaces } = (await ask('explorer/search/' + encodeURIComponent(query))).search_results
@@ -229,8 +228,8 @@ const pages = {
     ]
     if (lines.length === 1) location.replace(lines[0].href)
     return [
-      make('h1', `Search for ${query}`),
-      lines.length ? make('ul', lines.map(line => make('li', line))) : make('p', 'Nothing here is called that. It may still come.'),
+      make('h1', `Search results for ${query}`),
+      lines.length ? make('ul', lines.map(line => make('li', line))) : make('p', 'No results. A new block or transaction appears once it is decided.'),
     ]
   },
 }
