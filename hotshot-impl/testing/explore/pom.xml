@@ -13,7 +13,6 @@
   <description>Explicit-state exploration of the consensus rules. Not published.</description>
 
   <properties>
-    <argLine>${test.jvm}</argLine>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -23,4 +22,17 @@
       <artifactId>hotshot-core</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- The slow tier runs long enough for the optimizing compiler to pay off; the fast tier does not. -->
+    <profile>
+      <id>slow</id>
+      <properties><argLine>${test.jvm}</argLine></properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><argLine>${test.jvm}</argLine></properties>
+    </profile>
+  </profiles>
 </project>

@@ -10,10 +10,9 @@
   </parent>
 
   <artifactId>hotshot-fuzz</artifactId>
-  <description>Fuzz targets for every decoder, the example sequencer's included. Tests only, not published.</description>
+  <description>Fuzz targets for every decoder, including those of the example sequencer. Tests only, not published.</description>
 
   <properties>
-    <argLine>${test.jvm}</argLine>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
   </properties>

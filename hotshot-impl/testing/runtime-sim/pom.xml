@@ -11,11 +11,7 @@
 
   <artifactId>hotshot-runtime-sim</artifactId>
   <name>hotshot-runtime-sim</name>
-  <description>Seeded simulation of whole nodes: the real runtime and storage on a simulated network, disk and clock.</description>
-
-  <properties>
-    <argLine>${test.jvm}</argLine>
-  </properties>
+  <description>Seeded simulation of complete nodes: the real runtime and storage on a simulated network, disk and clock.</description>
 
   <dependencies>
     <dependency>
@@ -66,4 +62,17 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The slow tier runs long enough for the optimizing compiler to pay off; the fast tier does not. -->
+    <profile>
+      <id>slow</id>
+      <properties><argLine>${test.jvm}</argLine></properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><argLine>${test.jvm}</argLine></properties>
+    </profile>
+  </profiles>
 </project>

@@ -11,11 +11,7 @@
 
   <artifactId>hotshot-sim</artifactId>
   <name>hotshot-sim</name>
-  <description>Seeded simulation of whole networks of real replicas under virtual time.</description>
-
-  <properties>
-    <argLine>${test.jvm}</argLine>
-  </properties>
+  <description>Seeded simulation of networks of real replicas in virtual time.</description>
 
   <dependencies>
     <dependency>
@@ -23,4 +19,17 @@
       <artifactId>hotshot-core</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- The slow tier runs long enough for the optimizing compiler to pay off; the fast tier does not. -->
+    <profile>
+      <id>slow</id>
+      <properties><argLine>${test.jvm}</argLine></properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><argLine>${test.jvm}</argLine></properties>
+    </profile>
+  </profiles>
 </project>

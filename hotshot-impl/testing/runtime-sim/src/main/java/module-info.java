@@ -1,4 +1,4 @@
-/** Seeded simulation of whole nodes, for an embedder's own application. */
+/** Seeded simulation of complete nodes, for testing your own application. */
 module io.hotshot4j.runtimesim {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;

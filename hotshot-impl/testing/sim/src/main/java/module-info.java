@@ -1,4 +1,4 @@
-/** Seeded simulation of whole networks of real replicas under virtual time. */
+/** Seeded simulation of networks of real replicas in virtual time. */
 module io.hotshot4j.sim {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.core;

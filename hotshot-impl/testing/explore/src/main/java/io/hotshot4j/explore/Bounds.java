@@ -38,12 +38,8 @@ public record Bounds(
   public Bounds {
     if (views < 1 || views > 7 || variants < 1 || variants > 2 || wipes < 0 || wipes > 2) {
       throw new IllegalArgumentException(
-          "views are 1 to 7, variants 1 or 2 and wipes 0 to 2, not "
-              + views
-              + ", "
-              + variants
-              + " and "
-              + wipes);
+          "views must be 1 to 7, variants 1 or 2 and wipes 0 to 2, not %s, %s and %s"
+              .formatted(views, variants, wipes));
     }
   }
 

@@ -39,7 +39,7 @@ final class Liveness implements Explorer.StateCheck {
     return millis.isPresent()
         ? Optional.empty()
         : Optional.of(
-            "a halt: the honest members never decide again although the network is sound");
+            "a halt: the honest members never decide again although the network is reliable");
   }
 
   /** Combinations of members that were asked about. */
@@ -49,12 +49,8 @@ final class Liveness implements Explorer.StateCheck {
 
   /** One line for people. */
   String summary() {
-    return "revived from "
-        + revived
-        + " of "
-        + asked.size()
-        + " combinations of members, the slowest decided after "
-        + longestMillis
-        + " ms with a view timeout of 1000 ms";
+    return ("checked liveness for %s of %s combinations of member states; the slowest decided after %s ms"
+            + " with a view timeout of 1000 ms")
+        .formatted(revived, asked.size(), longestMillis);
   }
 }

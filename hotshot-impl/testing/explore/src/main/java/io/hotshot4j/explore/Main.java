@@ -6,21 +6,19 @@ import java.util.Locale;
 public final class Main {
   private static final String HELP =
       """
-      Explores every behaviour of four members, one of them Byzantine, up to a view.
-
+      Explores every behavior of 4 members, one of them Byzantine, up to a given view.
       usage: run VIEWS [option=value ...]
-        VIEWS             last view anybody acts in, 1 to 7
-        variants=N        leaves with the same parent a leader may propose in a view: 1 or 2 (2)
-        mutant=NAME       the rule to leave out: %s (none)
-        aim=NAME          what counts: anything, certificates, fork (fork with a mutant)
-        wipes=N           members that may lose their disks, 0 to 2 (0)
-        reduced=BOOLEAN   false: no reductions, and crashes between durable and sent (true)
-        live=N            revive the network from one in N combinations of members, 0: none (0)
-        seconds=N         stop after so much time (3600)
-        states=N          stop after so many distinct states; 10 million take about 1.5 GB (20000000)
-
-      The exit code is 0 if no property fails, 1 if one does, 2 for a wrong option. The memory is
-      bounded by the environment variable EXPLORE_HEAP (2g).
+        VIEWS             the last view in which members act, 1 to 7
+        variants=N        leaves with the same parent that a leader may propose in a view, 1 or 2 (default 2)
+        mutant=NAME       the defect to introduce (default none): %s
+        aim=NAME          violations to look for: anything, certificates or fork (default fork with a mutant)
+        wipes=N           members that may lose their disks, 0 to 2 (default 0)
+        reduced=BOOLEAN   false disables reductions and adds crashes between storing and sending (default true)
+        live=N            check liveness for 1 in N combinations of member states (default 0: never)
+        seconds=N         stop after N seconds (default 3600)
+        states=N          stop after N distinct states; 10 million take about 1.5 GB (default 20000000)
+      Exit status: 0 if no property is violated, 1 if one is, 2 for an invalid option.
+      The environment variable EXPLORE_HEAP sets the maximum heap size (default 2g).
       """;
 
   private Main() {}
@@ -66,7 +64,7 @@ public final class Main {
         case "live" -> live = number(option, value);
         case "seconds" -> bounds = bounds.atMost(bounds.maxStates(), number(option, value));
         case "states" -> bounds = bounds.atMost(number(option, value), bounds.maxSeconds());
-        default -> throw new IllegalArgumentException("there is no option \"" + option + "\"");
+        default -> throw new IllegalArgumentException("unknown option \"" + option + "\"");
       }
     }
     Explorer explorer = new Explorer(bounds, System.out::println);
@@ -86,7 +84,7 @@ public final class Main {
         return mutant;
       }
     }
-    throw new IllegalArgumentException("there is no mutant \"" + value + "\"");
+    throw new IllegalArgumentException("unknown mutant \"" + value + "\"");
   }
 
   private static Bounds.Aim aim(String value) {
@@ -95,14 +93,14 @@ public final class Main {
         return aim;
       }
     }
-    throw new IllegalArgumentException("there is no aim \"" + value + "\"");
+    throw new IllegalArgumentException("unknown aim \"" + value + "\"");
   }
 
   private static int number(String what, String value) {
     try {
       return Integer.parseInt(value);
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(what + " is a number, not \"" + value + "\"", e);
+      throw new IllegalArgumentException(what + " must be a number, not \"" + value + "\"", e);
     }
   }
 }

@@ -101,14 +101,15 @@ final class Successors {
   }
 
   private void vote(State state, int member, int view, int slot, int leaf, int tc, Sink sink) {
-    vote(state, member, Act.of(Act.VOTE, view, 0, slot, leaf, 0, 0), sink);
+    attemptAll(state, member, Act.of(Act.VOTE, view, 0, slot, leaf, 0, 0), sink);
     if (tc >= 0) {
       int highest = canonicalizer.certifiedLeaf(state, tc) + 1;
-      vote(state, member, Act.of(Act.VOTE, view, 0, slot, leaf, highest, 0), sink);
+      attemptAll(state, member, Act.of(Act.VOTE, view, 0, slot, leaf, highest, 0), sink);
     }
   }
 
-  private void vote(State state, int member, long act, Sink sink) {
+  /** Tries an act as it is and, without reductions, after learning each earlier certificate. */
+  private void attemptAll(State state, int member, long act, Sink sink) {
     attempt(state, member, act, sink);
     if (!bounds.reduced()) {
       for (int learnt = 1; learnt < Act.view(act); learnt++) {
@@ -141,19 +142,19 @@ final class Successors {
     int from = bounds.reduced() ? state.field(member, MemberBits.VIEW) : 1;
     for (int view = from; view <= bounds.views(); view++) {
       if (view == state.field(member, MemberBits.VIEW)) {
-        giveUp(state, member, Act.of(Act.TIMEOUT, view, 0, 0, 0, 0, 0), sink);
+        attemptAll(state, member, Act.of(Act.TIMEOUT, view, 0, 0, 0, 0, 0), sink);
       }
       if (view > 1) {
         for (int slot = 0; slot < State.SLOTS; slot++) {
           int leaf = state.leaf(view - 1, slot) - 1;
           if (leaf >= 0 && canonicalizer.isCertified(state, view - 1, slot)) {
-            giveUp(state, member, Act.of(Act.TIMEOUT_AFTER_QC, view, 0, 0, leaf, 0, 0), sink);
+            attemptAll(state, member, Act.of(Act.TIMEOUT_AFTER_QC, view, 0, 0, leaf, 0, 0), sink);
           }
         }
         int tc = canonicalizer.leastMaximum(state, view - 1);
         if (tc >= 0) {
           int leaf = canonicalizer.certifiedLeaf(state, tc);
-          giveUp(state, member, Act.of(Act.TIMEOUT_AFTER_TC, view, 0, 0, leaf, 0, 0), sink);
+          attemptAll(state, member, Act.of(Act.TIMEOUT_AFTER_TC, view, 0, 0, leaf, 0, 0), sink);
         }
       }
       for (int later = view; later <= bounds.views(); later++) {
@@ -168,18 +169,7 @@ final class Successors {
       boolean own = other == member && !anonymous;
       if (signed > 0 && !own) {
         int leaf = canonicalizer.certifiedLeaf(state, signed - 1);
-        giveUp(state, member, Act.of(Act.JOIN, view, later, 0, leaf, 0, 0), sink);
-      }
-    }
-  }
-
-  private void giveUp(State state, int member, long act, Sink sink) {
-    attempt(state, member, act, sink);
-    if (!bounds.reduced()) {
-      for (int learnt = 1; learnt < Act.view(act); learnt++) {
-        if (isCertified(state, learnt)) {
-          attempt(state, member, withLearnt(act, canonicalizer.certifiedLeaf(state, learnt)), sink);
-        }
+        attemptAll(state, member, Act.of(Act.JOIN, view, later, 0, leaf, 0, 0), sink);
       }
     }
   }

@@ -99,7 +99,7 @@ public final class RuntimeSimulation {
       universe.found(e);
     } catch (RuntimeException e) {
       // Failure policy: nothing may throw through the node into whoever called it.
-      universe.found("total", "something throws " + e, e);
+      universe.found("total", "uncaught exception: " + e, e);
     }
     end();
     return report();
@@ -181,7 +181,7 @@ public final class RuntimeSimulation {
     nemesis();
     clients();
     long end = config.seconds() * SECOND;
-    run(() -> universe.time.nowNanos() >= end, 2 * end, "the phase of faults");
+    run(() -> universe.time.nowNanos() >= end, 2 * end, "the end of the fault phase");
     heal();
     if (tooManyLost) {
       return;
@@ -192,7 +192,7 @@ public final class RuntimeSimulation {
     run(
         () -> world.watch().delivery().outstanding() == 0,
         DELIVERY_SECONDS * SECOND,
-        "the decision on all that was accepted");
+        "a decision on all accepted transactions");
   }
 
   /** Ends of nodes at any moment. */
@@ -304,7 +304,7 @@ public final class RuntimeSimulation {
               && universe.time.nowNanos() <= deadline
               && universe.time.events() < MOST_EVENTS,
           "liveness",
-          () -> what + " is not reached: " + describe());
+          () -> "timed out waiting for " + what + ": " + describe());
     }
   }
 
@@ -330,7 +330,7 @@ public final class RuntimeSimulation {
             .append("; ");
       }
     }
-    return text + "" + world.watch().delivery().outstanding() + " transactions open";
+    return text + "" + world.watch().delivery().outstanding() + " transactions pending";
   }
 
   /** Nothing of it may stay behind, threads above all. */

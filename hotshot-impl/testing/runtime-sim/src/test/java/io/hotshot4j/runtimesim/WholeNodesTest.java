@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 class WholeNodesTest {
   private static final int FIXED = Integer.getInteger("rtsim.fixed", 60);
   private static final int FRESH = Integer.getInteger("rtsim.fresh", 60);
-  private static final int FAST_SEEDS = 10;
+  private static final int FAST_SEEDS = 3;
+
+  /** Seeds up to this one run twice. */
+  private static final int REPEATED_SEEDS = 10;
 
   /**
    * Seeds that have found something: a node whose disk went on hanging after all had healed; a vote
@@ -58,6 +61,7 @@ class WholeNodesTest {
     print(reports, System.nanoTime() - begin);
     failOnViolation(reports);
     faults(reports).forEach((kind, count) -> assertTrue(count > 0, "no " + kind + " at all"));
+    assertReproducible(reports);
   }
 
   @Test
@@ -69,8 +73,16 @@ class WholeNodesTest {
   void firstSeedsViolateNothingAndGiveTheSameTraceTwice() throws InterruptedException {
     List<RunReport> first = run(LongStream.rangeClosed(1, FAST_SEEDS));
     failOnViolation(first);
-    assertEquals(traces(first), traces(run(LongStream.rangeClosed(1, FAST_SEEDS))));
-    assertEquals(FAST_SEEDS, traces(first).stream().distinct().count());
+    assertReproducible(first);
+  }
+
+  /** Different seeds have different traces, and the first seeds have the same trace again. */
+  private static void assertReproducible(List<RunReport> reports) throws InterruptedException {
+    List<RunReport> first =
+        reports.stream().filter(report -> report.config().seed() <= REPEATED_SEEDS).toList();
+    List<RunConfig> configs = first.stream().map(RunReport::config).toList();
+    assertEquals(traces(first), traces(Runs.inParallel(configs)));
+    assertEquals(first.size(), traces(first).stream().distinct().count());
   }
 
   private static List<RunReport> run(LongStream seeds) throws InterruptedException {

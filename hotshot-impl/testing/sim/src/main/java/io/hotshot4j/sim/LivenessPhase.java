@@ -56,16 +56,18 @@ final class LivenessPhase {
         world.highestView() - healedView, world.scenario.viewTimeoutNanos);
     patience.runUntil(() -> lowest(alive) >= target, bound, "more blocks after healing");
     patience.runUntil(
-        () -> alive.stream().allMatch(this::signsIfMember), bound, "the way back of wiped members");
+        () -> alive.stream().allMatch(this::signsIfMember), bound, "wiped members to rejoin");
     for (SimNode node : alive) {
       if (node.index < world.config.nodes()) {
         clients.submit(node);
       }
     }
     patience.runUntil(
-        () -> world.checkers.delivery.outstanding() == 0, 2 * bound, "open transactions");
+        () -> world.checkers.delivery.outstanding() == 0,
+        2 * bound,
+        "pending transactions to be decided");
     long height = world.checkers.agreement.height();
-    patience.runUntil(() -> lowest(alive) >= height, bound, "everybody catches up");
+    patience.runUntil(() -> lowest(alive) >= height, bound, "all nodes to catch up");
     idle(alive, patience);
     if (world.scenario.losesQuorumInTheEnd) {
       withoutQuorum(alive, patience);
@@ -99,13 +101,14 @@ final class LivenessPhase {
     patience.runUntil(
         () -> lowest(alive) > before,
         world.scenario.boundNanos(4L * world.config.nodes() + 12),
-        "more blocks once there is a quorum again");
+        "more blocks after the quorum is restored");
   }
 
   private void wait(Patience patience, long nanos) {
     long end = world.time.nowNanos() + nanos;
-    world.time.at(end, () -> world.log(() -> "so long without a quorum"));
-    patience.runUntil(() -> world.time.nowNanos() >= end, nanos, "a while");
+    world.time.at(end, () -> world.log(() -> "end of the period without a quorum"));
+    patience.runUntil(
+        () -> world.time.nowNanos() >= end, nanos, "the end of the period without a quorum");
   }
 
   private long stake(SimNode node) {
@@ -155,7 +158,9 @@ final class LivenessPhase {
       long before = world.checkers.proposals();
       long end = world.time.nowNanos() + IDLE_SPANS * wait;
       patience.runUntil(
-          () -> world.time.nowNanos() >= end, world.scenario.boundNanos(IDLE_SPANS), "idle");
+          () -> world.time.nowNanos() >= end,
+          world.scenario.boundNanos(IDLE_SPANS),
+          "the idle period");
       long blocks = world.checkers.proposals() - before;
       // A transaction that was still on its way is work: look again.
       if (world.checkers.delivery.decidedTransactions() == transactions) {
@@ -165,12 +170,10 @@ final class LivenessPhase {
         }
         unasked -= tooMany;
         Violation.unless(
-            unasked >= 0,
-            "idle",
-            () -> blocks + " proposals in " + IDLE_SPANS + " waits for transactions");
+            unasked >= 0, "idle", () -> blocks + " proposals in " + IDLE_SPANS + " idle intervals");
       }
     }
-    throw new Violation("idle", "transactions keep coming from nowhere");
+    throw new Violation("idle", "transactions keep appearing although the clients have stopped");
   }
 
   private static boolean hasNothingPending(SimNode node) {

@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What came of a simulation.
+ * The result of a simulation.
  *
- * @param config what was simulated
- * @param violation what went wrong, if anything did
- * @param traceHash digest of everything that happened
- * @param views views the most advanced honest node entered in the safety phase
- * @param events events run
- * @param virtualNanos virtual time it took
- * @param decidedBlocks height of the decided chain
- * @param decidedTransactions transactions in it
- * @param payloadsAhead payloads sent before their parent was certified
+ * @param config the configuration that was run
+ * @param violation the first violation, if any
+ * @param traceHash a digest of all events
+ * @param views the views that the most advanced honest node entered in the safety phase
+ * @param events the number of events run
+ * @param virtualNanos the elapsed virtual time
+ * @param decidedBlocks the height of the decided chain
+ * @param decidedTransactions the number of transactions in that chain
+ * @param payloadsAhead the number of payloads sent before their parent was certified
  * @param faults how often each kind of fault was injected
- * @param struck how often the dice asked for each kind, whether or not a restriction let it happen
- * @param scenario the circumstances the seed stands for, in words
+ * @param struck how often each kind was drawn, including faults that the restriction suppressed
+ * @param scenario a description of the scenario that the seed generated
  */
 public record SimReport(
     SimConfig config,
@@ -43,7 +43,7 @@ public record SimReport(
     struck = Map.copyOf(struck);
   }
 
-  /** The command that runs the very same again. */
+  /** Returns the Maven command that replays this run. */
   public String replayCommand() {
     return "mvn -pl :hotshot-sim -am test -Dtest=ReplayTest -Dsim.seed="
         + config.seed()
@@ -57,7 +57,7 @@ public record SimReport(
         + " -Dsurefire.failIfNoSpecifiedTests=false";
   }
 
-  /** One paragraph for a log. */
+  /** Returns a summary for a log, including the replay command. */
   public String summary() {
     return "seed "
         + config.seed()

@@ -34,10 +34,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * One run of a network. First the safety phase: everything that the seed has in store goes wrong,
- * and nothing may ever be contradicted. Then the network heals, with as many members dead for ever
- * as the protocol bears and others restarted just before, and everything that is left must be
- * decided in time.
+ * Simulates one network in two phases. The safety phase injects the seed's faults and checks that
+ * no invariant is violated. Then the network heals, with as many members permanently down as the
+ * protocol tolerates and others just restarted, and all pending work must be decided in time.
  */
 public final class Simulation {
   private static final long MOST_EVENTS = 8_000_000;
@@ -87,7 +86,7 @@ public final class Simulation {
     return run(config, World.NO_LOG);
   }
 
-  /** The same, telling all inputs and effects of all nodes in words. */
+  /** Runs a simulation and passes a line for each input and effect of each node to {@code log}. */
   public static SimReport run(SimConfig config, Consumer<String> log) {
     Simulation simulation = new Simulation(config, log);
     Optional<Violation> violation = Optional.empty();
@@ -102,7 +101,7 @@ public final class Simulation {
     } catch (RuntimeException e) {
       // Failure policy: nothing that a peer or a fault does may make a replica throw, so whatever
       // it throws is a finding of this seed like any other.
-      Violation thrown = new Violation("I-13 total", "a replica throws " + e);
+      Violation thrown = new Violation("I-13 total", "a replica threw " + e);
       thrown.initCause(e);
       violation = Optional.of(thrown);
     }
@@ -173,12 +172,15 @@ public final class Simulation {
     adversary.tick();
     clients.tick();
     long bound = scenario.boundNanos(30L * config.views());
-    runUntil(() -> highestView() >= config.views(), bound, "safety phase");
+    runUntil(() -> highestView() >= config.views(), bound, "the end of the safety phase");
     if (scenario.silenceBeforeHealing) {
       network.silence();
       long end = world.time.nowNanos() + dice.between(0, scenario.viewTimeoutNanos);
       // A member alone goes on all the while, and may be dead when it is over.
-      runUntil(() -> highestView() >= 0 && world.time.nowNanos() >= end, bound, "silence");
+      runUntil(
+          () -> highestView() >= 0 && world.time.nowNanos() >= end,
+          bound,
+          "the end of the silent period");
     }
     heal();
     if (scenario.isAvailable()) {
@@ -230,18 +232,13 @@ public final class Simulation {
     long deadline = world.time.nowNanos() + nanos;
     while (!done.getAsBoolean()) {
       Violation.unless(
-          world.time.runNext(), "I-10 liveness", () -> what + ": nothing happens any more");
+          world.time.runNext(), "I-10 liveness", () -> "no events left while waiting for " + what);
       Violation.unless(
           world.time.nowNanos() <= deadline && world.time.events() < MOST_EVENTS,
           "I-10 liveness",
           () ->
-              what
-                  + ": not reached in "
-                  + nanos / VirtualTime.MILLI
-                  + " ms and "
-                  + world.time.events()
-                  + " events; "
-                  + describe());
+              "timed out waiting for %s after %s ms and %s events; %s"
+                  .formatted(what, nanos / VirtualTime.MILLI, world.time.events(), describe()));
     }
   }
 
@@ -258,7 +255,7 @@ public final class Simulation {
             .append(status.view())
             .append(", voted ")
             .append(status.record().lastVotedView())
-            .append(", gave up ")
+            .append(", timed out ")
             .append(status.record().lastTimeoutView())
             .append(", ")
             .append(status.record().highQc())
@@ -269,7 +266,7 @@ public final class Simulation {
             .append("; ");
       }
     }
-    return text + "" + world.checkers.delivery.outstanding() + " transactions open";
+    return text + "" + world.checkers.delivery.outstanding() + " transactions pending";
   }
 
   private SimReport report(Optional<Violation> violation) {

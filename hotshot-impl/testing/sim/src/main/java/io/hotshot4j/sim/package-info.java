@@ -1,7 +1,7 @@
 /**
- * A whole network of real replicas in one thread: virtual time, a hostile network, disks that lose
- * what was not synced, Byzantine members, and checkers that look at everything. One seed gives one
- * run, always the same. Begin with {@link io.hotshot4j.sim.Simulation}.
+ * Runs a network of real replicas in one thread, with virtual time, an unreliable network, disks
+ * that lose unsynced writes, Byzantine members, and invariant checkers. A seed always produces the
+ * same run. Start with {@link io.hotshot4j.sim.Simulation}.
  *
  * <p>Threads: a simulation belongs to one thread; any number of simulations may run at once.
  */

@@ -29,9 +29,10 @@ import org.junit.jupiter.api.Test;
  */
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("sim.seeds", 120);
+  private static final int FAST_SEEDS = 4;
 
-  /** Enough for every size of network. */
-  private static final int FAST_SEEDS = 20;
+  /** Seeds up to this one run twice, which covers every size of network. */
+  private static final int REPEATED_SEEDS = 20;
 
   private static final int THREADS = 2;
   private static final Path FAILURES = Path.of("target", "sim-failures");
@@ -64,6 +65,7 @@ class SimulationTest {
     long ahead = reports.stream().mapToLong(SimReport::payloadsAhead).sum();
     System.out.println(ahead + " payloads were sent before their parent was certified");
     assertTrue(ahead > 0, "views never overlap");
+    assertReproducible(reports);
   }
 
   /** Every seed that ever found something. */
@@ -80,8 +82,16 @@ class SimulationTest {
     List<SimReport> first = Runs.inParallel(configs, THREADS, report -> {});
     failOnViolation(first);
     assertAllViewsRan(first);
+    assertReproducible(first);
+  }
+
+  /** Different seeds have different traces, and the first seeds have the same trace again. */
+  private static void assertReproducible(List<SimReport> reports) throws InterruptedException {
+    List<SimReport> first =
+        reports.stream().filter(report -> report.config().seed() <= REPEATED_SEEDS).toList();
+    List<SimConfig> configs = first.stream().map(SimReport::config).toList();
     assertEquals(traces(first), traces(Runs.inParallel(configs, THREADS, report -> {})));
-    assertEquals(configs.size(), traces(first).stream().distinct().count());
+    assertEquals(first.size(), traces(first).stream().distinct().count());
   }
 
   private static List<String> traces(List<SimReport> reports) {

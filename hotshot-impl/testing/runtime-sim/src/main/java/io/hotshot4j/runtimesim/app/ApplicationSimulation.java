@@ -17,14 +17,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs your application on a network of real nodes in virtual time. Messages are lost, delayed and
  * duplicated, the network is partitioned, nodes are killed and lose power, and one loses its disk.
- * The same seed gives the same run, as long as the application is deterministic.
+ * The same seed produces the same run, provided that the application is deterministic.
  *
- * <p>Needs no test framework: a broken requirement is an {@link AssertionError}. Not thread-safe.
+ * <p>No test framework is needed: a violation is thrown as an {@link AssertionError}. This class is
+ * not thread-safe.
  *
- * @param <A> the application
+ * @param <A> the application type
  */
 public final class ApplicationSimulation<A extends Application> {
-  /** The system property that makes every simulation run this one seed. */
+  /** The system property that makes every simulation run only the seed that it names. */
   public static final String SEED_PROPERTY = "hotshot4j.simulation.seed";
 
   final Supplier<A> application;
@@ -38,15 +39,15 @@ public final class ApplicationSimulation<A extends Application> {
   private int seeds = 5;
 
   /**
-   * What happened in a run that found nothing.
+   * The statistics of a run that found no violation.
    *
-   * @param seed of the run
-   * @param blocks decided
-   * @param transactions decided
-   * @param restarts of nodes
-   * @param restores of snapshots
-   * @param lostMessages without those that a partition held back
-   * @param trace a digest of what was delivered and decided; equal for equal runs
+   * @param seed the seed of the run
+   * @param blocks the number of decided blocks
+   * @param transactions the number of decided transactions
+   * @param restarts the number of node restarts
+   * @param restores the number of restored snapshots
+   * @param lostMessages the number of dropped messages, excluding those blocked by a partition
+   * @param trace a digest of everything delivered and decided; identical runs have the same digest
    */
   public record Result(
       long seed,
@@ -62,24 +63,24 @@ public final class ApplicationSimulation<A extends Application> {
   }
 
   /**
-   * Four nodes, seeds 1 to 5.
+   * Returns a simulation of 4 nodes that runs seeds 1 to 5.
    *
-   * @param application makes one that has seen nothing yet, of another node in each call. If it is
-   *     {@link AutoCloseable} it is closed when it is discarded
+   * @param application returns a new application in its initial state; each call is for a separate
+   *     node. An {@link AutoCloseable} application is closed when it is discarded
    */
   public static <A extends Application> ApplicationSimulation<A> of(Supplier<A> application) {
     return new ApplicationSimulation<>(Objects.requireNonNull(application, "application"));
   }
 
-  /** What your networks pass to {@code Genesis.withInitialState}. By default none. */
+  /** Sets the commitment that you pass to {@code Genesis.withInitialState} (default: none). */
   public ApplicationSimulation<A> initialState(Hash commitment) {
     initialState = Objects.requireNonNull(commitment, "commitment");
     return this;
   }
 
   /**
-   * What clients submit, by number from 0. They submit again until it is decided or refused. By
-   * default a text with the number.
+   * Sets the function that creates the clients' transactions, numbered from 0. Clients resubmit
+   * each until it is decided or rejected. The default is a text that contains the number.
    */
   public ApplicationSimulation<A> transactions(IntFunction<Transaction> byNumber) {
     transactions = Objects.requireNonNull(byNumber, "byNumber");
@@ -87,8 +88,8 @@ public final class ApplicationSimulation<A extends Application> {
   }
 
   /**
-   * The state after the decided blocks, as an immutable value with {@code equals}. It is compared
-   * between nodes at every height, start and restore. By default only verdicts are compared.
+   * Sets the function that returns the decided state as an immutable value with {@code equals}.
+   * Nodes' states are compared at every height, start and restore. By default only verdicts are.
    */
   public ApplicationSimulation<A> state(Function<A, ?> value) {
     state = Optional.of(value);
@@ -96,49 +97,50 @@ public final class ApplicationSimulation<A extends Application> {
   }
 
   /**
-   * Makes the application of a restarted node from what the crashed one kept durably. The crashed
-   * one is not closed: release its files here. By default nothing is kept.
+   * Sets the function that reopens a crashed application from its durable state. The crashed one is
+   * not closed, so release its files here. By default a restarted node gets a new application.
    */
   public ApplicationSimulation<A> restarted(UnaryOperator<A> reopen) {
     restarted = Optional.of(reopen);
     return this;
   }
 
-  /** The number of members, 4 or more. */
+  /** Sets the number of members, which must be at least 4 (default: 4). */
   public ApplicationSimulation<A> nodes(int count) {
     if (count < 4) {
       throw new IllegalArgumentException(
-          "nodes is " + count + ", not 4 or more: one has to be able to fail");
+          "nodes is " + count + "; at least 4 are needed to tolerate a fault");
     }
     nodes = count;
     return this;
   }
 
-  /** One run for each of so many consecutive seeds. */
+  /** Selects {@code count} consecutive seeds, starting at {@code first}. Each seed is one run. */
   public ApplicationSimulation<A> seeds(long first, int count) {
     if (count < 1) {
-      throw new IllegalArgumentException("the number of seeds is " + count + ", not 1 or more");
+      throw new IllegalArgumentException(
+          "the number of seeds is " + count + "; it must be at least 1");
     }
     firstSeed = first;
     seeds = count;
     return this;
   }
 
-  /** One run, with this seed. */
+  /** Selects a single seed. */
   public ApplicationSimulation<A> seed(long seed) {
     return seeds(seed, 1);
   }
 
-  /** Gets a line for each start, crash, restore and applied block. */
+  /** Sets a consumer that receives a line for each start, crash, restore and applied block. */
   public ApplicationSimulation<A> log(Consumer<String> lines) {
     log = Objects.requireNonNull(lines, "lines");
     return this;
   }
 
   /**
-   * Runs the seeds one after the other.
+   * Runs the seeds in order and returns a result for each.
    *
-   * @throws AssertionError at the first broken requirement, with node, height and seed
+   * @throws AssertionError at the first violation; the message names the node, height and seed
    */
   public List<Result> run() {
     return seedsToRun().mapToObj(seed -> new Run<>(this, seed).play()).toList();

@@ -48,9 +48,9 @@ class CheckedApplication implements Application {
   public BlockHeight onStart(BlockHeight lastDecided) {
     long stored = lastDecided.value();
     long kept = call("onStart", stored, () -> application.onStart(lastDecided).value());
-    member.note("onStart(" + stored + ") answers " + kept);
+    member.note("onStart(" + stored + ") returns " + kept);
     if (kept > stored) {
-      member.broke(Rule.A4, kept, "onStart answers more than the " + stored + " decided blocks");
+      member.broke(Rule.A4, kept, "onStart returned more than the " + stored + " decided blocks");
     }
     nextBlock = member.hasRestarted() ? Rule.A4 : Rule.SAME_STATE;
     // The state may be one block ahead of the answer: A4 lets that block come again.
@@ -162,7 +162,7 @@ class CheckedApplication implements Application {
         member.broke(
             Rule.A6,
             height,
-            "the block has %s\nnode %d objected to it at height %d: %s"
+            "the block contains %s\nnode %d rejected it at height %d: %s"
                 .formatted(
                     transaction,
                     objection.node(),
@@ -196,7 +196,7 @@ class CheckedApplication implements Application {
 
   private <T> T call(String method, long height, Callable<T> call) {
     try {
-      return Objects.requireNonNull(call.call(), "the answer is null");
+      return Objects.requireNonNull(call.call(), "the result is null");
     } catch (Exception | AssertionError e) {
       // Failure policy: recorded here, because a node only logs most failures of its application.
       if (e instanceof InterruptedException) {

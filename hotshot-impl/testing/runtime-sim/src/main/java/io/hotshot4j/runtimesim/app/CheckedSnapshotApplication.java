@@ -32,7 +32,7 @@ final class CheckedSnapshotApplication extends CheckedApplication implements Sna
     Hash answer = result("restore", height, () -> application.restore(at, snapshot));
     Hash expected = at.header().stateCommitment();
     if (!answer.equals(expected)) {
-      member.broke(Rule.A5, height, "restore answers " + answer + "\nthe header has " + expected);
+      member.broke(Rule.A5, height, "restore returned " + answer + "\nthe header has " + expected);
     }
     compareState(Rule.A5, "restore", height);
     nextBlock = Rule.A5;

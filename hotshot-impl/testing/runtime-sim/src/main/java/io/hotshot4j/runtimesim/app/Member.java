@@ -237,7 +237,7 @@ final class Member<A extends Application> implements SimTransport.Outgoing {
   void broke(Rule rule, long at, String details, @Nullable Throwable cause) {
     List<String> last = events.subList(Math.max(0, events.size() - EVENTS_SHOWN), events.size());
     run.fail(
-        "%s is broken on node %d at height %d, seed %d:\n%sLast events of node %d:\n%s"
+        "%s was violated on node %d at height %d, seed %d:\n%sLast events of node %d:\n%s"
             .formatted(
                 rule,
                 index,

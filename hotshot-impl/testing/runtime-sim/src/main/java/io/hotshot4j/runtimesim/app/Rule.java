@@ -3,10 +3,10 @@ package io.hotshot4j.runtimesim.app;
 /** What a simulation demands of an application. */
 enum Rule {
   A1("A1 (validate depends only on the block and its parent's state)"),
-  A3("A3 (a block built here validates here)"),
+  A3("A3 (a block that build produces passes validate)"),
   A4("A4 (across restarts, each decided block takes effect exactly once)"),
-  A5("A5 (restore gives the state that the block commits to)"),
-  A6("A6 (an objection is for ever)"),
+  A5("A5 (restore produces the state that the block commits to)"),
+  A6("A6 (rejections are permanent)"),
   SAME_STATE("Same state (the same blocks give every node the same state)"),
   NO_FAILURE("No failure (calls complete normally and nodes keep running)"),
   PROGRESS("Progress (transactions are decided, and every node catches up)");

@@ -66,7 +66,7 @@ final class Run<A extends Application> {
       injectFaults();
       catchUp("the last fault");
       wipeOne();
-      catchUp("a disk was lost");
+      catchUp("a disk was wiped");
       requireTransactions();
     } catch (RuntimeException e) {
       // Failure policy: whatever ends a run is reported with its seed.
@@ -165,14 +165,14 @@ final class Run<A extends Application> {
       String objection =
           history.objections.values().stream()
               .findFirst()
-              .map(first -> "the first objection: " + first.value().reason())
+              .map(first -> "the first rejection reason: " + first.value().reason())
               .orElse("");
       members
           .get(0)
           .broke(
               Rule.PROGRESS,
               history.height,
-              "none of %d transactions was decided; give valid ones with transactions(...)\n%s"
+              "none of %d transactions was decided; supply valid ones with transactions(...)\n%s"
                   .formatted(submitted, objection));
     }
   }
@@ -200,7 +200,7 @@ final class Run<A extends Application> {
   }
 
   private void throwFailure() {
-    universe.violation().ifPresent(found -> fail("A node is at fault: " + found + "\n", found));
+    universe.violation().ifPresent(found -> fail("A node failed a check: " + found + "\n", found));
     if (failure != null) {
       throw failure;
     }

@@ -1,7 +1,7 @@
 /**
- * The simulator for an embedder's own application: {@link
- * io.hotshot4j.runtimesim.app.ApplicationSimulation}. The application is called one call at a time,
- * while the thread that runs the simulation waits or by that thread itself.
+ * Tests your own application on a simulated network; see {@link
+ * io.hotshot4j.runtimesim.app.ApplicationSimulation}. Calls to the application never overlap: they
+ * run on the thread that runs the simulation, or while that thread waits.
  */
 @NullMarked
 package io.hotshot4j.runtimesim.app;

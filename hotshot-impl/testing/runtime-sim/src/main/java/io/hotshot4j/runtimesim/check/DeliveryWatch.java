@@ -55,14 +55,14 @@ public final class DeliveryWatch {
     Violation.unless(
         at == height[node] + 1,
         NAME,
-        () -> "the application of node " + node + " sees height " + at + " after " + height[node]);
+        () -> "node %s delivered height %s after %s".formatted(node, at, height[node]));
     height[node] = at;
     for (Transaction transaction : payload.transactions()) {
       Hash hash = transaction.hash();
       Violation.unless(
           known.contains(hash) || altered.getAsBoolean(),
           NAME,
-          () -> "nobody submitted " + transaction);
+          () -> transaction + " was never submitted");
       Long before = decidedAt.putIfAbsent(hash, at);
       if (before != null && before != at) {
         repeats++;

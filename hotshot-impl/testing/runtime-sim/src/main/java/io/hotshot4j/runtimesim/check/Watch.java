@@ -195,7 +195,7 @@ public final class Watch {
       message = codec.decode(Bytes.wrap(frame));
     } catch (DecodeException e) {
       throw new Violation(
-          "wire", "node " + node + " sends what nobody can read: " + e.getMessage());
+          "wire", "node " + node + " sent a frame that cannot be decoded: " + e.getMessage());
     }
     if (message instanceof Proposal proposal) {
       certificates.onBelieved(proposal.justify());
@@ -229,7 +229,7 @@ public final class Watch {
   }
 
   private void check(int node, Message message, Map<String, byte[]> files) {
-    String whose = "the disk of node " + node + ", which says " + message + ",";
+    String whose = "the disk of node " + node + ", which sends " + message + ",";
     DurableImage image = DurableImage.open(files, disks, whose);
     SafetyRecord record = image.safety(whose);
     boolean said;
@@ -253,7 +253,7 @@ public final class Watch {
       Proposal proposal = (Proposal) message;
       said = !proposal.view().isAfter(record.lastProposedView());
     }
-    Violation.unless(said, DURABILITY, () -> whose + " would not remember it: " + record);
+    Violation.unless(said, DURABILITY, () -> whose + " has no durable record of it: " + record);
   }
 
   /**
@@ -270,7 +270,7 @@ public final class Watch {
     if (tampered.get(node) || durable.isEmpty()) {
       return;
     }
-    String whose = "the disk of node " + node + ", which has lost its power,";
+    String whose = "the disk of node " + node + ", which lost power,";
     DurableImage before = DurableImage.open(durable, UnaryOperator.identity(), whose);
     if (before.safety().isPresent()) {
       SafetyRecord was = before.safety().get();
@@ -283,7 +283,7 @@ public final class Watch {
               && !was.highQc().view().isAfter(is.highQc().view())
               && before.decided() <= after.decided(),
           DURABILITY,
-          () -> whose + " held " + was + " and holds " + is);
+          () -> whose + " went back from " + was + " to " + is);
     }
   }
 
@@ -298,14 +298,11 @@ public final class Watch {
         lastDecided >= reported[node],
         DURABILITY,
         () ->
-            "node "
-                + node
-                + " has told of height "
-                + reported[node]
-                + " and resumes at "
-                + lastDecided);
+            "node %s reported height %s but resumed at %s"
+                .formatted(node, reported[node], lastDecided));
     Leaf last = leaves.get(kept);
-    Violation.unless(last != null, "chain", () -> "node " + node + " resumes above height " + kept);
+    Violation.unless(
+        last != null, "chain", () -> "node " + node + " resumed at the undecided height " + kept);
     if (last != null) {
       chain.onStarted(node, last);
     }
@@ -325,7 +322,7 @@ public final class Watch {
     Violation.unless(
         decided != null && decided.equals(block.leaf()),
         "chain",
-        () -> "node " + node + " takes the state after " + block + ", which nobody has decided");
+        () -> "node " + node + " restored the state after " + block + ", which was not decided");
     chain.onStarted(node, block.leaf());
     delivery.onStart(node, height);
     reported[node] = Math.max(reported[node], height);
@@ -349,7 +346,7 @@ public final class Watch {
     delivery.onDecided(node, height, block.payload());
     leaves.putIfAbsent(height, block.block().leaf());
     if (height > reported[node] && dice.chance(SUBSET_CHECKS)) {
-      String whose = "the disk of node " + node + ", which tells of height " + height + ",";
+      String whose = "the disk of node " + node + ", which reports height " + height + ",";
       DurableImage image = DurableImage.open(platter.durable(), disks, whose);
       Violation.unless(image.decided() >= height, DURABILITY, () -> whose + " may lose it");
     }

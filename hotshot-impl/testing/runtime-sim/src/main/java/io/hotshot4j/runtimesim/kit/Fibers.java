@@ -122,7 +122,7 @@ public final class Fibers {
   public <T> T await(CompletableFuture<T> future) {
     Fiber fiber = current;
     if (fiber == null) {
-      throw new IllegalStateException("a thread waits that must not");
+      throw new IllegalStateException("a blocking wait is allowed only on a fiber");
     }
     while (!future.isDone()) {
       if (fiber.killed) {

@@ -122,7 +122,7 @@ public final class SimTransport implements Transport {
       return to.onFrame(from, frame) == Admission.OVERLOADED;
     } catch (RuntimeException | Error e) {
       // Failure policy: the handler never throws, so this is a finding.
-      universe.found("total", "the door for frames throws " + e, e);
+      universe.found("total", "the frame listener threw " + e, e);
       return false;
     }
   }
@@ -134,7 +134,7 @@ public final class SimTransport implements Transport {
         to.onPeer(peer, present);
       } catch (RuntimeException | Error e) {
         // Failure policy: as above.
-        universe.found("total", "the door for presence throws " + e, e);
+        universe.found("total", "the presence listener threw " + e, e);
       }
     }
   }

@@ -51,7 +51,7 @@ final class FaultyStorage extends ForwardingStorage {
     mayThrow();
     waiting++;
     if (waiting > MOST_WAITING) {
-      universe.found("bounds", waiting + " batches wait for the disk", null);
+      universe.found("bounds", waiting + " batches are waiting for the disk", null);
     }
     return super.append(batch, durability).whenComplete((done, failure) -> waiting--);
   }

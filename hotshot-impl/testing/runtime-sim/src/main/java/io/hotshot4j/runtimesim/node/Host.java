@@ -207,7 +207,7 @@ public final class Host {
   /** Its operator empties storage and application, and says that the key has never signed. */
   public void restartAsFounder() {
     crash(false);
-    universe.log(() -> index + " is emptied and told to found");
+    universe.log(() -> index + " is wiped and set to bootstrap");
     platter = new Platter();
     database.begin(0, world.genesis().block().header().stateCommitment());
     world.watch().onEmptied(index);

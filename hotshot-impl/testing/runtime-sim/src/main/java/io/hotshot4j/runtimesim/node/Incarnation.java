@@ -154,7 +154,7 @@ public final class Incarnation implements SimTransport.Outgoing, SimApp.Witness 
             || universe.faults.intensity(Fault.READ_ERROR) > 0
             || universe.faults.intensity(Fault.MISDIRECTED_READ) > 0;
     if (!excused && !misread) {
-      universe.found("start", "node " + host.index + " does not start: " + why.getMessage(), why);
+      universe.found("start", "node " + host.index + " did not start: " + why.getMessage(), why);
     }
     checkLeftovers(true);
     host.onRefused(this, why);
@@ -168,10 +168,10 @@ public final class Incarnation implements SimTransport.Outgoing, SimApp.Witness 
     if (termination.state() == NodeState.FAILED) {
       Throwable cause = termination.cause().orElse(null);
       if (!excused) {
-        universe.found("fatal", "node " + host.index + " stops by itself: " + cause, cause);
+        universe.found("fatal", "node " + host.index + " stopped unexpectedly: " + cause, cause);
       }
     } else if (!closing) {
-      universe.found("fatal", "node " + host.index + " was closed by nobody", null);
+      universe.found("fatal", "node " + host.index + " was closed unexpectedly", null);
     }
     // Whoever waits for the end is woken by it; what is left after that is left for ever.
     universe.time.after(10_000_000, () -> checkLeftovers(false));
@@ -190,7 +190,7 @@ public final class Incarnation implements SimTransport.Outgoing, SimApp.Witness 
       left.add("the transport");
     }
     if (!killed && !left.isEmpty()) {
-      universe.found("leak", "node " + host.index + " has ended and left " + left, null);
+      universe.found("leak", "node " + host.index + " stopped without releasing " + left, null);
     }
   }
 

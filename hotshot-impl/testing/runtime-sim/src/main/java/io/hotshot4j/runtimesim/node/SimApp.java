@@ -97,7 +97,7 @@ class SimApp implements Application {
     if (database.height() + 1 != block.height().value()) {
       universe.found(
           "delivery",
-          "the application has applied " + database.height() + " and is given " + block.height(),
+          "the application has applied " + database.height() + " but received " + block.height(),
           null);
     }
     database.add(execute(database.last(), block.payload()));
@@ -107,7 +107,7 @@ class SimApp implements Application {
 
   private <T> CompletionStage<T> called(String what, Supplier<T> answer) {
     if (busy) {
-      universe.found("application", what + " is called within another call", null);
+      universe.found("application", what + " was called during another call", null);
     }
     busy = true;
     try {

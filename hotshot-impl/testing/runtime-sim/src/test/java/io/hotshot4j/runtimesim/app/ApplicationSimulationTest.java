@@ -62,18 +62,19 @@ class ApplicationSimulationTest {
     "BUILDS_ANOTHER_STATE, A3, built the block with state",
     "LOSES_STATE_AT_RESTART, A4, after onStart its state is 0",
     "APPLIES_TWICE_AT_RESTART, A4, after onDecide its state is",
-    "CLAIMS_UNDECIDED_BLOCKS, A4, onStart answers more",
+    "CLAIMS_UNDECIDED_BLOCKS, A4, onStart returned more",
     "RESTORES_ONLY_THE_HEIGHT, A5, after restore its state is",
-    "SNAPSHOT_IS_STALE, A5, restore answers",
+    "SNAPSHOT_IS_STALE, A5, restore returned",
     "OBJECTS_FOR_A_WHILE, A6, not now",
-    "OBJECTS_TO_ALL, PROGRESS, the first objection: not now",
+    "OBJECTS_TO_ALL, PROGRESS, the first rejection reason: not now",
     "COMMITMENT_VARIES, PROGRESS, 70 s after the start",
     "APPLIES_A_LOCAL_VALUE, SAME_STATE, after onDecide its state is",
     "DECIDE_THROWS, NO_FAILURE, onDecide failed: java.lang.ArithmeticException: overflow"
   })
   void aDefectIsNamed(Defect defect, Rule rule, String detail) {
     String report = failure(rule == Rule.A5 ? withSnapshots(defect) : durable(defect));
-    assertTrue(report.startsWith(rule + " is broken on node ") && report.contains(detail), report);
+    assertTrue(
+        report.startsWith(rule + " was violated on node ") && report.contains(detail), report);
   }
 
   /** The rule depends on who validates first: the leader or another node. */

@@ -40,8 +40,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * All Byzantine members together. Hears every message, may use every signature it hears, and signs
- * with its own keys only. It goes along with the protocol enough to matter.
+ * Controls all Byzantine members. It sees every message and may reuse any signature it has seen,
+ * but signs only with its own keys. It follows the protocol enough to influence the run.
  */
 public final class Adversary {
   private static final int HISTORY = 400;
@@ -88,7 +88,7 @@ public final class Adversary {
     stopped = true;
   }
 
-  /** Begins. */
+  /** Starts the adversary's periodic actions. */
   public void tick() {
     if (stopped || !anybody) {
       return;
@@ -108,7 +108,7 @@ public final class Adversary {
     }
   }
 
-  /** An honest node has said something, to whomever. */
+  /** Observes a message from an honest node, whatever its recipient. */
   public void overhear(int from, Message message) {
     if (stopped || !anybody) {
       return;
@@ -141,7 +141,7 @@ public final class Adversary {
     }
   }
 
-  /** Whether the network loses a message to please the adversary. */
+  /** Returns whether the network drops a message on the adversary's behalf. */
   public boolean drops(int to, Message message) {
     OptionalLong view = Knowledge.leadersView(message);
     return view.isPresent() && !stopped && ambushes.getOrDefault(view.getAsLong(), NOBODY).get(to);
@@ -175,7 +175,7 @@ public final class Adversary {
         .sum();
   }
 
-  /** What comes out of a traitor. */
+  /** Returns the sender that alters the outgoing messages of a {@code TRAITOR} node. */
   public Mouth mouthOf(int node, Dice own) {
     return new Traitor(world, network, knowledge, world.nodes.get(node), own);
   }
@@ -209,7 +209,7 @@ public final class Adversary {
     }
   }
 
-  /** A message for a Byzantine member. */
+  /** Handles a message addressed to a Byzantine member. */
   public void receive(int from, int member, Message message) {
     if (stopped) {
       return;

@@ -17,7 +17,7 @@ import io.hotshot4j.sim.world.World;
 import java.util.BitSet;
 import java.util.List;
 
-/** Makes things go wrong that last for a while, until it is told to stop. */
+/** Injects lasting faults, such as partitions, until it is stopped. */
 public final class Nemesis {
   private static final long HOUR_MILLIS = 3_600_000;
 
@@ -38,7 +38,7 @@ public final class Nemesis {
     this.dice = dice;
   }
 
-  /** Begins. */
+  /** Starts injecting faults periodically. */
   public void tick() {
     if (stopped) {
       return;

@@ -1,5 +1,5 @@
 /**
- * Everybody who means harm: accidents of the environment and the Byzantine members.
+ * The sources of faults: the environment and the Byzantine members.
  *
  * <p>Threads: an adversary belongs to one simulation.
  */

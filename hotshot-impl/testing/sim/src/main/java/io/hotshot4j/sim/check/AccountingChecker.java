@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * I-19: every message that reaches a node is answered, taken, or dropped for a reason that has a
- * name, and what honest nodes send is never found wrong.
+ * I-19: every message that reaches a node is answered, processed, or dropped for a named reason,
+ * and no message from an honest node is rejected.
  */
 public final class AccountingChecker {
   private static final String NAME = "I-19 accounting";
@@ -19,19 +19,19 @@ public final class AccountingChecker {
   private final long[] counts = new long[Outcome.values().length];
   private long received;
 
-  /** What became of a message. */
+  /** How a node handled a message. */
   public enum Outcome {
-    /** Verified and given to the replica. */
+    /** Verified and passed to the replica. */
     TAKEN,
-    /** A request, answered as well as the node can. */
+    /** A request that the node answered as far as it could. */
     SERVED,
-    /** Transactions or a payload, kept. */
+    /** Transactions or a payload that the node stored. */
     KEPT,
-    /** Not worth verifying: its view is certified already. */
+    /** Not verified, because its view is already certified. */
     STALE,
-    /** Transactions or a payload that there is no room or use for. */
+    /** Transactions or a payload that the node does not need or has no capacity for. */
     USELESS,
-    /** It does not verify or does not decode. */
+    /** Failed verification or decoding. */
     REJECTED
   }
 
@@ -39,18 +39,18 @@ public final class AccountingChecker {
     this.byzantine = byzantine;
   }
 
-  /** A message reaches a node. */
+  /** Counts a message that reached a node. */
   public void onReceived() {
     received++;
   }
 
-  /** And this is what became of it. */
+  /** Records and checks how a message was handled. */
   public void onOutcome(int from, Message message, Outcome outcome) {
     counts[outcome.ordinal()]++;
     Violation.unless(
         outcome != Outcome.REJECTED || byzantine.get(from),
         NAME,
-        () -> "a message of the honest node " + from + " is rejected: " + message);
+        () -> "a message from honest node " + from + " was rejected: " + message);
     Violation.unless(
         outcome != Outcome.USELESS
             || byzantine.get(from)
@@ -58,15 +58,15 @@ public final class AccountingChecker {
             || message instanceof VidShare
             || message instanceof TransactionForward,
         NAME,
-        () -> "a message of the honest node " + from + " is not even looked at: " + message);
+        () -> "a message from honest node " + from + " was ignored: " + message);
   }
 
-  /** Nothing may be missing, whenever no message is being handled. */
+  /** Checks that every message has an outcome. Call it only while none is being handled. */
   public void onEnd() {
     long accounted = Arrays.stream(counts).sum();
     Violation.unless(
         received == accounted,
         NAME,
-        () -> received + " messages came and " + accounted + " are accounted for");
+        () -> received + " messages arrived but " + accounted + " are accounted for");
   }
 }

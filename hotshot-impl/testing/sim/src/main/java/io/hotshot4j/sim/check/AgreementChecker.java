@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** I-1: At each height all honest nodes, in all their incarnations, decide the same block. */
+/** I-1: all honest nodes decide the same block at each height, also across restarts. */
 public final class AgreementChecker {
   private static final String NAME = "I-1 agreement";
 
@@ -20,13 +20,8 @@ public final class AgreementChecker {
         before == null || before.equals(block.commitment()),
         NAME,
         () ->
-            "node "
-                + node
-                + " decides "
-                + block
-                + " where "
-                + (before == null ? "" : before.abbreviated())
-                + " was decided");
+            "node %s decided %s where %s was already decided"
+                .formatted(node, block, before == null ? "" : before.abbreviated()));
     height = Math.max(height, block.height().value());
   }
 
@@ -35,7 +30,7 @@ public final class AgreementChecker {
     return Optional.ofNullable(decided.get(at));
   }
 
-  /** The highest height any honest node has decided. */
+  /** Returns the highest height that any honest node has decided. */
   public long height() {
     return height;
   }

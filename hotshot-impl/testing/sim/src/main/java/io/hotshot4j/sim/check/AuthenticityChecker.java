@@ -83,6 +83,8 @@ final class AuthenticityChecker {
     Violation.unless(
         byzantine.get(signer) || signatures.hasSigned(signer, statement),
         NAME,
-        () -> "node " + node + " takes for real what member " + signer + " never said: " + message);
+        () ->
+            "node %s accepted a message that member %s never signed: %s"
+                .formatted(node, signer, message));
   }
 }

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * I-12, B-36, P-12: where payloads are dispersed: whoever votes holds durably what it has to,
- * whoever vouches for a payload holds it, and what is decided can be restored by honest members
- * that stay, whatever the others do.
+ * I-12, B-36, P-12: with dispersed payloads, a voter has durably stored its payload or share, a DA
+ * voter holds the payload, and the surviving honest members can restore every decided payload
+ * without help from the others.
  */
 public final class AvailabilityChecker {
   private static final String NAME = "I-12 dispersal";
@@ -56,30 +56,23 @@ public final class AvailabilityChecker {
     DurableState.Kept kept =
         disk.kept(vote.leaf())
             .orElseThrow(
-                () -> new Violation(NAME, "member " + member + " votes for what it may lose"));
+                () -> new Violation(NAME, "member " + member + " voted for a non-durable block"));
     BlockHeader header = kept.block().header();
     Violation.unless(
         keeps(member, kept),
         NAME,
         () ->
-            "member "
-                + member
-                + " votes for "
-                + kept.block()
-                + " without its "
-                + (daCommittee.contains(member) ? "payload" : "share"));
+            "member %s voted for %s without its %s"
+                .formatted(
+                    member, kept.block(), daCommittee.contains(member) ? "payload" : "share"));
     if (header.payloadLength() > 0 && !daCommittee.contains(member)) {
       long weight = vouching(vote.view(), header);
       Violation.unless(
           weight >= daCommittee.quorum(),
           NAME,
           () ->
-              "member "
-                  + member
-                  + " votes for "
-                  + kept.block()
-                  + " whose payload is vouched for with weight "
-                  + weight);
+              "member %s voted for %s, whose DA votes have only weight %s"
+                  .formatted(member, kept.block(), weight));
     }
   }
 
@@ -112,7 +105,7 @@ public final class AvailabilityChecker {
     Violation.unless(
         held && daCommittee.contains(member),
         NAME,
-        () -> "member " + member + " vouches for a payload it has not stored: " + vote);
+        () -> "member " + member + " sent a DA vote without the payload: " + vote);
   }
 
   /** Whether a member holds of a block's payload what it has to. */
@@ -132,7 +125,7 @@ public final class AvailabilityChecker {
         .isPresent();
   }
 
-  /** An honest node has decided a block. */
+  /** Checks a block that an honest node has decided. */
   public void onDecided(Block block, List<? extends DurableState> disks, BitSet doomed) {
     if (isDispersed()
         && block.header().payloadLength() > 0
@@ -141,7 +134,7 @@ public final class AvailabilityChecker {
     }
   }
 
-  /** The end of a run: what was available stays so. */
+  /** Checks at the end of a run that the decided payloads are still available. */
   public void onEnd(List<? extends DurableState> disks, BitSet doomed) {
     decided.values().forEach(block -> checkAvailable(block, disks, doomed));
   }
@@ -161,6 +154,6 @@ public final class AvailabilityChecker {
     Violation.unless(
         held >= committee.oneHonest(),
         NAME,
-        () -> block + " is decided and honest members hold its payload with weight " + held);
+        () -> block + " is decided, but its honest holders have only weight " + held);
   }
 }

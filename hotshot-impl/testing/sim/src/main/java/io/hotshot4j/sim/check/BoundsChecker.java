@@ -5,11 +5,11 @@ import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.sim.kit.Violation;
 
-/** I-11: no container of a replica outgrows its named limit, whatever it is sent. */
+/** I-11: no collection in a replica exceeds its named limit, whatever the replica receives. */
 public final class BoundsChecker {
   private static final String NAME = "I-11 bounded memory";
 
-  /** Payloads that may come ahead of their blocks, for each view that is of interest. */
+  /** The number of payloads that may arrive before their blocks, for each tracked view. */
   public static final int PAYLOADS_AHEAD = 2;
 
   private final int members;
@@ -18,7 +18,7 @@ public final class BoundsChecker {
     this.members = members;
   }
 
-  /** What a node remembers. */
+  /** Checks the sizes of a node's collections. */
   public void onFootprint(int node, Footprint footprint, ReplicaStatus status) {
     check(node, "proposals", footprint.proposals(), Limits.VIEW_MEMORY + 1L);
     check(

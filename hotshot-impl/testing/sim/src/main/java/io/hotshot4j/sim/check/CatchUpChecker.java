@@ -8,8 +8,8 @@ import io.hotshot4j.sim.kit.Violation;
 import java.util.Optional;
 
 /**
- * I-9, I-12 and I-8 at the end of a run: a node that is alive holds the very chain that was decided
- * from height 1 on, with every payload its headers commit to, whoever is dead.
+ * I-9, I-12 and I-8 at the end of a run: every live node holds the decided chain from height 1,
+ * with every payload that its headers commit to, whichever nodes are down.
  */
 public final class CatchUpChecker {
   private static final String NAME = "I-9 catch-up";
@@ -20,7 +20,7 @@ public final class CatchUpChecker {
     this.agreement = agreement;
   }
 
-  /** A block of a node's log. */
+  /** Checks one block of a node's log. */
   public void onHeld(
       int node, long height, Block block, Payload payload, PayloadCheck commitments) {
     Optional<Hash> decided = agreement.decidedAt(height);
@@ -31,6 +31,6 @@ public final class CatchUpChecker {
     Violation.unless(
         commitments.matches(block.header(), payload.encoded()),
         "I-12 availability",
-        () -> "node " + node + " holds another payload than that of " + block);
+        () -> "node " + node + " holds the wrong payload for " + block);
   }
 }

@@ -15,8 +15,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * I-6: Every certificate an honest node believes in holds real weight: the honest among its signers
- * are looked up at their keys, not in the proof.
+ * I-6: every certificate that an honest node accepts has enough weight. Its honest signers are
+ * checked against what their keys actually signed, not against the certificate's proof.
  */
 public final class CertificateChecker {
   private static final String NAME = "I-6 certificates";
@@ -52,7 +52,7 @@ public final class CertificateChecker {
       tc.groups().forEach(group -> checkSigners(tc.statement(domain, group), group.signers(), tc));
       checkWeight(tc.signers(), tc);
       Violation.unless(
-          tc.highQc().view().equals(tc.highestSignedView()), NAME, () -> tc + " brings a lower QC");
+          tc.highQc().view().equals(tc.highestSignedView()), NAME, () -> tc + " has the wrong QC");
       onBelieved(tc.highQc());
     }
   }

@@ -6,16 +6,14 @@ import io.hotshot4j.core.Effect.Decided;
 import io.hotshot4j.core.verify.CommitProofVerifier;
 import io.hotshot4j.sim.kit.Violation;
 
-/**
- * I-1: Each node decides ascending, without gaps, linked by hash, with proofs anybody can check.
- */
+/** I-1: each node decides consecutive heights, linked by hash, with valid commit proofs. */
 public final class ChainChecker {
   private static final String NAME = "I-1 chain";
 
   private final CommitProofVerifier proofs;
   private final Leaf[] last;
 
-  /** With a verifier of its own: the nodes' may be broken. */
+  /** Creates a checker with a separate verifier, because the nodes' own may be mutated. */
   public ChainChecker(int nodes, CommitProofVerifier proofs) {
     this.proofs = proofs;
     this.last = new Leaf[nodes];
@@ -33,11 +31,11 @@ public final class ChainChecker {
             && leaf.height().equals(before.height().next())
             && leaf.view().isAfter(before.view()),
         NAME,
-        () -> "node " + node + " decides " + leaf + " right after " + before);
+        () -> "node " + node + " decided " + leaf + " right after " + before);
     Violation.unless(
         isAbout(decided.proof(), leaf) && proofs.isValid(decided.proof()),
         NAME,
-        () -> "node " + node + " decides " + leaf + " with an invalid commit proof");
+        () -> "node " + node + " decided " + leaf + " with an invalid commit proof");
     last[node] = leaf;
   }
 

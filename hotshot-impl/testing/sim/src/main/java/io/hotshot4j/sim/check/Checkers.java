@@ -23,7 +23,7 @@ import io.hotshot4j.sim.kit.FakeVid;
 import io.hotshot4j.sim.kit.Violation;
 import java.util.BitSet;
 
-/** All checkers, told of everything that honest nodes do. Each throws a {@link Violation}. */
+/** Passes the actions of honest nodes to all checkers, which may throw a {@link Violation}. */
 public final class Checkers {
   public final Ledger ledger;
   public final AgreementChecker agreement = new AgreementChecker();
@@ -45,17 +45,17 @@ public final class Checkers {
   private final MonotoneChecker monotone;
   private long proposals;
 
-  /** Of a network whose leaders follow from the genesis. */
+  /** Creates checkers for a network whose leader schedule follows from the genesis. */
   public Checkers(Genesis genesis, FakeCrypto crypto, int nodes, BitSet byzantine) {
     this(genesis, crypto, nodes, byzantine, LeaderSchedule.of(genesis), new FakeVid());
   }
 
-  /** The same, and of one whose payloads are dispersed. */
+  /** Creates checkers for such a network that also disperses its payloads. */
   public Checkers(Genesis genesis, FakeCrypto crypto, int nodes, BitSet byzantine, FakeVid vid) {
     this(genesis, crypto, nodes, byzantine, LeaderSchedule.of(genesis), vid);
   }
 
-  /** Of a network with leaders of its own. */
+  /** Creates checkers for a network with a custom leader schedule. */
   public Checkers(
       Genesis genesis, FakeCrypto crypto, int nodes, BitSet byzantine, LeaderSchedule leaders) {
     this(genesis, crypto, nodes, byzantine, leaders, new FakeVid());
@@ -87,7 +87,7 @@ public final class Checkers {
     availability = new AvailabilityChecker(genesis, byzantine, signatures, vid);
   }
 
-  /** An incarnation begins. */
+  /** Called when a node starts or restarts. */
   public void onStarted(int node, DurableState disk, SafetyRecord used, ReplicaStatus status) {
     durability.onRecovered(node, disk, used);
     chain.onStarted(node, status.decided().leaf());
@@ -96,13 +96,13 @@ public final class Checkers {
     delivery.onStarted(node, status.decided().height().value());
   }
 
-  /** A node has lost everything on its disk. */
+  /** Called when a node's disk has been wiped. */
   public void onWiped(int node) {
     durability.onWiped(node);
     signatures.onWiped(node);
   }
 
-  /** A statement is signed and about to leave. */
+  /** Called when a statement has been signed and is about to be sent. */
   public void onSaid(int node, DurableState disk, Unsigned unsigned, Statement statement) {
     if (unsigned instanceof UnsignedReport report) {
       signatures.onReported(node, report.draft(), statement);
@@ -120,7 +120,7 @@ public final class Checkers {
     }
   }
 
-  /** A node has verified a message and is about to take it. */
+  /** Called when a node has verified a message and is about to process it. */
   public void onAccepted(int node, Message message, ReplicaStatus status) {
     authenticity.onAccepted(node, message);
     if (message instanceof Vote vote) {
@@ -128,14 +128,14 @@ public final class Checkers {
     }
   }
 
-  /** It has taken it and lives. */
+  /** Called when a node has processed a message without crashing. */
   public void onTaken(int node, Message message, ReplicaStatus before) {
     if (message instanceof Vote vote) {
       evidence.afterVote(node, vote, before);
     }
   }
 
-  /** Proposals of honest leaders so far. */
+  /** Returns the number of proposals by honest leaders so far. */
   public long proposals() {
     return proposals;
   }

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * I-1: The heart of safety, whether or not anybody has noticed yet. A leaf is certifiable once the
- * honest votes for it and all Byzantine members make a quorum. A leaf whose certifiable child is of
- * the very next view is committed, and whatever becomes certifiable in a later view extends it.
+ * I-1: the core safety property, checked even before any node decides. A leaf is certifiable once
+ * its honest votes and all Byzantine members form a quorum. A leaf is committed if it has a
+ * certifiable child in the next view, and every certifiable leaf of a later view must extend it.
  */
 public final class CommittedChecker {
   private static final String NAME = "I-1 committed";
@@ -42,11 +42,11 @@ public final class CommittedChecker {
     Leaf leaf =
         ledger
             .leaf(commitment)
-            .orElseThrow(() -> new Violation(NAME, "a vote for a leaf nobody has stored"));
+            .orElseThrow(() -> new Violation(NAME, "a vote for a leaf that no node has stored"));
     Violation.unless(
         leaf.view().equals(view),
         NAME,
-        () -> "member " + member + " votes in view " + view + " for " + leaf);
+        () -> "member " + member + " voted in view " + view + " for " + leaf);
     if (byzantine.get(member)) {
       return;
     }
@@ -66,11 +66,14 @@ public final class CommittedChecker {
   private void onCertifiable(Leaf leaf) {
     for (Leaf other : certifiable) {
       Violation.unless(
-          !other.view().equals(leaf.view()), NAME, () -> leaf + " and " + other + " of one view");
+          !other.view().equals(leaf.view()),
+          NAME,
+          () -> leaf + " and " + other + " are certifiable in the same view");
     }
     checkExtends(leaf);
     certifiable.add(leaf);
-    Leaf parent = ledger.leaf(leaf.parent()).orElseThrow(() -> new Violation(NAME, "no parent"));
+    Leaf parent =
+        ledger.leaf(leaf.parent()).orElseThrow(() -> new Violation(NAME, "unknown parent"));
     if (leaf.view().follows(parent.view())) {
       onCommitted(parent);
     }
@@ -81,11 +84,11 @@ public final class CommittedChecker {
       Violation.unless(
           ledger.isOrExtends(committed, leaf),
           NAME,
-          () -> leaf + " and " + committed + " both commit");
+          () -> leaf + " and " + committed + " conflict and are both committed");
       return;
     }
     Violation.unless(
-        ledger.isOrExtends(leaf, committed), NAME, () -> leaf + " commits beside " + committed);
+        ledger.isOrExtends(leaf, committed), NAME, () -> leaf + " conflicts with " + committed);
     committed = leaf;
     certifiable.forEach(this::checkExtends);
     certifiable.removeIf(old -> committed.view().value() - old.view().value() > 100);

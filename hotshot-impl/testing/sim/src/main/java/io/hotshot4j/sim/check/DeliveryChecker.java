@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * I-14, I-2: What the application and the users see: each height once and in order per incarnation,
- * only transactions somebody submitted, and in the end all that live nodes accepted.
+ * I-14, I-2: between restarts, the application receives each height once and in order. Only
+ * submitted transactions are decided, and eventually all that live nodes have accepted.
  */
 public final class DeliveryChecker {
   private static final String NAME = "I-14 delivery";
@@ -30,22 +30,22 @@ public final class DeliveryChecker {
     height[node] = cursor;
   }
 
-  /** Somebody may put this into a block. */
+  /** Registers a transaction that may appear in a block. */
   public void onCreated(Transaction transaction) {
     known.add(transaction.hash());
   }
 
-  /** A node has accepted a transaction. */
+  /** Records that a node has accepted a transaction. */
   public void onAccepted(int node, Transaction transaction) {
     promised.put(transaction.hash(), node);
   }
 
-  /** It had no room after all. */
+  /** Records that the node's pool had no capacity for the transaction after all. */
   public void onRefused(Transaction transaction) {
     promised.remove(transaction.hash());
   }
 
-  /** A node has died; pools are not durable. */
+  /** Records that a node has crashed and lost its pool. */
   public void onCrash(int node) {
     promised.values().removeIf(acceptor -> acceptor == node);
   }
@@ -54,23 +54,17 @@ public final class DeliveryChecker {
     Violation.unless(
         reported == height[node] + 1,
         NAME,
-        () ->
-            "the application of node "
-                + node
-                + " sees height "
-                + reported
-                + " after "
-                + height[node]);
+        () -> "node %s delivered height %s after %s".formatted(node, reported, height[node]));
     height[node] = reported;
     for (Transaction transaction : payload.transactions()) {
       Violation.unless(
-          known.contains(transaction.hash()), NAME, () -> "nobody submitted " + transaction);
+          known.contains(transaction.hash()), NAME, () -> transaction + " was never submitted");
       decidedAt.putIfAbsent(transaction.hash(), reported);
       promised.remove(transaction.hash());
     }
   }
 
-  /** Transactions accepted by nodes that are up since, and decided nowhere. */
+  /** Returns the number of undecided transactions accepted by nodes that have not crashed since. */
   public int outstanding() {
     return promised.size();
   }
@@ -79,7 +73,7 @@ public final class DeliveryChecker {
     return decidedAt.size();
   }
 
-  /** The last height a node's application has seen. */
+  /** Returns the last height that a node's application has received. */
   public long height(int node) {
     return height[node];
   }

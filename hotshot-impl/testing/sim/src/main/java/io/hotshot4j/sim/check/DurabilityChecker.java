@@ -13,8 +13,8 @@ import io.hotshot4j.sim.kit.Violation;
 import java.util.Arrays;
 
 /**
- * I-8, I-4: What is said is durable first, what is voted for is held durably, and what was reported
- * as final is there after every crash.
+ * I-8, I-4: a statement is durable before it is sent, a block is durable before the vote for it,
+ * and a block that was reported as decided survives every crash.
  */
 public final class DurabilityChecker {
   private static final String NAME = "I-8 durability";
@@ -28,7 +28,7 @@ public final class DurabilityChecker {
     Arrays.fill(lock, View.GENESIS);
   }
 
-  /** A statement is about to leave the node. */
+  /** Checks a statement that a node is about to send. */
   public void onSaid(int node, DurableState disk, Unsigned statement) {
     SafetyRecord durable = disk.durableRecord();
     View recorded;
@@ -37,7 +37,7 @@ public final class DurabilityChecker {
       Violation.unless(
           disk.isDurable(vote.leaf()),
           NAME,
-          () -> "node " + node + " votes in view " + vote.view() + " for a block it may lose");
+          () -> "node " + node + " voted in view " + vote.view() + " for a non-durable block");
     } else if (statement instanceof UnsignedTimeout) {
       recorded = durable.lastTimeoutView();
     } else if (statement instanceof UnsignedDaVote) {
@@ -50,40 +50,38 @@ public final class DurabilityChecker {
     Violation.unless(
         !statement.view().isAfter(recorded),
         NAME,
-        () -> "node " + node + " says what is not durable: " + statement);
+        () -> "node " + node + " sent a statement that is not durable: " + statement);
     lock[node] = View.max(lock[node], durable.highQc().view());
   }
 
-  /** A node has told its application that a height is final. */
+  /** Checks a block that a node has reported to its application as decided. */
   public void onReported(int node, BlockHeight height, Hash leaf, DurableState disk) {
     Violation.unless(
         disk.isDurable(leaf),
         NAME,
-        () -> "node " + node + " reports a block it may lose: " + height);
+        () -> "node " + node + " reported a non-durable block at height " + height);
     reported[node] = Math.max(reported[node], height.value());
   }
 
-  /** A node's disk is empty: it has promised nothing by it any more. */
+  /** Resets the expectations for a node whose disk was wiped. */
   public void onWiped(int node) {
     reported[node] = 0;
     lock[node] = View.GENESIS;
   }
 
-  /** A node comes back with what its disk held. */
+  /** Checks the state that a restarted node recovered from its disk. */
   public void onRecovered(int node, DurableState disk, SafetyRecord used) {
     Violation.unless(
         disk.decidedBlocks() >= reported[node],
         NAME,
         () ->
-            "node "
-                + node
-                + " reported height "
-                + reported[node]
-                + " and has "
-                + disk.decidedBlocks());
+            "node %s reported height %s but recovered only %s blocks"
+                .formatted(node, reported[node], disk.decidedBlocks()));
     Violation.unless(
         !lock[node].isAfter(used.highQc().view()),
         NAME,
-        () -> "node " + node + " was locked on view " + lock[node] + " and is on " + used.highQc());
+        () ->
+            "node %s was locked on view %s but recovered %s"
+                .formatted(node, lock[node], used.highQc()));
   }
 }

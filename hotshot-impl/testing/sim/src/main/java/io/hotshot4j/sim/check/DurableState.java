@@ -8,33 +8,33 @@ import io.hotshot4j.core.safety.SafetyRecord;
 import java.util.List;
 import java.util.Optional;
 
-/** What the checkers want to know of a node's disk. */
+/** The contents of a node's disk, as the checkers see them. */
 public interface DurableState {
-  /** The safety record that survives a crash in this moment. */
+  /** Returns the safety record that would survive a crash now. */
   SafetyRecord durableRecord();
 
-  /** Whether a block survives a crash in this moment. */
+  /** Returns whether a block would survive a crash now. */
   boolean isDurable(Hash leaf);
 
-  /** A block with what the node keeps of its payload, if it survives a crash in this moment. */
+  /** Returns a block and its stored payload data, if they would survive a crash now. */
   default Optional<Kept> kept(Hash leaf) {
     return Optional.empty();
   }
 
-  /** All of them. */
+  /** Returns all blocks that would survive a crash now. */
   default List<Kept> kept() {
     return List.of();
   }
 
   /**
-   * A block with what a node keeps of its payload.
+   * A block and the payload data that a node stores for it.
    *
-   * @param block leaf and header
-   * @param payload the payload, the empty one if it is not kept
-   * @param share the own share, if it is kept
+   * @param block the leaf and header
+   * @param payload the payload, or the empty payload if it is not stored
+   * @param share the node's own share, if it is stored
    */
   record Kept(Block block, Payload payload, Optional<Bytes> share) {}
 
-  /** How many decided blocks the disk holds, from height 1 on. */
+  /** Returns the number of decided blocks on the disk, counting from height 1. */
   int decidedBlocks();
 }

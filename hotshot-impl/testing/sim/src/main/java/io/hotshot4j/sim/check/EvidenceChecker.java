@@ -54,7 +54,7 @@ final class EvidenceChecker {
   void onEquivocation(int node, TraceEvent.Equivocation told) {
     int member = told.member();
     Violation.unless(
-        byzantine.get(member), NAME, () -> "node " + node + " accuses the honest member " + member);
+        byzantine.get(member), NAME, () -> "node " + node + " accused honest member " + member);
     Statement one = statement(told.first());
     Statement other = statement(told.second());
     Violation.unless(
@@ -63,14 +63,14 @@ final class EvidenceChecker {
             && one.epoch().equals(other.epoch())
             && !one.body().equals(other.body()),
         NAME,
-        () -> "no contradiction: " + told);
+        () -> "the statements in the evidence do not conflict: " + told);
     Violation.unless(
         signer(told.first()) == member
             && signer(told.second()) == member
             && isSigned(member, one, signature(told.first()))
             && isSigned(member, other, signature(told.second())),
         NAME,
-        () -> "evidence that proves nothing: " + told);
+        () -> "the evidence is not validly signed: " + told);
     accused.add(new Accusation(node, member));
   }
 
@@ -88,7 +88,8 @@ final class EvidenceChecker {
       Violation.unless(
           accused.contains(new Accusation(node, vote.signer())),
           NAME,
-          () -> "node " + node + " saw " + known + " and " + vote + " and says nothing");
+          () ->
+              "node " + node + " saw " + known + " and " + vote + " but reported no equivocation");
     }
   }
 

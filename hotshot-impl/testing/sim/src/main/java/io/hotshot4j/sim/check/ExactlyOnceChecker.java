@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * I-14: a transaction is in the decided chain once. Only a Byzantine leader can repeat one, which
- * is why consumers take the first.
+ * I-14: a transaction appears once in the decided chain. Only a Byzantine leader can repeat one,
+ * which is why consumers use the first occurrence.
  */
 public final class ExactlyOnceChecker {
   private static final String NAME = "I-14 exactly once";
@@ -29,7 +29,7 @@ public final class ExactlyOnceChecker {
     this.byzantine = byzantine;
   }
 
-  /** A node has decided a block. Heights may come in any order of nodes. */
+  /** Checks a decided block. Calls for different nodes may be interleaved in any order. */
   public void onDecided(Block block, Payload payload) {
     long height = block.height().value();
     if (!seen.add(height)) {
@@ -42,14 +42,8 @@ public final class ExactlyOnceChecker {
           before == null || before == height || byzantine.get(leader),
           NAME,
           () ->
-              "the honest leader "
-                  + leader
-                  + " puts "
-                  + transaction
-                  + " into height "
-                  + height
-                  + ", which is in height "
-                  + before);
+              "honest leader %s included %s at height %s although it was decided at height %s"
+                  .formatted(leader, transaction, height, before));
     }
   }
 }

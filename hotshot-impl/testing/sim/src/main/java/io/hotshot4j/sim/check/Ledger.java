@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Every leaf that an honest node has stored or proposed, whatever became of the node. */
+/** Records every leaf that an honest node has stored or proposed, even if the node crashed. */
 public final class Ledger {
   private final Map<Hash, Leaf> leaves = new HashMap<>();
 
@@ -23,7 +23,7 @@ public final class Ledger {
     return Optional.ofNullable(leaves.get(commitment));
   }
 
-  /** Whether a leaf is another one or one of its descendants. */
+  /** Returns whether {@code leaf} is {@code ancestor} or one of its descendants. */
   public boolean isOrExtends(Leaf leaf, Leaf ancestor) {
     Leaf at = leaf;
     while (at.view().isAfter(ancestor.view())) {

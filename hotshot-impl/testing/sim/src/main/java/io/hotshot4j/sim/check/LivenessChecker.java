@@ -3,8 +3,8 @@ package io.hotshot4j.sim.check;
 import io.hotshot4j.sim.kit.Violation;
 
 /**
- * I-10: once the network is whole, something is decided within so many views, and while less than a
- * quorum is up, nothing is.
+ * I-10: a healed network decides a block within a bounded number of views, and nothing is decided
+ * while less than a quorum is running.
  */
 public final class LivenessChecker {
   private static final String NAME = "I-10 liveness";
@@ -13,8 +13,9 @@ public final class LivenessChecker {
   private static final long FETCHING_NANOS = 30_000_000_000L;
 
   /**
-   * The latest a network of so many members decides, in views after it has healed. Blocks that are
-   * missing are asked for again after seconds, however short a view is.
+   * Returns the most views that a healed network of this size may take to decide. The bound depends
+   * on the view timeout because requests for blocks are retried after seconds, however short a view
+   * is.
    */
   public static long mostViews(int members, long viewTimeoutNanos) {
     return 6L * members + 24 + FETCHING_NANOS / viewTimeoutNanos;
@@ -27,7 +28,7 @@ public final class LivenessChecker {
     this.members = members;
   }
 
-  /** The first decide after healing, so many views later. */
+  /** Checks the number of views between healing and the first decision. */
   public void onRecovered(long views, long viewTimeoutNanos) {
     mostViewsSeen = Math.max(mostViewsSeen, views);
     long most = mostViews(members, viewTimeoutNanos);
@@ -37,16 +38,14 @@ public final class LivenessChecker {
         () -> "decided " + views + " views after healing, at most " + most + " allowed");
   }
 
-  /** How many views it took. */
+  /** Returns the number of views between healing and the first decision. */
   public long viewsToRecover() {
     return mostViewsSeen;
   }
 
-  /** The heights before and after a while without a quorum. */
+  /** Checks that the height did not change during a period without a quorum. */
   public void onNoQuorum(long before, long after) {
     Violation.unless(
-        before == after,
-        NAME,
-        () -> "less than a quorum decides: height " + before + " -> " + after);
+        before == after, NAME, () -> "decided without a quorum: height " + before + " -> " + after);
   }
 }

@@ -5,7 +5,7 @@ import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.sim.kit.Violation;
 import org.jspecify.annotations.Nullable;
 
-/** I-3: View, lock, highest certificates and decided height of an incarnation only grow. */
+/** I-3: between restarts, view, lock, highest certificates and decided height never decrease. */
 public final class MonotoneChecker {
   private static final String NAME = "I-3 monotone";
 
@@ -19,7 +19,7 @@ public final class MonotoneChecker {
     last[node] = status;
   }
 
-  /** Tells whether anything about the certificates may have changed. */
+  /** Checks a node's status and returns whether its certificates may have changed. */
   public boolean onStatus(int node, ReplicaStatus status) {
     ReplicaStatus before = last[node];
     boolean changed =
@@ -40,7 +40,7 @@ public final class MonotoneChecker {
   private static void check(int node, String what, View before, View after) {
     if (before.isAfter(after)) {
       throw new Violation(
-          NAME, "the " + what + " of node " + node + " falls from view " + before + " to " + after);
+          NAME, "the " + what + " of node " + node + " fell from view " + before + " to " + after);
     }
   }
 }

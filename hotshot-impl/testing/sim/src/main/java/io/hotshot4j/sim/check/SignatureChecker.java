@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * I-4: Sits at the keys, below the crashes: no honest key ever signs two statements of which it may
- * sign one, and none votes or vouches in a view it has given up. Whoever has lost its disk signs
- * only above everything it ever signed, and a report to such a one hides nothing.
+ * I-4: observes every use of a key, across crashes. No honest key signs two conflicting statements,
+ * or a vote or DA vote in a view in which it has timed out. A member whose disk was wiped signs
+ * only in views above all that it signed in before, and reports sent to that member omit nothing.
  */
 public final class SignatureChecker {
   private static final String NAME = "I-4 signatures";
@@ -45,25 +45,25 @@ public final class SignatureChecker {
     }
   }
 
-  /** A member does not know any more what it signed. */
+  /** Records that a member has lost its safety record. */
   public void onWiped(int member) {
     floor[member] = highest[member];
   }
 
-  /** A member tells another one how far it has gone, as far as its record goes. */
+  /** Checks the report of its latest views that a member sends to a rejoining member. */
   public void onReported(int member, Report draft, Statement statement) {
     View signed = View.max(lastVote[member], lastTimeout[member]);
     boolean forgot = draft.blank() && floor[member].isAfter(View.GENESIS);
     Violation.unless(
         forgot || !signed.isAfter(View.max(draft.votedView(), draft.timeoutView())),
         NAME,
-        () -> "member " + member + " signed in view " + signed + " and reports " + draft);
+        () -> "member " + member + " signed in view " + signed + " but reported " + draft);
     reports.add(new Reported(member, statement));
   }
 
   /**
-   * A member says that it knows of no start of the network: it has signed no more by then than a
-   * timeout of the first view. What it signs later may be on its disk already.
+   * Checks a member that reports that the network has not started: it must have signed nothing but
+   * a timeout of view 1. Statements that it signs later may already be on its disk.
    */
   public void onDenied(int member) {
     View signed = View.max(lastVote[member], lastTimeout[member]);
@@ -71,7 +71,7 @@ public final class SignatureChecker {
     Violation.unless(
         !voted && !signed.isAfter(View.GENESIS.next()),
         NAME,
-        () -> "member " + member + " signed in view " + signed + " and knows of no start");
+        () -> "member " + member + " signed in view " + signed + " but reported no start");
   }
 
   public void onSigned(int member, Statement statement) {
@@ -86,24 +86,24 @@ public final class SignatureChecker {
     Bytes before = signed.putIfAbsent(new Key(member, statement.type(), view), statement.body());
     if (before != null) {
       Violation.unless(
-          before.equals(statement.body()), NAME, () -> what.get() + "signed something else before");
+          before.equals(statement.body()), NAME, () -> what.get() + "signed a conflicting one");
       return;
     }
     if (statement.type() == StatementType.VOTE) {
       Violation.unless(
-          view.isAfter(lastTimeout[member]), NAME, () -> what.get() + "given up before");
+          view.isAfter(lastTimeout[member]), NAME, () -> what.get() + "already timed out");
       Violation.unless(
           view.isAfter(lastVote[member]), NAME, () -> what.get() + "voted in a later view");
       lastVote[member] = view;
     } else if (statement.type() == StatementType.DA_VOTE) {
       Violation.unless(
-          view.isAfter(lastTimeout[member]), NAME, () -> what.get() + "given up before");
+          view.isAfter(lastTimeout[member]), NAME, () -> what.get() + "already timed out");
       Violation.unless(
-          view.isAfter(lastDaVote[member]), NAME, () -> what.get() + "vouched in a later view");
+          view.isAfter(lastDaVote[member]), NAME, () -> what.get() + "sent a later DA vote");
       lastDaVote[member] = view;
     } else if (statement.type() == StatementType.TIMEOUT) {
       Violation.unless(
-          view.isAfter(lastTimeout[member]), NAME, () -> what.get() + "gave up a later view");
+          view.isAfter(lastTimeout[member]), NAME, () -> what.get() + "timed out in a later view");
       lastTimeout[member] = view;
     }
   }
@@ -115,7 +115,7 @@ public final class SignatureChecker {
     return statement.equals(timeout);
   }
 
-  /** Whether an honest member has really signed a statement. */
+  /** Returns whether an honest member has actually signed a statement. */
   public boolean hasSigned(int member, Statement statement) {
     if (statement.type() == StatementType.REPORT
         || statement.type() == StatementType.BLANK_REPORT) {

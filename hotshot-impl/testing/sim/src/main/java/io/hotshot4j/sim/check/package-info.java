@@ -1,6 +1,6 @@
 /**
- * The checkers: they hear of everything that honest nodes do, know who is Byzantine, and throw a
- * {@link io.hotshot4j.sim.kit.Violation} when something happens that never may.
+ * Invariant checkers. They observe everything that honest nodes do, know which members are
+ * Byzantine, and throw a {@link io.hotshot4j.sim.kit.Violation} when an invariant is violated.
  *
  * <p>Threads: checkers belong to one simulation.
  */

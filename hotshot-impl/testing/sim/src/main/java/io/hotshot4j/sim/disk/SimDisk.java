@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An append-only log that outlives its node. What was not synced is lost in a crash from some point
- * on: any suffix of it may go, never something before what stays.
+ * An append-only log that outlives its node. A crash may lose any suffix of the unsynced writes,
+ * but never a write that precedes a surviving one.
  */
 public final class SimDisk implements DurableState {
   private final VirtualTime time;
@@ -42,9 +42,8 @@ public final class SimDisk implements DurableState {
   private boolean full;
 
   /**
-   * A block with its payload and, unless it came by catch-up, the certificate of its parent. Where
-   * payloads are dispersed the payload may be missing, which is the empty one, and the own share be
-   * there.
+   * A block with its payload and, unless it came by catch-up, the certificate of its parent. With
+   * dispersed payloads, the payload may be missing (empty) and the node's own share present.
    */
   public record Stored(
       Block block,
@@ -52,7 +51,7 @@ public final class SimDisk implements DurableState {
       Optional<Bytes> share,
       Optional<QuorumCertificate> justify,
       long write) {
-    /** Whether what the node keeps of the payload is there. */
+    /** Returns whether the node's part of the payload is stored. */
     public boolean isAvailable() {
       return block.header().payloadLength() == 0
           || !payload.encoded().isEmpty()
@@ -63,7 +62,7 @@ public final class SimDisk implements DurableState {
   /** A decided block. */
   public record Final(Hash leaf, CommitProof proof) {}
 
-  /** A copy of a disk. */
+  /** A copy of a disk's contents. */
   public record Image(SafetyRecord record, List<Stored> blocks, List<Final> decided) {
     /** Copies the lists. */
     public Image {
@@ -116,7 +115,7 @@ public final class SimDisk implements DurableState {
     appended++;
   }
 
-  /** Makes everything appended so far durable and calls back, unless the node dies before. */
+  /** Makes all writes so far durable, then runs {@code done} unless the node crashes first. */
   public void sync(long latencyNanos, Runnable done) {
     long upTo = appended;
     afterSync(
@@ -127,7 +126,7 @@ public final class SimDisk implements DurableState {
         });
   }
 
-  /** Takes as long as a sync and makes nothing durable. */
+  /** Simulates a faulty sync, which takes the usual time but makes nothing durable. */
   public void syncInVain(long latencyNanos, Runnable done) {
     afterSync(latencyNanos, done);
   }
@@ -144,24 +143,24 @@ public final class SimDisk implements DurableState {
         });
   }
 
-  /** Whether there is room for another write. */
+  /** Returns whether the disk has no space for another write. */
   public boolean isFull() {
     return full;
   }
 
-  /** Takes away all room, or gives it back. */
+  /** Fills the disk if the argument is true, and frees its space otherwise. */
   public void fill(boolean toTheBrim) {
     full = toTheBrim;
   }
 
-  /** Copies what a crash in this moment would leave for sure. */
+  /** Returns a copy of the contents that are certain to survive a crash now. */
   public Image image() {
     List<Stored> kept = blocks.keySet().stream().flatMap(leaf -> durable(leaf).stream()).toList();
     long lost = unsynced.stream().filter(DecidedWrite.class::isInstance).count();
     return new Image(durableRecord, kept, decided.subList(0, decided.size() - (int) lost));
   }
 
-  /** Puts an older copy in place of everything; only while the node is down. */
+  /** Replaces the contents with an older copy. The node must be down. */
   public void restore(Image image) {
     incarnation++;
     unsynced.clear();
@@ -175,31 +174,31 @@ public final class SimDisk implements DurableState {
     synced = appended;
   }
 
-  /** Takes everything; only while the node is down. */
+  /** Erases the disk. The node must be down. */
   public void wipe() {
     restore(new Image(initial, List.of(), List.of()));
     lastSyncNanos = 0;
     recordLost = true;
   }
 
-  /** Whether the record of what its node signed was wiped away, and no other written since. */
+  /** Returns whether the safety record was wiped and none has been written since. */
   public boolean isRecordLost() {
     return recordLost;
   }
 
-  /** Power is gone, and some of the last writes with it. Gives the number of lost writes. */
+  /** Simulates a power failure and returns the number of unsynced writes that were lost. */
   public int crash(Dice dice, boolean losesTail) {
     int lost = losesTail ? dice.below(unsynced.size() + 1) : 0;
     crash(lost);
     return lost;
   }
 
-  /** How many writes a crash may lose now. */
+  /** Returns the number of writes that a crash could lose now. */
   public int unsyncedWrites() {
     return unsynced.size();
   }
 
-  /** Power is gone, and so many of the last unsynced writes with it. */
+  /** Simulates a power failure that loses the last {@code lost} unsynced writes. */
   public void crash(int lost) {
     incarnation++;
     lastSyncNanos = 0;
@@ -277,7 +276,7 @@ public final class SimDisk implements DurableState {
     return blocks.values();
   }
 
-  /** Decided blocks by height, from height 1 on. */
+  /** Returns the decided blocks in order, starting at height 1. */
   public List<Final> decided() {
     return decided;
   }

@@ -1,5 +1,5 @@
 /**
- * Disks that lose what was not synced.
+ * Simulated disks that can lose unsynced writes.
  *
  * <p>Threads: a disk belongs to one simulation.
  */

@@ -5,8 +5,8 @@ import java.util.random.RandomGenerator.SplittableGenerator;
 import java.util.random.RandomGeneratorFactory;
 
 /**
- * Seeded randomness. Each part of a simulation has dice of its own, so that one more throw in the
- * network does not change what the disks do.
+ * A seeded random number generator. Each component of a simulation has its own, so that an extra
+ * draw in the network, for example, does not change what the disks do.
  */
 public final class Dice {
   private final SplittableGenerator generator;
@@ -28,12 +28,12 @@ public final class Dice {
     return probability > 0 && generator.nextDouble() < probability;
   }
 
-  /** From 0 inclusive to the bound exclusive. */
+  /** Returns a number from 0 (inclusive) to {@code bound} (exclusive). */
   public int below(int bound) {
     return generator.nextInt(bound);
   }
 
-  /** Both ends inclusive. */
+  /** Returns a number from {@code least} to {@code most}, both inclusive. */
   public long between(long least, long most) {
     return least >= most ? least : generator.nextLong(least, most + 1);
   }

@@ -14,15 +14,15 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * Signatures that cost next to nothing: a keyed hash of the statement under a secret that only the
- * kit holds. Nobody in a simulation can forge one, since whoever signs has to ask here.
+ * Cheap simulated signatures: a hash of the statement, keyed with a secret that only this object
+ * holds. Simulated nodes cannot forge them, because all signing goes through this object.
  */
 public final class FakeCrypto implements Verifier, QuorumScheme {
   private static final int SIGNATURE_BYTES = 8;
 
   private final Map<PublicKey, Long> secrets = new HashMap<>();
 
-  /** A new key pair. */
+  /** Creates a key pair and returns its public key. */
   public PublicKey createKey(int index, Dice dice) {
     long secret = dice.number();
     PublicKey key =
@@ -101,7 +101,7 @@ public final class FakeCrypto implements Verifier, QuorumScheme {
     return value;
   }
 
-  /** A bijection that spreads every bit over all others (the finaliser of SplitMix64). */
+  /** Mixes the bits of a value with a bijection (the finalizer of SplitMix64). */
   public static long mix(long value) {
     long mixed = value + 0x9E3779B97F4A7C15L;
     mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Dispersal that costs next to nothing: it remembers what every commitment is of. Shares are proven
- * against a commitment, whether or not what they are of is a payload, as the real ones are.
+ * Cheap simulated dispersal that remembers the data behind each commitment. Like real shares, its
+ * shares verify against a commitment even if they do not encode a valid payload.
  */
 public final class FakeVid {
   private final Map<Hash, Optional<Payload>> restored = new HashMap<>();
 
-  /** The commitment to the shares of a payload; from now on the shares exist. */
+  /** Disperses a payload and returns the commitment to its shares. */
   public Hash disperse(Payload payload) {
     if (payload.encoded().isEmpty()) {
       return Hash.ZERO;
@@ -28,24 +28,24 @@ public final class FakeVid {
     return commitment;
   }
 
-  /** A commitment to shares that restore nothing. */
+  /** Returns a commitment to shares from which no payload can be restored. */
   public Hash disperseNonsense(long salt) {
     Hash commitment = CanonicalWriter.tagged("simulated nonsense", 8).i64(salt).sha256();
     restored.put(commitment, Optional.empty());
     return commitment;
   }
 
-  /** The share of a member under a commitment. */
+  /** Returns a member's share for a commitment. */
   public Bytes share(Hash commitment, int member) {
     return new CanonicalWriter(8).i64(FakeCrypto.mix(commitment.prefix() ^ member)).toBytes();
   }
 
-  /** Whether a share is that of the member under the commitment. */
+  /** Returns whether {@code share} is the member's share for the commitment. */
   public boolean verify(Hash commitment, int member, Bytes share) {
     return restored.containsKey(commitment) && share.equals(share(commitment, member));
   }
 
-  /** What enough shares restore, if that has the commitment again. */
+  /** Returns the payload that enough shares would restore, if it matches the commitment. */
   public Optional<Payload> restore(Hash commitment) {
     return restored.getOrDefault(commitment, Optional.empty());
   }

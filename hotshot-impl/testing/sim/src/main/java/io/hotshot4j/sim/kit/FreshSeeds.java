@@ -3,8 +3,8 @@ package io.hotshot4j.sim.kit;
 import java.security.SecureRandom;
 
 /**
- * Seeds that nobody has tried before. A run of {@code .ci/run} draws them from the commit that it
- * tests, so that it finds the same when it is repeated.
+ * Supplies new seeds for each test run. They are random unless {@code HOTSHOT4J_SEED} is set;
+ * {@code .ci/run} sets it to the commit under test, so that a run can be repeated.
  */
 public final class FreshSeeds {
   /** Any text; the same text gives the same seeds. */
@@ -12,7 +12,7 @@ public final class FreshSeeds {
 
   private FreshSeeds() {}
 
-  /** The first of a thousand seeds that no other call gives, but for one of the same name. */
+  /** Returns the first of 1,000 consecutive seeds. Each name gets its own range. */
   public static long first(String name) {
     return first(name, System.getenv(VARIABLE));
   }

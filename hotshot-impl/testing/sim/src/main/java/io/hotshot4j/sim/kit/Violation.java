@@ -2,7 +2,7 @@ package io.hotshot4j.sim.kit;
 
 import java.util.function.Supplier;
 
-/** A checker has seen what must never happen. */
+/** Thrown by a checker when an invariant is violated. */
 public final class Violation extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -13,16 +13,14 @@ public final class Violation extends RuntimeException {
     this.checker = checker;
   }
 
-  /**
-   * The words are looked for only if they are needed: this is called for everything that happens.
-   */
+  /** Throws a violation unless the condition holds. The message is built only on failure. */
   public static void unless(boolean holds, String checker, Supplier<String> what) {
     if (!holds) {
       throw new Violation(checker, what.get());
     }
   }
 
-  /** Name of the checker. */
+  /** Returns the name of the checker. */
   public String checker() {
     return checker;
   }

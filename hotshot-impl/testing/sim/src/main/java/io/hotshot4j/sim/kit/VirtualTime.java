@@ -2,7 +2,7 @@ package io.hotshot4j.sim.kit;
 
 import java.util.PriorityQueue;
 
-/** The only clock of a simulation. Events run in the order of (time, order of being asked for). */
+/** A simulation's only clock. Events run in order of time, then in order of scheduling. */
 public final class VirtualTime {
   public static final long MILLI = 1_000_000L;
 
@@ -23,7 +23,7 @@ public final class VirtualTime {
     return nowNanos;
   }
 
-  /** Events run so far. */
+  /** Returns the number of events run so far. */
   public long events() {
     return events;
   }
@@ -36,7 +36,7 @@ public final class VirtualTime {
     at(nowNanos + nanos, action);
   }
 
-  /** Runs the next event; false if there is none. */
+  /** Runs the next event, or returns false if there is none. */
   public boolean runNext() {
     Event next = queue.poll();
     if (next == null) {

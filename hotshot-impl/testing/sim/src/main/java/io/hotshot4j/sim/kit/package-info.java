@@ -1,8 +1,8 @@
 /**
- * What every simulation is made of: the one clock, seeded dice, signatures that cost nothing, and
- * the exception of a checker.
+ * The building blocks of every simulation: a virtual clock, seeded randomness, cheap signatures,
+ * and the exception that checkers throw.
  *
- * <p>Threads: none of it is shared between simulations.
+ * <p>Threads: simulations share none of these objects.
  */
 @NullMarked
 package io.hotshot4j.sim.kit;

@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Ways to break a replica, each of which the checkers must notice. A checker nobody has seen fail
- * proves nothing.
+ * Deliberate defects in a replica. The checkers must detect each of them, which shows that the
+ * checkers work.
  */
 public enum Mutant {
-  /** Not broken. */
+  /** No defect. */
   NONE,
-  /** Comes back one view past the last vote, where nobody follows. */
+  /** Restarts in the view after its last vote, which no other member enters. */
   RESTART_PAST_LAST_VOTE,
-  /** Does not compare the view inside a leaf with that of the proposal. */
+  /** Does not compare the view in a leaf with the view of the proposal. */
   LEAF_VIEW_UNCHECKED,
   /** Accepts any justification once there is a timeout certificate. */
   TC_MAXIMUM_IGNORED,
@@ -32,30 +32,30 @@ public enum Mutant {
   LOST_LOCK,
   /** Forgets its last vote in a crash. */
   LOST_VOTE,
-  /** Takes one vote less for a quorum. */
+  /** Accepts one vote fewer than a quorum. */
   QUORUM_TOO_SMALL,
-  /** Decides on any certified child. */
+  /** Decides a block when any child is certified, even if their views are not consecutive. */
   COMMIT_ACROSS_VIEW_GAP,
-  /** Votes in a view it has given up. */
+  /** Votes in a view in which it has timed out. */
   VOTE_AFTER_TIMEOUT,
-  /** Sends what is not durable yet. */
+  /** Sends statements before they are durable. */
   SEND_BEFORE_DURABLE,
 
   // ---------------------------------------------------------------- more rules
 
   /** Votes twice in a view if it gets the chance. */
   VOTE_TWICE,
-  /** Votes on any justification at all. */
+  /** Votes without checking the proposal's justification. */
   JUSTIFICATION_UNCHECKED,
-  /** Lets no timeout certificate stand in for a fresh justification. */
+  /** Never accepts a timeout certificate in place of the previous view's quorum certificate. */
   TIMEOUTS_NEVER_JUSTIFY,
   /** Does not compare a block's height with its parent's. */
   HEIGHT_UNCHECKED,
-  /** Counts members where it should count stake. */
+  /** Counts members instead of stake. */
   QUORUM_BY_HEADS,
   /** Keeps votes and timeouts of any view. */
   UNBOUNDED_WINDOW,
-  /** Believes the transport that a leader is gone, whatever it hears of it. */
+  /** Trusts the transport's report that a leader is offline, despite messages from that leader. */
   HEARS_NOBODY,
 
   // ---------------------------------------------------------------- memory
@@ -64,53 +64,53 @@ public enum Mutant {
   LOST_TIMEOUT,
   /** Forgets its last proposal in a crash. */
   LOST_PROPOSAL,
-  /** Begins to sign with an empty disk as if it never had. */
+  /** Signs after its disk was wiped as if it had never signed before. */
   SIGNS_WITHOUT_RECORD,
 
   // ---------------------------------------------------------------- checks of what comes in
 
   /** Does not verify the signature of a vote. */
   VOTE_SIGNATURE_UNCHECKED,
-  /** Takes a proposal from any member. */
+  /** Accepts a proposal from any member. */
   LEADER_UNCHECKED,
   /** Does not verify the proof of a certificate. */
   CERTIFICATE_PROOF_UNCHECKED,
-  /** Signs and verifies without the network's name. */
+  /** Signs and verifies without the chain ID. */
   CHAIN_ID_DROPPED,
-  /** Takes every certificate of view 0 for the genesis one. */
+  /** Accepts any certificate of view 0 as the genesis certificate. */
   GENESIS_ALWAYS_VALID,
   /** Counts a signer as often as it occurs in a timeout certificate. */
   SIGNER_COUNTED_TWICE,
-  /** Does not compare the justification a timeout certificate brings with what was signed. */
+  /** Does not compare the quorum certificate in a timeout certificate with the signed views. */
   TC_JUSTIFICATION_UNCHECKED,
-  /** Takes any payload for that of a block. */
+  /** Does not check that a payload matches its block. */
   PAYLOAD_UNCHECKED,
   /** Keeps the first vote or timeout of a member and view, and verifies it afterwards. */
   FIRST_COME_BEFORE_VERIFYING,
 
   // ---------------------------------------------------------------- what it does
 
-  /** Decides the ancestors of a block from the youngest to the oldest. */
+  /** Decides the ancestors of a block from newest to oldest. */
   WRONG_ANCESTOR_ORDER,
-  /** Writes a block some time after it has voted for it. */
+  /** Stores a block only after voting for it. */
   VOTE_BEFORE_STORED,
   /** Does not remember which transactions are decided. */
   POOL_FORGETS_DECIDED,
 
   // ---------------------------------------------------------------- where payloads are dispersed
 
-  /** Takes anything for its share. */
+  /** Does not verify its share. */
   SHARE_UNCHECKED,
-  /** Takes the leader's word for the commitment to the shares of a payload. */
+  /** Does not verify the leader's commitment to the shares of a payload. */
   VID_UNCHECKED,
-  /** Vouches for a payload it does not hold. */
+  /** Sends a DA vote for a payload that it does not hold. */
   VOUCH_WITHOUT_PAYLOAD,
   /** Forgets its last data availability vote in a crash. */
   LOST_DA_VOTE,
-  /** Votes with its share alone. */
+  /** Votes as soon as it has its share, without a DA certificate. */
   DA_CERTIFICATE_NOT_NEEDED;
 
-  /** Whether it shows where payloads are dispersed and nowhere else. */
+  /** Returns whether the defect has an effect only with dispersed payloads. */
   public boolean isAboutDispersal() {
     return compareTo(SHARE_UNCHECKED) >= 0;
   }
@@ -220,7 +220,7 @@ public enum Mutant {
     };
   }
 
-  /** What a node finds on its disk after a crash. */
+  /** Returns the safety record that a node with this defect recovers after a crash. */
   public SafetyRecord recovered(SafetyRecord stored, Genesis genesis) {
     return switch (this) {
       case LOST_LOCK ->
@@ -277,7 +277,7 @@ public enum Mutant {
     };
   }
 
-  /** Whether the guard in front of the key is gone as well. */
+  /** Returns whether the safety guard in front of the signing key is disabled too. */
   public boolean isUnguarded() {
     return this == VOTE_AFTER_TIMEOUT || this == VOTE_TWICE;
   }

@@ -12,7 +12,7 @@ import io.hotshot4j.core.verify.CertificateCheck;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import java.util.Optional;
 
-/** A certificate verifier that leaves out one of its tests, if the mutant is of that kind. */
+/** A certificate verifier that skips the check, if any, that the mutant disables. */
 public final class MutantCertificates implements CertificateCheck {
   private final Mutant mutant;
   private final CertificateVerifier sound;
@@ -20,7 +20,7 @@ public final class MutantCertificates implements CertificateCheck {
   private final Thresholds thresholds;
   private final QuorumScheme quorums;
 
-  /** For one network. */
+  /** Creates a verifier for one network. */
   public MutantCertificates(
       Mutant mutant, Genesis genesis, Thresholds thresholds, QuorumScheme quorums) {
     this.mutant = mutant;

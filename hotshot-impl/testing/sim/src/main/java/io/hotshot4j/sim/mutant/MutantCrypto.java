@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import java.util.SortedMap;
 
-/** Verification that leaves something out, if the mutant is of that kind. */
+/** A signature verifier that skips the check, if any, that the mutant disables. */
 public final class MutantCrypto<C extends Verifier & QuorumScheme>
     implements Verifier, QuorumScheme {
   private final Mutant mutant;
@@ -21,7 +21,7 @@ public final class MutantCrypto<C extends Verifier & QuorumScheme>
   private final Committee committee;
   private final SigningDomain abroad;
 
-  /** For one network; the other one is that of the next chain id. */
+  /** Creates a verifier for one network. The next chain ID stands for a foreign network. */
   public MutantCrypto(Mutant mutant, C sound, Genesis genesis) {
     this.mutant = mutant;
     this.sound = sound;

@@ -1,7 +1,7 @@
 /**
- * Replicas broken on purpose, so that the checkers have something to find.
+ * Deliberately defective replicas, used to test the checkers.
  *
- * <p>Threads: values.
+ * <p>Threads: mutants are immutable values.
  */
 @NullMarked
 package io.hotshot4j.sim.mutant;

@@ -11,7 +11,7 @@ import io.hotshot4j.sim.plan.Scenario;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/** Carries messages between nodes, badly. Hears everything, and lets the adversary listen. */
+/** An unreliable simulated network whose traffic the adversary can observe. */
 public final class SimNetwork {
   private static final double BURST_LOSS = 0.95;
 
@@ -34,12 +34,12 @@ public final class SimNetwork {
   private boolean healed;
   private long era;
 
-  /** Hands a message over. */
+  /** Delivers a message to a node. */
   public interface Deliver {
     void deliver(int from, int to, Message message);
   }
 
-  /** Hears everything that honest nodes send, and may see to it that it does not arrive. */
+  /** Observes every message that honest nodes send, and may drop it. */
   public interface Tap {
     void hear(int from, Message message);
 
@@ -67,7 +67,7 @@ public final class SimNetwork {
     this.tap = tap;
   }
 
-  /** To everybody else. */
+  /** Sends a message to all other nodes. */
   public void broadcast(int from, Message message) {
     hear(from, message);
     for (int to = 0; to < nodes; to++) {
@@ -77,23 +77,23 @@ public final class SimNetwork {
     }
   }
 
-  /** To one node. */
+  /** Sends a message to one node. */
   public void send(int from, int to, Message message) {
     hear(from, message);
     carry(from, to, message);
   }
 
-  /** Lets the listeners hear a message, whether or not it is carried anywhere. */
+  /** Shows a message to the listeners without delivering it. */
   public void hear(int from, Message message) {
     tap.hear(from, message);
   }
 
-  /** How many nodes there are. */
+  /** Returns the number of nodes. */
   public int nodes() {
     return nodes;
   }
 
-  /** A copy for one node after a delay of the sender's choice, past the listeners. */
+  /** Sends a message to one node after the given delay, bypassing the listeners. */
   public void sendLater(int from, int to, Message message, long delayNanos) {
     time.after(delayNanos, () -> carry(from, to, message));
   }
@@ -150,7 +150,7 @@ public final class SimNetwork {
         + slowness[to];
   }
 
-  /** Cuts the links between the nodes of a set and the others. */
+  /** Cuts the links between the given nodes and all others. */
   public void partition(BitSet side) {
     blocked.clear();
     for (int from = 0; from < nodes; from++) {
@@ -160,7 +160,7 @@ public final class SimNetwork {
     }
   }
 
-  /** Cuts everything to a node, or everything from it. */
+  /** Drops all inbound or all outbound messages of a node. */
   public void cutOneWay(int node, boolean inbound) {
     for (int other = 0; other < nodes; other++) {
       blocked.set(inbound ? other * nodes + node : node * nodes + other);
@@ -173,27 +173,27 @@ public final class SimNetwork {
     broken.set(other * nodes + one);
   }
 
-  /** Mends all single links. */
+  /** Restores all links that were cut individually. */
   public void mendLinks() {
     broken.clear();
   }
 
-  /** A link loses nearly everything for some time. */
+  /** Makes a link drop nearly all messages for the given time. */
   public void burst(int from, int to, long nanos) {
     burstUntil[from * nodes + to] = time.nowNanos() + nanos;
   }
 
-  /** A link takes longer; 0 ends it. */
+  /** Adds a delay to a link; 0 removes it. */
   public void slowLink(int from, int to, long nanos) {
     linkSlowness[from * nodes + to] = nanos;
   }
 
-  /** Everything from and to a node piles up for some time. */
+  /** Holds back all messages to and from a node for the given time. */
   public void clog(int node, long nanos) {
     cloggedUntil[node] = time.nowNanos() + nanos;
   }
 
-  /** Drops messages of one kind to one node; a negative node drops none. */
+  /** Drops messages of one type to one node. A negative node index removes the filter. */
   public void filter(int node, Class<?> kind) {
     filteredNode = node;
     filteredKind = kind;
@@ -207,17 +207,17 @@ public final class SimNetwork {
     blocked.clear();
   }
 
-  /** No vote and no timeout arrives any more: everybody is left with what it has signed. */
+  /** Drops all further votes and timeouts, so that each node knows only its own. */
   public void silence() {
     silent = true;
   }
 
-  /** Everything in flight is gone. */
+  /** Drops all messages in flight. */
   public void dropInFlight() {
     era++;
   }
 
-  /** From now on every message arrives soon. */
+  /** Ends all faults, so that every further message arrives promptly. */
   public void heal() {
     healed = true;
     blocked.clear();

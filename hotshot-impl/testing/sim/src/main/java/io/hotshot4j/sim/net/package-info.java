@@ -1,5 +1,5 @@
 /**
- * The network between the nodes, which does all that a network may do.
+ * The simulated network, which can drop, delay, duplicate and reorder messages.
  *
  * <p>Threads: a network belongs to one simulation.
  */

@@ -1,12 +1,12 @@
 package io.hotshot4j.sim.plan;
 
-/** What can be made to go wrong. Each kind is on or off, and more or less hard, per seed. */
+/** The faults that can be injected. The seed determines which are enabled, and how intense. */
 public enum FaultKind {
   // ---------------------------------------------------------------- network
 
-  /** A message disappears (N-01). */
+  /** A message is lost (N-01). */
   LOSS,
-  /** A link loses nearly everything for a while (N-01). */
+  /** A link drops nearly all messages for a while (N-01). */
   BURST_LOSS,
   /** A message takes far longer than usual (N-02). */
   DELAY,
@@ -14,42 +14,40 @@ public enum FaultKind {
   REORDER,
   /** A message arrives twice (N-04). */
   DUPLICATION,
-  /** The network falls into two halves (N-05). */
+  /** The network splits into two parts (N-05). */
   PARTITION,
-  /** A node is heard but does not hear, or the other way round (N-06). */
+  /** A node can send but not receive, or the reverse (N-06). */
   ONE_WAY_PARTITION,
-  /** Single links are cut, so that A hears B and B hears C and A does not hear C (N-06). */
+  /** Single links are cut, so that A reaches B and B reaches C, but A does not reach C (N-06). */
   BROKEN_LINKS,
-  /** All messages of one kind to one node disappear for a while. */
+  /** All messages of one type to one node are lost for a while. */
   SELECTIVE_LOSS,
   /** All links of a node are slow for a while (N-08). */
   SLOW_NODE,
   /** A single link is slow for a while (N-08). */
   SLOW_LINK,
-  /**
-   * Nodes are clogged one by one and let go in another order, with all that has piled up (N-18).
-   */
+  /** Nodes' messages are held back, node by node, and released in a different order (N-18). */
   SWIZZLE_CLOG,
 
   // ---------------------------------------------------------------- nodes
 
-  /** A node dies at a boundary between two effects, and comes back (C-01, C-02). */
+  /** A node crashes between two effects and restarts (C-01, C-02). */
   CRASH,
   /** A crash loses writes that were not synced yet (C-03). */
   LOST_TAIL,
-  /** A crash tears the last write apart, which the checksum shows (C-04). */
+  /** A crash leaves the last write incomplete, which the checksum detects (C-04). */
   TORN_TAIL,
-  /** A record is damaged and the disk's owner refuses to start (C-05). */
+  /** A record is corrupted, and the node refuses to start (C-05). */
   CORRUPT_RECORD,
   /** A sync fails, which is fatal: the node stops at once (C-07). */
   FAILED_SYNC,
-  /** There is no room for a write: the node stops and comes back when there is (C-08). */
+  /** The disk is full: the node stops, and restarts when there is free space (C-08). */
   DISK_FULL,
-  /** A disk takes its time. */
+  /** A disk is slow. */
   SLOW_DISK,
-  /** A process stands still for a while and goes on as if nothing had happened (N-17). */
+  /** A process is suspended for a while and then resumes (N-17). */
   PAUSE,
-  /** A node is told that a peer is gone that is there, or the other way round. */
+  /** A node is wrongly notified that a peer is offline or online. */
   WRONG_PRESENCE,
   /** The clocks of the nodes run at different speeds (N-16). */
   CLOCK_DRIFT,
@@ -59,11 +57,11 @@ public enum FaultKind {
   // ---------------------------------------------------------------- disks that lie count as
   // Byzantine
 
-  /** A disk says synced and means nothing by it (C-07). */
+  /** A disk acknowledges a sync without making the writes durable (C-07). */
   LYING_SYNC,
-  /** A node comes back with an older copy of its disk (C-11). */
+  /** A node restarts with an older copy of its disk (C-11). */
   ROLLBACK,
-  /** A disk reads another block than the one asked for. */
+  /** A disk returns a different block from the one requested. */
   MISDIRECTED_READ,
 
   // ---------------------------------------------------------------- Byzantine members
@@ -72,83 +70,79 @@ public enum FaultKind {
   EQUIVOCATION,
   /** A Byzantine leader sends different payloads for one header (B-02). */
   PAYLOAD_EQUIVOCATION,
-  /** A Byzantine leader commits to another payload than it sends (B-02, B-33). */
+  /** A Byzantine leader sends a payload that does not match its commitment (B-02, B-33). */
   BAD_PAYLOAD,
-  /** A Byzantine member says something to some members only (B-39). */
+  /** A Byzantine member sends a message to only some members (B-39). */
   SELECTIVE_SEND,
-  /** A Byzantine member keeps its vote to itself (B-06). */
+  /** A Byzantine member withholds its vote (B-06). */
   WITHHELD_VOTE,
-  /** A Byzantine member forms a certificate and shows it to few, or late (B-07, B-08). */
+  /** A Byzantine member forms a certificate and sends it late or to few members (B-07, B-08). */
   WITHHELD_CERTIFICATE,
-  /** A Byzantine member brings an old certificate (B-13). */
+  /** A Byzantine member sends an old certificate (B-13). */
   STALE_CERTIFICATE,
-  /** A Byzantine member brings a certificate that is not one (B-17, B-18, B-19, B-22). */
+  /** A Byzantine member sends an invalid certificate (B-17, B-18, B-19, B-22). */
   FORGED_CERTIFICATE,
-  /**
-   * A Byzantine member mixes a bad signature into something that is fine otherwise (B-11, B-30).
-   */
+  /** A Byzantine member puts a bad signature into an otherwise valid message (B-11, B-30). */
   BAD_SIGNATURE,
-  /** The network helps the adversary to be the only one that can form the certificate of a view. */
+  /** The network drops messages so that only the adversary can form a view's certificate. */
   AMBUSH,
-  /** A Byzantine leader extends something older than it should (B-09). */
+  /** A Byzantine leader extends an older leaf than it should (B-09). */
   STALE_JUSTIFICATION,
-  /** A Byzantine leader puts another view or height into the leaf than it proposes in (B-16). */
+  /** A Byzantine leader puts a wrong view or height into its leaf (B-16). */
   FALSE_LEAF_VIEW,
   /** A Byzantine leader proposes a block that the application rejects (B-33). */
   INVALID_BLOCK,
   /** A Byzantine leader proposes as late as it can without losing its view (B-42). */
   SLOW_LEADER,
-  /** A Byzantine member proposes in a view that another one leads (B-11). */
+  /** A Byzantine member proposes in a view that it does not lead (B-11). */
   USURPATION,
   /** A Byzantine member votes for two leaves of one view (B-03). */
   CONFLICTING_VOTE,
   /** A Byzantine member signs two timeouts of one view. */
   CONFLICTING_TIMEOUT,
-  /** A Byzantine member votes in the name of others before they can (B-30). */
+  /** A Byzantine member sends forged votes of other members ahead of the real ones (B-30). */
   BOGUS_FIRST_VOTE,
-  /** A Byzantine member talks about views far ahead, up to the last there is (B-14, B-15). */
+  /** A Byzantine member sends messages for far future views, up to the maximum (B-14, B-15). */
   FLOOD,
-  /** A Byzantine member repeats what others said before (B-29). */
+  /** A Byzantine member replays earlier messages of other members (B-29). */
   REPLAY,
-  /** A Byzantine member repeats what the same keys said in another network (B-25). */
+  /** A Byzantine member replays messages that the same keys signed in another network (B-25). */
   FOREIGN_REPLAY,
-  /** A Byzantine member answers a request wrongly (B-41). */
+  /** A Byzantine member answers a request with wrong data (B-41). */
   POISONED_ANSWER,
   /** A Byzantine member never answers a request (B-40). */
   UNANSWERED_REQUEST,
-  /** A Byzantine member asks for blocks all the time (B-40). */
+  /** A Byzantine member requests blocks continuously (B-40). */
   REQUEST_STORM,
 
   // ---------------------------------------------------------------- of honest members again
   // Last, so that what a seed draws for the kinds above stays as it was.
 
-  /**
-   * Each node is told for ever, also when all else is well again, that one is gone that is there.
-   */
+  /** Each node wrongly sees one peer as offline, even after all other faults have ended. */
   STUCK_PRESENCE,
-  /** A node comes back with an empty disk, and takes the way back (C-12). */
+  /** A node restarts with an empty disk and rejoins (C-12). */
   WIPED_DISK,
 
   // ---------------------------------------------------------------- where payloads are dispersed
 
-  /** A Byzantine leader keeps its payload from some of those who keep payloads (B-36). */
+  /** A Byzantine leader withholds its payload from part of the DA committee (B-36). */
   WITHHELD_PAYLOAD,
-  /** A Byzantine leader gives some members no share (B-37). */
+  /** A Byzantine leader withholds the shares of some members (B-37). */
   WITHHELD_SHARE,
-  /** A Byzantine leader gives a member something that is not its share (B-37). */
+  /** A Byzantine leader sends a member an invalid share (B-37). */
   INVALID_SHARE,
-  /** A Byzantine leader commits to shares of something else than its payload (B-37). */
+  /** A Byzantine leader commits to shares that do not encode its payload (B-37). */
   VID_MISMATCH,
-  /** A Byzantine member does not vouch for a payload. */
+  /** A Byzantine member withholds its DA vote. */
   WITHHELD_DA_VOTE,
-  /** A Byzantine member vouches for two payloads in a view (B-04). */
+  /** A Byzantine member sends DA votes for two payloads in one view (B-04). */
   CONFLICTING_DA_VOTE,
-  /** A Byzantine member brings a DA certificate that is not one (B-38). */
+  /** A Byzantine member sends an invalid DA certificate (B-38). */
   FORGED_DA_CERTIFICATE,
-  /** A Byzantine member brings the DA certificate of another view (B-38). */
+  /** A Byzantine member sends the DA certificate of another view (B-38). */
   DA_CERTIFICATE_REPLAY;
 
-  /** Whether it takes a member that counts as Byzantine. */
+  /** Returns whether this fault requires a member that counts as Byzantine. */
   public boolean isByzantine() {
     return compareTo(LYING_SYNC) >= 0 && this != STUCK_PRESENCE && this != WIPED_DISK;
   }

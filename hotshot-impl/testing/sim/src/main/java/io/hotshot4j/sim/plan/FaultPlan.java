@@ -5,8 +5,8 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Which faults a seed has and how hard, and how often each of them was injected. A restriction
- * takes faults away without touching the dice, so that the rest of the run stays alike.
+ * The faults that a seed enables, their intensities, and how often each was injected. A restriction
+ * suppresses faults without changing the random draws, so the rest of the run stays similar.
  */
 public final class FaultPlan {
   private final Map<FaultKind, Double> intensities = new EnumMap<>(FaultKind.class);
@@ -14,7 +14,7 @@ public final class FaultPlan {
   private final Map<FaultKind, Long> struck = new EnumMap<>(FaultKind.class);
   private final Restriction restriction;
 
-  /** Each kind is on with even odds: few faults hard find other bugs than all of them at once. */
+  /** Enables each kind with probability 0.5: a few intense faults find other bugs than all do. */
   public FaultPlan(Dice dice, Restriction restriction) {
     this.restriction = restriction;
     for (FaultKind kind : FaultKind.values()) {
@@ -28,7 +28,7 @@ public final class FaultPlan {
     }
   }
 
-  /** From 0 for a kind that is off to 1. */
+  /** Returns the intensity of a kind, from 0 (disabled) to 1. */
   public double intensity(FaultKind kind) {
     return intensities.getOrDefault(kind, 0.0);
   }
@@ -37,7 +37,7 @@ public final class FaultPlan {
     return intensity(kind) > 0;
   }
 
-  /** Throws the dice for a fault whose highest probability is given, and counts it if it comes. */
+  /** Draws whether a fault occurs, with probability at most {@code highest}, and counts it. */
   public boolean strikes(FaultKind kind, double highest, Dice dice) {
     if (!dice.chance(intensity(kind) * highest)) {
       return false;
@@ -50,17 +50,17 @@ public final class FaultPlan {
     return true;
   }
 
-  /** A fault was injected that no dice were thrown for. */
+  /** Counts a fault that was injected without a random draw. */
   public void count(FaultKind kind) {
     injected.merge(kind, 1L, Long::sum);
   }
 
-  /** How often each kind was injected. */
+  /** Returns how often each kind was injected. */
   public Map<FaultKind, Long> injected() {
     return new EnumMap<>(injected);
   }
 
-  /** How often the dice asked for each kind, whether or not the restriction let it happen. */
+  /** Returns how often each kind was drawn, including faults that the restriction suppressed. */
   public Map<FaultKind, Long> struck() {
     return new EnumMap<>(struck);
   }

@@ -7,15 +7,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Faults of a seed that are not to happen. Shrinking a failing run is finding a restriction that
- * leaves little and still fails.
+ * Suppresses some of a seed's faults. Shrinking a failing run means finding a restriction that
+ * leaves few faults and still fails.
  *
- * @param off kinds that are off altogether
- * @param kept for some kinds, the ordinals of the strikes that happen, from 1; the kinds that are
- *     not in it are not restricted
+ * @param off the kinds that are disabled entirely
+ * @param kept for each listed kind, the occurrences that are injected, numbered from 1; other kinds
+ *     are not restricted
  */
 public record Restriction(Set<FaultKind> off, Map<FaultKind, Set<Long>> kept) {
-  /** Everything the seed has in store. */
+  /** The restriction that suppresses nothing. */
   public static final Restriction NONE = new Restriction(Set.of(), Map.of());
 
   /** Copies the sets. */
@@ -31,14 +31,14 @@ public record Restriction(Set<FaultKind> off, Map<FaultKind, Set<Long>> kept) {
     return ordinals == null || ordinals.contains(ordinal);
   }
 
-  /** The same without a kind of faults. */
+  /** Returns a copy that also disables the given kind. */
   public Restriction without(FaultKind kind) {
     EnumSet<FaultKind> more = EnumSet.of(kind);
     more.addAll(off);
     return new Restriction(more, kept);
   }
 
-  /** The same with only these strikes of a kind. */
+  /** Returns a copy that injects only the given occurrences of a kind. */
   public Restriction keeping(FaultKind kind, Set<Long> ordinals) {
     Map<FaultKind, Set<Long>> more = new EnumMap<>(FaultKind.class);
     more.putAll(kept);
@@ -46,7 +46,7 @@ public record Restriction(Set<FaultKind> off, Map<FaultKind, Set<Long>> kept) {
     return new Restriction(off, more);
   }
 
-  /** One word: {@code -LOSS,CRASH=1;5}, or nothing. */
+  /** Returns a string such as {@code -LOSS,CRASH=1;5}, or the empty string for {@link #NONE}. */
   @Override
   public String toString() {
     TreeSet<String> words = new TreeSet<>();
@@ -62,9 +62,9 @@ public record Restriction(Set<FaultKind> off, Map<FaultKind, Set<Long>> kept) {
   }
 
   /**
-   * Reads what {@link #toString} wrote.
+   * Parses the format of {@link #toString}.
    *
-   * @throws IllegalArgumentException for a kind or number that is none
+   * @throws IllegalArgumentException if a kind or a number is invalid
    */
   public static Restriction parse(String text) {
     Restriction restriction = NONE;
@@ -74,7 +74,7 @@ public record Restriction(Set<FaultKind> off, Map<FaultKind, Set<Long>> kept) {
       } else {
         int equals = word.indexOf('=');
         if (equals < 0) {
-          throw new IllegalArgumentException("neither -KIND nor KIND=1;2;3: " + word);
+          throw new IllegalArgumentException("expected -KIND or KIND=1;2;3, not " + word);
         }
         Set<Long> ordinals = new TreeSet<>();
         for (String number : word.substring(equals + 1).split(";", -1)) {

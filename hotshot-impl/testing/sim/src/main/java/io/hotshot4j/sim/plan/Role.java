@@ -1,13 +1,13 @@
 package io.hotshot4j.sim.plan;
 
-/** What becomes of a member's promises. All but the honest ones weigh less than a third. */
+/** How a member behaves. The members that are not honest hold less than a third of the stake. */
 public enum Role {
-  /** Follows the protocol, whatever happens to it. */
+  /** Always follows the protocol. */
   HONEST,
-  /** Played by the adversary, which knows everything the network carries. */
+  /** Controlled by the adversary, which sees all network traffic. */
   SCRIPTED,
-  /** An honest replica whose messages are altered on their way out. */
+  /** An honest replica whose outgoing messages are altered. */
   TRAITOR,
-  /** An honest replica whose disk may break its word for it. */
+  /** An honest replica whose faulty disk may cause it to violate the protocol. */
   BAD_DISK
 }

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
-/** The circumstances of a seed apart from its faults. */
+/** The parameters that a seed generates, other than its faults. */
 public final class Scenario {
   private static final long MILLI = VirtualTime.MILLI;
 
@@ -23,13 +23,13 @@ public final class Scenario {
   public final long transactionGapNanos;
   public final boolean observer;
 
-  /** Stake of each member. */
+  /** The stake of each member. */
   public final List<Long> stakes;
 
-  /** What each member is. */
+  /** The role of each member. */
   public final List<Role> roles;
 
-  /** Honest members that die for ever before the network heals, at the latest. */
+  /** The honest members that go down permanently, at the latest when the network heals. */
   public final BitSet doomed;
 
   /** How payloads are kept available. */
@@ -88,12 +88,12 @@ public final class Scenario {
     return isHonest(member) && !doomed.get(member);
   }
 
-  /** Whether blocks with transactions can be certified once the network has healed. */
+  /** Returns whether blocks with transactions can be certified once the network has healed. */
   public boolean isAvailable() {
     return DaCasting.isLive(stakes, availability, this::stays);
   }
 
-  /** Whether a member keeps its promises. */
+  /** Returns whether a member is honest. */
   public boolean isHonest(int member) {
     return member >= roles.size() || roles.get(member) == Role.HONEST;
   }
@@ -106,7 +106,7 @@ public final class Scenario {
     return config.nodes() == 1 ? 2 * mostLatencyNanos : 1_000;
   }
 
-  /** Enough virtual time for so many views even if each takes the longest timeout there is. */
+  /** Returns enough virtual time for this many views, even if each takes the longest timeout. */
   public long boundNanos(long views) {
     return views * (viewTimeoutNanos * Timing.MAX_BACKOFF * 5 / 4) + 60_000 * MILLI;
   }

@@ -5,14 +5,14 @@ import io.hotshot4j.sim.mutant.Mutant;
 import java.util.List;
 
 /**
- * What to simulate.
+ * The configuration of a simulation.
  *
- * @param seed everything random follows from it
- * @param nodes members of the committee
- * @param views views of the safety phase
- * @param mutant how the replicas are broken on purpose
- * @param restriction faults of the seed that are not to happen
- * @param dispersed whether a data availability committee keeps the payloads
+ * @param seed determines every random choice
+ * @param nodes the number of members, 1 to 64
+ * @param views the length of the safety phase, at least 1
+ * @param mutant the deliberate defect of the replicas
+ * @param restriction suppresses some of the seed's faults
+ * @param dispersed whether a DA committee stores the payloads
  */
 public record SimConfig(
     long seed, int nodes, int views, Mutant mutant, Restriction restriction, boolean dispersed) {
@@ -21,54 +21,54 @@ public record SimConfig(
 
   private static final long DISPERSAL_SALT = 0x0DA0DA0DA0DA0DA0L;
 
-  /** Views of a safety phase unless chosen otherwise. */
+  /** The default length of the safety phase, in views. */
   public static final int DEFAULT_VIEWS = 100;
 
   /** Checks the ranges. */
   public SimConfig {
     if (nodes < 1 || nodes > 64) {
-      throw new IllegalArgumentException("nodes is " + nodes + ", not 1 to 64");
+      throw new IllegalArgumentException("nodes is " + nodes + "; it must be 1 to 64");
     }
     if (views < 1) {
-      throw new IllegalArgumentException("views is " + views + ", not 1 or more");
+      throw new IllegalArgumentException("views is " + views + "; it must be at least 1");
     }
   }
 
   /**
-   * A network whose size and availability follow from the seed as well: mostly small ones, a few
-   * large ones.
+   * Returns a configuration whose network size (usually small) and dispersal setting are also
+   * derived from the seed.
    */
   public static SimConfig swarm(long seed) {
     return of(seed, SIZES.get(Math.floorMod(seed, SIZES.size())))
         .withDispersal(Dice.of(seed ^ DISPERSAL_SALT).chance(0.4));
   }
 
-  /** Sound replicas for the usual number of views. */
+  /** Returns a configuration with correct replicas and the default number of views. */
   public static SimConfig of(long seed, int nodes) {
     return new SimConfig(seed, nodes, DEFAULT_VIEWS, Mutant.NONE, Restriction.NONE, false);
   }
 
-  /** The same with broken replicas. */
+  /** Returns a copy with this mutant. */
   public SimConfig with(Mutant broken) {
     return new SimConfig(seed, nodes, views, broken, restriction, dispersed);
   }
 
-  /** The same with fewer faults. */
+  /** Returns a copy with this restriction. */
   public SimConfig with(Restriction fewer) {
     return new SimConfig(seed, nodes, views, mutant, fewer, dispersed);
   }
 
-  /** The same with another number of members. */
+  /** Returns a copy with this number of members. */
   public SimConfig withNodes(int members) {
     return new SimConfig(seed, members, views, mutant, restriction, dispersed);
   }
 
-  /** The same with a safety phase of another length. */
+  /** Returns a copy with a safety phase of this many views. */
   public SimConfig withViews(int length) {
     return new SimConfig(seed, nodes, length, mutant, restriction, dispersed);
   }
 
-  /** The same with payloads dispersed, or not. */
+  /** Returns a copy with payload dispersal enabled or disabled. */
   public SimConfig withDispersal(boolean committee) {
     return new SimConfig(seed, nodes, views, mutant, restriction, committee);
   }

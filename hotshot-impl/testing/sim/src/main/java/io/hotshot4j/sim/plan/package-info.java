@@ -1,5 +1,5 @@
 /**
- * What a seed stands for: the circumstances, the kinds of faults that are on and how hard each is.
+ * What a seed generates: the scenario, the enabled kinds of faults, and their intensities.
  *
  * <p>Threads: configurations are values; plans belong to one simulation.
  */

@@ -13,13 +13,13 @@ import io.hotshot4j.sim.check.Checkers;
 import io.hotshot4j.sim.kit.Violation;
 
 /**
- * Hands what happens to the checkers. A Byzantine seat runs honest code, so whatever it decides has
- * to agree with everybody too; what it signs is nobody's business.
+ * Passes the events of a run to the checkers. A Byzantine seat runs honest code, so its decisions
+ * must agree with all others too, but its signatures are not checked.
  */
 public final class Checked implements Watch {
   private final Checkers checkers;
 
-  /** With checkers that know who is Byzantine. */
+  /** Creates a watch over checkers that know which members are Byzantine. */
   public Checked(Checkers checkers) {
     this.checkers = checkers;
   }
@@ -38,13 +38,13 @@ public final class Checked implements Watch {
 
   @Override
   public void onRefused(Seat seat, String why) {
-    throw new Violation("guard", "seat " + seat.index() + " wants " + why);
+    throw new Violation("guard", "seat " + seat.index() + " was refused a signature: " + why);
   }
 
   @Override
   public void onRejected(Seat from, Message message) {
     throw new Violation(
-        "verification", "what seat " + from.index() + " sends is rejected: " + message);
+        "verification", "a message from seat " + from.index() + " was rejected: " + message);
   }
 
   @Override
@@ -71,7 +71,7 @@ public final class Checked implements Watch {
 
   @Override
   public void onFork(Seat seat, ForkException fork) {
-    throw new Violation("fork", "seat " + seat.index() + " stops: " + fork.getMessage());
+    throw new Violation("fork", "seat " + seat.index() + " stopped: " + fork.getMessage());
   }
 
   @Override

@@ -12,13 +12,13 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * A committee with its keys, for any number of runs.
+ * A committee and its keys, reusable for any number of runs.
  *
- * @param genesis the network
+ * @param genesis the network's genesis
  * @param crypto holds the keys
  */
 public record Members(Genesis genesis, FakeCrypto crypto) {
-  /** A committee of equal stakes. */
+  /** Returns a committee with equal stakes. */
   public static Members of(int size) {
     FakeCrypto crypto = new FakeCrypto();
     Dice dice = Dice.of(size);
@@ -29,19 +29,19 @@ public record Members(Genesis genesis, FakeCrypto crypto) {
     return new Members(Genesis.of(Committee.ofEqualStake(keys)), crypto);
   }
 
-  /** Number of members. */
+  /** Returns the number of members. */
   public int size() {
     return genesis.committee().size();
   }
 
-  /** All checkers, for a run of honest members that lead in turn. */
+  /** Returns checkers for a run of honest members that lead in round-robin order. */
   public Checkers checkers() {
     return new Checkers(genesis, crypto, size(), new BitSet());
   }
 
   /**
-   * All checkers, for a run in which the first {@code twins} members are Byzantine and the script
-   * says who leads.
+   * Returns checkers for a run in which the first {@code twins} members are Byzantine and the
+   * script chooses the leaders.
    */
   public Checkers checkers(int twins, Script script) {
     BitSet byzantine = new BitSet();

@@ -10,11 +10,11 @@ import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
 
-/** Lets another watch see everything; what extends this looks at some of it too. */
+/** Forwards every event to another watch. Subclasses override the events that they observe. */
 public abstract class Onlooker implements Watch {
   private final Watch next;
 
-  /** With the other watch. */
+  /** Creates a watch that forwards to {@code next}. */
   protected Onlooker(Watch next) {
     this.next = next;
   }

@@ -1,11 +1,11 @@
 package io.hotshot4j.sim.rounds;
 
-/** Moments of a round in which a script may step in. */
+/** The points in a round at which a script may intervene. */
 public enum Phase {
-  /** Before anything of this round arrives. */
+  /** Before any message of this round is delivered. */
   BEGIN,
-  /** Everything has arrived; nobody has given up yet. */
+  /** All messages have been delivered, and no seat has timed out yet. */
   QUIET,
-  /** Whoever was late has given up, and that has arrived too. */
+  /** The seats that were still in the view have timed out, and their timeouts are delivered. */
   OVER
 }

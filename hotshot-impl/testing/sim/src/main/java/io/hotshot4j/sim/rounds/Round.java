@@ -1,21 +1,21 @@
 package io.hotshot4j.sim.rounds;
 
 /**
- * What the network and the environment do in one round. Seats are bits, seat 0 the lowest.
+ * The faults of one round. Sets of seats are bit masks, with seat 0 in the lowest bit.
  *
- * @param farSide seats that hear only each other, and nobody else hears; 0 for no partition
- * @param muted seats whose votes are lost
- * @param hasty seats that give up before anything of this round has arrived
- * @param timeoutsLost whether no timeout arrives
+ * @param farSide the seats that are partitioned from the others; 0 for no partition
+ * @param muted the seats whose votes are lost
+ * @param hasty the seats that time out before any message of this round arrives
+ * @param timeoutsLost whether all timeouts are lost
  * @param stale whether Byzantine leaders extend the certificate below the highest they know
- * @param order seed of the order in which messages arrive; 0 for the order they were sent in
+ * @param order the seed for the order of delivery; 0 for the order of sending
  */
 public record Round(
     long farSide, long muted, long hasty, boolean timeoutsLost, boolean stale, long order) {
-  /** Everything arrives, in order. */
+  /** A round in which every message arrives, in order. */
   public static final Round CALM = new Round(0, 0, 0, false, false, 0);
 
-  /** Nothing but a partition. */
+  /** Returns a round whose only fault is a partition. */
   public static Round split(long farSide) {
     return new Round(farSide, 0, 0, false, false, 0);
   }

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** One run: seats, a script and a watch. */
+/** One run of a set of seats, driven by a script and observed by a watch. */
 public final class RoundRun {
   private static final Timing TIMING =
       new Timing(
@@ -40,9 +40,7 @@ public final class RoundRun {
   private final Post post = new Post(seats);
   private long nowNanos;
 
-  /**
-   * A run in which the first {@code twins} members have a second seat each, after all first ones.
-   */
+  /** Creates a run in which the first {@code twins} members have a second seat, numbered last. */
   public RoundRun(Members members, int twins, Mutant mutant, Script script, Watch watch) {
     this.members = members;
     this.mutant = mutant;
@@ -64,17 +62,17 @@ public final class RoundRun {
     }
   }
 
-  /** All seats, running or not. */
+  /** Returns all seats, including those that are down. */
   public List<Seat> seats() {
     return seats;
   }
 
-  /** What the environment does in this round. */
+  /** Returns the faults of the current round. */
   public Round round() {
     return post.round();
   }
 
-  /** Plays until the script says it is over. */
+  /** Plays rounds until the script ends the run. */
   public void play() {
     script.at(this, 0, Phase.BEGIN);
     seats.forEach(Seat::start);

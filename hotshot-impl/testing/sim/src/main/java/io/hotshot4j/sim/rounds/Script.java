@@ -1,21 +1,21 @@
 package io.hotshot4j.sim.rounds;
 
-/** Everything about a run that is not the replicas' own choice. */
+/** Controls everything in a run except the replicas' own behavior. */
 public interface Script {
-  /** Index of the member that leads a view, counted from 1. */
+  /** Returns the index of the leader of a view. Views start at 1. */
   int leader(long view);
 
-  /** What happens in a round, counted from 1. */
+  /** Returns the faults of a round. Rounds start at 1. */
   Round round(int number);
 
   /** Called in each phase of each round; may crash and start seats. */
   default void at(RoundRun run, int round, Phase phase) {}
 
-  /** Whether a seat dies right here, between two effects or around a write to its disk. */
+  /** Returns whether a seat crashes at this point: between two effects or around a disk write. */
   default boolean diesHere(RoundRun run, Seat seat) {
     return false;
   }
 
-  /** Whether the run is over after this round. */
+  /** Returns whether the run ends after this round. */
   boolean isOver(RoundRun run, int round);
 }

@@ -10,38 +10,38 @@ import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
 
-/** Sees everything that happens at the seats; throws if it must not. */
+/** Observes the events of all seats, and throws an exception to report a violation. */
 public interface Watch {
-  /** A seat has been taken, for the first time or after a crash. */
+  /** Called when a seat starts or restarts. */
   default void onStarted(Seat seat, SafetyRecord used, ReplicaStatus status) {}
 
-  /** A statement is about to be signed and sent. */
+  /** Called before a statement is signed and sent. */
   default void onSaid(Seat seat, Unsigned unsigned, Statement statement) {}
 
-  /** The guard refuses to sign; the seat dies of it. */
+  /** Called when the safety guard refuses to sign, which stops the seat. */
   default void onRefused(Seat seat, String why) {}
 
-  /** A message does not verify; nobody takes it. */
+  /** Called when a message fails verification and is dropped. */
   default void onRejected(Seat from, Message message) {}
 
-  /** A block goes to the log of a seat. */
+  /** Called when a block is appended to a seat's log. */
   default void onStored(Seat seat, Effect.StoreBlock stored) {}
 
-  /** A proposal reaches a seat. */
+  /** Called when a proposal reaches a seat. */
   default void onProposal(Seat seat, Proposal proposal) {}
 
-  /** A block is final for a seat. */
+  /** Called when a seat decides a block. */
   default void onDecided(Seat seat, Effect.Decided decided) {}
 
-  /** A final block is durable, and the application hears of it. */
+  /** Called when a decided block is durable and is reported to the application. */
   default void onReported(Seat seat, Effect.Decided decided) {}
 
-  /** A replica has taken an input. */
+  /** Called after a replica has processed an input. */
   default void onStatus(Seat seat, ReplicaStatus status) {}
 
-  /** A seat has seen a fork and stops. */
+  /** Called when a seat detects a fork and stops. */
   default void onFork(Seat seat, ForkException fork) {}
 
-  /** Something worth telling happened. */
+  /** Called for each trace event of a replica. */
   default void onTrace(Seat seat, TraceEvent event) {}
 }

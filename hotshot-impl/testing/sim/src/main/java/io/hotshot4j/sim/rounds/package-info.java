@@ -1,9 +1,9 @@
 /**
- * A network of real replicas that goes from round to round without a queue of timed events: in each
- * round a script says who hears whom, everything that may arrive does, and whoever is still in the
- * view of the round gives it up. Fast enough to try every choice of a small network.
+ * Runs real replicas in rounds, without a queue of timed events. In each round a script defines the
+ * connectivity, all deliverable messages arrive, and seats that are still in the round's view time
+ * out. This is fast enough to enumerate every scenario of a small network.
  *
- * <p>Threads: a run belongs to one thread; any number of runs may go on at once.
+ * <p>Threads: a run belongs to one thread; any number of runs may proceed at once.
  */
 @NullMarked
 package io.hotshot4j.sim.rounds;

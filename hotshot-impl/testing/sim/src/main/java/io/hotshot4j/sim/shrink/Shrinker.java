@@ -15,9 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Takes away from a failing run whatever it fails without: kinds of faults, members, views, and in
- * the end single strikes of the faults that are left. A smaller run counts only if the same checker
- * objects to it.
+ * Minimizes a failing run by removing kinds of faults, members, views, and finally single
+ * occurrences of the remaining faults. A smaller run counts only if it fails in the same checker.
  */
 public final class Shrinker {
   private static final List<Integer> SIZES = List.of(4, 5, 7, 10, 13);
@@ -31,9 +30,9 @@ public final class Shrinker {
   private record Strike(FaultKind kind, long ordinal) {}
 
   /**
-   * For a run that failed.
+   * Creates a shrinker for a failed run.
    *
-   * @param mostRuns simulations this may take
+   * @param mostRuns the maximum number of simulations to run
    */
   public Shrinker(SimReport failing, int mostRuns) {
     this.original = failing;
@@ -46,7 +45,7 @@ public final class Shrinker {
     this.runsLeft = mostRuns;
   }
 
-  /** The smallest run found that still fails; the one it was given if none is smaller. */
+  /** Returns the smallest failing run found, which may be the original. */
   public SimReport shrink() {
     dropKinds();
     dropMembers();
@@ -56,7 +55,7 @@ public final class Shrinker {
     return best;
   }
 
-  /** What is left of the faults, in one line. */
+  /** Returns one line that compares the original run with the smallest one. */
   public String summary() {
     return String.format(
         "%d faults, %d members, %d views -> %d faults, %d members, %d views",

@@ -1,5 +1,5 @@
 /**
- * Makes a failing run small enough to look at.
+ * Minimizes a failing run, so that it is easier to debug.
  *
  * <p>Threads: a shrinker belongs to one thread.
  */

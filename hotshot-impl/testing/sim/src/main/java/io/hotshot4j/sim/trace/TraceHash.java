@@ -2,7 +2,7 @@ package io.hotshot4j.sim.trace;
 
 import io.hotshot4j.sim.kit.FakeCrypto;
 
-/** A digest of everything that happened, in order: two runs of a seed must give the same. */
+/** A digest of all events in order. Two runs of the same seed must produce the same digest. */
 public final class TraceHash {
   private long first = 0x9E3779B97F4A7C15L;
   private long second = 0xC2B2AE3D27D4EB4FL;

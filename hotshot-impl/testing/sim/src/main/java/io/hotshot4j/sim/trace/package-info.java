@@ -1,5 +1,5 @@
 /**
- * What happened, as a digest to compare two runs by and as words to read.
+ * The events of a run, as a digest for comparing runs and as readable text.
  *
  * <p>Threads: a trace belongs to one simulation.
  */

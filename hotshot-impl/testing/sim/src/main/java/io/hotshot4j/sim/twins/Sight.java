@@ -1,8 +1,8 @@
 package io.hotshot4j.sim.twins;
 
-/** Situations that scenarios have to bring about; a generator that never does proves nothing. */
+/** Situations that generated scenarios must cover for a test to be meaningful. */
 public enum Sight {
-  /** Both seats of a twin proposed in one view, different blocks. */
+  /** The two seats of a twin proposed different blocks in one view. */
   EQUIVOCATING_LEADER,
   /** Two blocks of one view had the votes of two members each. */
   TWO_CERTIFICATES_ATTEMPTED,
@@ -10,8 +10,8 @@ public enum Sight {
   COMMIT_ON_NEAR_SIDE,
   /** A seat on the far side of a partition decided. */
   COMMIT_ON_FAR_SIDE,
-  /** A view was left by its timeouts. */
+  /** A view ended with a timeout certificate. */
   VIEW_SKIPPED,
-  /** An honest member was asked to vote for less than it is locked on. */
+  /** An honest member received a proposal whose justification is below its lock. */
   LOCK_CONFLICT
 }

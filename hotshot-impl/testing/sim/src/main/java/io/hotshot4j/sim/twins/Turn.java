@@ -5,14 +5,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * One free view of a scenario.
+ * One scripted view of a scenario.
  *
- * @param leader index of the member that leads it; both seats of a twin do
- * @param round what the network does meanwhile
- * @param restart the seat that restarts before views are given up, or -1
+ * @param leader the index of the view's leader; if it has a twin, both seats lead
+ * @param round the faults during the view
+ * @param restart the seat that restarts before the view times out, or -1 for none
  */
 public record Turn(int leader, Round round, int restart) {
-  /** A leader and a partition, and nothing else. */
+  /** Returns a turn whose only fault is a partition. */
   public static Turn of(int leader, long farSide) {
     return new Turn(leader, Round.split(farSide), -1);
   }
@@ -22,7 +22,7 @@ public record Turn(int leader, Round round, int restart) {
     for (String word : line.trim().split(" ", -1)) {
       String[] parts = word.split("=", 2);
       if (parts.length != 2) {
-        throw new IllegalArgumentException("a turn is made of name=number, not of " + word);
+        throw new IllegalArgumentException("expected name=number in a turn, not " + word);
       }
       values.put(parts[0], Long.parseLong(parts[1]));
     }

@@ -11,20 +11,20 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs scenarios of one committee under all checkers, and counts what they bring about. */
+/** Runs scenarios for one committee under all checkers, and counts the situations they cover. */
 public final class Twins {
   private final Members members;
   private final Mutant mutant;
   private final Map<Sight, Long> sights = new EnumMap<>(Sight.class);
   private long scenarios;
 
-  /** With replicas that are broken on purpose, or not. */
+  /** Creates a runner whose replicas have the given defect, or none. */
   public Twins(Members members, Mutant mutant) {
     this.members = members;
     this.mutant = mutant;
   }
 
-  /** Runs one scenario and tells what went wrong, if anything did. */
+  /** Runs one scenario and returns the violation, if any. */
   public Optional<Violation> run(TwinsScenario scenario) {
     scenarios++;
     try {
@@ -36,13 +36,13 @@ public final class Twins {
       return Optional.of(e);
     } catch (RuntimeException e) {
       // Failure policy: no scenario may make a replica throw, so whatever it throws is a finding.
-      Violation thrown = new Violation("total", "a replica throws " + e);
+      Violation thrown = new Violation("total", "a replica threw " + e);
       thrown.initCause(e);
       return Optional.of(thrown);
     }
   }
 
-  /** Plays one scenario under a watch of the caller's. */
+  /** Runs one scenario under the caller's watch. */
   public RoundRun play(TwinsScenario scenario, Watch watch) {
     RoundRun[] run = new RoundRun[1];
     Watch counting = new TwinsWatch(watch, sights, () -> run[0]);
@@ -57,16 +57,16 @@ public final class Twins {
       Violation.unless(
           !seat.isHonest() || seat.status().decided().view().value() > scenario.turns().size(),
           "liveness",
-          () -> "seat " + seat.index() + " decides nothing in the tail: " + seat.status());
+          () -> "seat " + seat.index() + " decided nothing in the tail: " + seat.status());
     }
   }
 
-  /** Scenarios run so far. */
+  /** Returns the number of scenarios run so far. */
   public long scenarios() {
     return scenarios;
   }
 
-  /** What they brought about, and how often. */
+  /** Returns how often each situation has occurred. */
   public Map<Sight, Long> sights() {
     return sights;
   }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Makes scenarios: all of a small size, or random ones of a larger size. */
+/** Generates scenarios: small ones exhaustively, larger ones at random. */
 public final class TwinsGenerator {
   private static final int MEMBERS = 4;
 
@@ -18,8 +18,8 @@ public final class TwinsGenerator {
   private TwinsGenerator() {}
 
   /**
-   * All scenarios of four members with one twin and so many free views, each view one of 4 leaders
-   * and 16 partitions. Of those that differ only by the names of honest members or twins, one.
+   * Generates all scenarios of 4 members with one twin and this many scripted views, each with one
+   * of 4 leaders and 16 partitions. Skips those that only rename honest members or swap the twins.
    */
   public static void all(int views, Consumer<TwinsScenario> to) {
     int choices = MEMBERS << 4;
@@ -80,7 +80,7 @@ public final class TwinsGenerator {
     return (leader == 0 ? 0 : order[leader - 1]) << 4 | image >> 1;
   }
 
-  /** A random scenario in which everything may go wrong that a round can do wrong. */
+  /** Returns a random scenario that may include any fault of a {@link Round}. */
   public static TwinsScenario random(int members, int twins, Dice dice) {
     int views = 7 + dice.below(6);
     int seats = members + twins;

@@ -7,11 +7,11 @@ import io.hotshot4j.sim.rounds.Script;
 import io.hotshot4j.sim.rounds.Seat;
 
 /**
- * Plays a scenario, then a tail in which everybody hears everybody, so that branches that conflict
- * get their chance to be decided.
+ * Plays a scenario followed by a tail of fully connected views, in which conflicting branches have
+ * a chance to be decided.
  */
 public final class TwinsScript implements Script {
-  /** Views of the tail. */
+  /** The number of views in the tail. */
   public static final int TAIL = 5;
 
   private static final int VIEW_OF_TWINS_IN_TAIL = 3;
@@ -19,7 +19,7 @@ public final class TwinsScript implements Script {
   private final TwinsScenario scenario;
   private final int free;
 
-  /** For one run. */
+  /** Creates a script for one run. */
   public TwinsScript(TwinsScenario scenario) {
     this.scenario = scenario;
     this.free = scenario.turns().size();
@@ -52,7 +52,7 @@ public final class TwinsScript implements Script {
     }
   }
 
-  /** Views may have fallen behind the rounds; they get their tail too, within bounds. */
+  /** Ends the run after the tail, with a bounded extension if views lag behind rounds. */
   @Override
   public boolean isOver(RoundRun run, int round) {
     if (round < free + TAIL) {

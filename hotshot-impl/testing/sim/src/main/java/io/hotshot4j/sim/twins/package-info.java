@@ -1,7 +1,7 @@
 /**
- * Twins (Bano et al., 2020): Byzantine behaviour out of honest code alone. A member runs twice with
- * one key, and a scenario says for each view who leads it and who hears whom; both twins propose,
- * vote and give up as if the other did not exist.
+ * Twins (Bano et al., 2020) produces Byzantine behavior from honest code. A member runs as two
+ * instances with one key, and a scenario sets the leader and the connectivity of each view. Each
+ * twin proposes, votes and times out as if the other did not exist.
  *
  * <p>Threads: scenarios are values; a run belongs to one thread.
  */

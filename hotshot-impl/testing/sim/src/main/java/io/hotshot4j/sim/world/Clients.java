@@ -3,7 +3,7 @@ package io.hotshot4j.sim.world;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.sim.kit.Dice;
 
-/** Users that submit transactions to nodes that are up. */
+/** Simulated clients that submit transactions to running nodes. */
 public final class Clients {
   private final World world;
   private final Dice dice;
@@ -15,7 +15,7 @@ public final class Clients {
     this.dice = dice;
   }
 
-  /** Begins. */
+  /** Starts submitting transactions periodically. */
   public void tick() {
     if (!stopped) {
       submit(dice.pick(world.nodes));

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Starts and kills nodes, and tells them of each other. */
+/** Starts and kills nodes, and notifies them when peers go online or offline. */
 public final class Cluster {
   private static final int NOBODY = -1;
   private static final double MOST_CRASHES_PER_EFFECT = 0.001;
@@ -81,7 +81,7 @@ public final class Cluster {
     }
   }
 
-  /** Kills a node that is up; it comes back after a while unless it is never to. */
+  /** Kills a running node. It restarts after the given time unless it is to stay down. */
   public void crash(SimNode node, long downNanos) {
     kill(node);
     startLater(node, downNanos);
@@ -129,7 +129,7 @@ public final class Cluster {
     if (!healed
         && world.scenario.doomed.get(node.index)
         && plan.strikes(FaultKind.CORRUPT_RECORD, 0.3, crashes)) {
-      world.log(() -> node.index + " refuses its disk");
+      world.log(() -> node.index + " finds its disk corrupted");
       dead[node.index] = true;
     }
     if (world.role(node.index) == Role.BAD_DISK) {
@@ -142,7 +142,7 @@ public final class Cluster {
     }
   }
 
-  /** Kills a node, up or not, and takes everything on its disk; it comes back after a while. */
+  /** Kills a node if it is running, wipes its disk, and restarts it after the given time. */
   public void wipe(SimNode node, long downNanos) {
     kill(node);
     world.log(() -> node.index + " loses its disk");
@@ -152,12 +152,12 @@ public final class Cluster {
     startLater(node, downNanos);
   }
 
-  /** Whether a node's disk has been empty once. */
+  /** Returns whether a node's disk has ever been wiped. */
   public boolean wasWiped(int node) {
     return wiped.get(node);
   }
 
-  /** Kills a node for ever. */
+  /** Kills a node permanently. */
   public void bury(SimNode node) {
     dead[node.index] = true;
     kill(node);
@@ -192,7 +192,7 @@ public final class Cluster {
     return healed;
   }
 
-  /** A node hears that a peer came or went, in the order in which that happened. */
+  /** Notifies a node that a peer went online or offline. Notifications arrive in order. */
   public void notice(SimNode node, SimNode about, boolean present) {
     Incarnation running = node.running();
     if (running != null) {
@@ -204,7 +204,7 @@ public final class Cluster {
     }
   }
 
-  /** From now on a node is told that another one is gone, whatever is true. */
+  /** Makes a node see a peer as offline from now on, whatever the peer's real state. */
   public void stickAbsence(SimNode node, SimNode about) {
     if (node != about) {
       saidToBeGone[node.index] = about.index;
@@ -212,7 +212,7 @@ public final class Cluster {
     }
   }
 
-  /** Whether anybody is told for ever that another one is gone. */
+  /** Returns whether any node permanently sees a peer as offline. */
   public boolean isPresenceStuck() {
     return Arrays.stream(saidToBeGone).anyMatch(about -> about != NOBODY);
   }
@@ -229,7 +229,7 @@ public final class Cluster {
     diskDelay[node] = nanos;
   }
 
-  /** No more accidents, and everybody hears the truth about everybody. */
+  /** Stops injecting faults and notifies every node of its peers' real state. */
   public void heal() {
     healed = true;
     Arrays.fill(diskDelay, 0);

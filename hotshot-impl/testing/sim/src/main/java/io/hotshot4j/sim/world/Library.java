@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a disk has to answer to those who miss something. */
+/** Answers requests for missing blocks from a disk. */
 public final class Library {
   /** Few, so that whoever was away for a while needs many ranges, and asks for several at once. */
   private static final int RANGE_BLOCKS = 4;
 
   private Library() {}
 
-  /** A block that has not come by catch-up. */
+  /** Returns the requested block, unless it is missing or was obtained by catch-up. */
   public static Optional<BlockResponse> block(SimDisk disk, Hash leaf) {
     return disk.block(leaf).flatMap(Library::response);
   }
@@ -35,7 +35,7 @@ public final class Library {
         .map(justify -> new BlockResponse(stored.block(), justify, stored.payload().encoded()));
   }
 
-  /** Decided blocks from a height on, or none. */
+  /** Returns decided blocks starting at a height. The response may be empty. */
   public static RangeResponse range(SimDisk disk, BlockHeight from) {
     List<SimDisk.Final> decided = disk.decided();
     List<RangeResponse.Entry> entries = new ArrayList<>();

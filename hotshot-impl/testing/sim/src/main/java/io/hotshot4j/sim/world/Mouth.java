@@ -3,15 +3,15 @@ package io.hotshot4j.sim.world;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.sim.net.SimNetwork;
 
-/** The way out of a node. An honest one says what it is told to. */
+/** Sends a node's outgoing messages. An honest node's sender does not alter them. */
 public interface Mouth {
-  /** To everybody else. */
+  /** Sends a message to all other nodes. */
   void broadcast(Message message);
 
-  /** To one node. */
+  /** Sends a message to one node. */
   void send(int to, Message message);
 
-  /** An honest node's. */
+  /** Returns the sender of an honest node. */
   static Mouth open(SimNetwork network, int node) {
     return new Mouth() {
       @Override

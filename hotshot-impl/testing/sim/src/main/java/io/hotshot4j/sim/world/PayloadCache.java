@@ -66,7 +66,8 @@ final class PayloadCache {
         .orElseThrow(
             () ->
                 new Violation(
-                    "I-12 payloads", "node " + node.index + " never got the payload of " + block));
+                    "I-12 payloads",
+                    "node " + node.index + " never received the payload of " + block));
   }
 
   /** The payload with a commitment, if it is in memory. */
@@ -96,7 +97,7 @@ final class PayloadCache {
     Payload payload = payloads.get(commitment);
     if (payload == null || payload.encoded().isEmpty()) {
       throw new Violation(
-          "I-12 payloads", "node " + node.index + " spreads a payload it has not got");
+          "I-12 payloads", "node " + node.index + " disperses a payload that it does not hold");
     }
     DaProposal whole = new DaProposal(view, payload.encoded());
     if (!world.dispersed()) {

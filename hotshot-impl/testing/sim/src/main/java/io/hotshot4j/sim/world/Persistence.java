@@ -30,7 +30,7 @@ final class Persistence {
   /** Writes something; false if the node is dead now. */
   boolean write(Consumer<SimDisk> what) {
     if (node.disk.isFull()) {
-      world.log(() -> node.index + " has no room on its disk");
+      world.log(() -> node.index + " has a full disk");
       cluster.crash(node, world.scenario.viewTimeoutNanos);
       return false;
     }

@@ -15,11 +15,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what a node finds on its disk when it comes back. */
+/** Reads a node's state from its disk at a restart. */
 public final class Recovery {
   private Recovery() {}
 
-  /** What a replica resumes from, with a nonce if it has to take the way back. */
+  /** Returns the state that a replica resumes from, with a nonce if it must rejoin. */
   public static Recovered read(
       SimDisk disk, Genesis genesis, Mutant mutant, Optional<Hash> wayBack) {
     Block decided = genesis.block();
@@ -54,7 +54,7 @@ public final class Recovery {
     try {
       SafetyRecord read = SafetyRecord.decode(record.encoded());
       Violation.unless(
-          read.equals(record), "I-8 durability", () -> "the safety record reads differently");
+          read.equals(record), "I-8 durability", () -> "the safety record decodes differently");
       return read;
     } catch (DecodeException e) {
       throw new Violation("I-8 durability", "the safety record cannot be read: " + e.getMessage());

@@ -12,9 +12,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A state machine whose state is the hash of every payload so far. */
+/** A state machine whose state is the hash of all payloads so far. */
 public final class SimApplication {
-  /** A header of a block that this application always rejects. */
+  /** The header value that makes this application reject a block. */
   public static final Bytes POISON = Bytes.ofUtf8("poison");
 
   private final Map<Hash, Hash> states = new HashMap<>();
@@ -26,7 +26,7 @@ public final class SimApplication {
     timestamps.put(decided.commitment(), decided.header().timestampMillis());
   }
 
-  /** The state after a block and a payload. */
+  /** Returns the state that results from applying a payload to the parent's state. */
   public static Hash execute(Hash parentState, Payload payload) {
     return execute(parentState, payload.encoded().length(), payload.merkleRoot());
   }
@@ -38,7 +38,7 @@ public final class SimApplication {
         : new CanonicalWriter(64).hash(parentState).hash(commitment).sha256();
   }
 
-  /** The header of a block with this payload. */
+  /** Returns the header of a block with this payload. */
   public static BlockHeader header(Payload payload, Hash vid, Hash state, long timestampMillis) {
     return new BlockHeader(
         payload.merkleRoot(),
@@ -50,14 +50,14 @@ public final class SimApplication {
         Bytes.EMPTY);
   }
 
-  /** Whether an encoded payload is the one a header commits to. */
+  /** Returns whether a payload matches a header's commitment. */
   public static boolean matches(BlockHeader header, Payload payload) {
     return payload.encoded().length() == header.payloadLength()
         && payload.transactions().size() == header.transactionCount()
         && payload.merkleRoot().equals(header.payloadCommitment());
   }
 
-  /** The same for its bytes. */
+  /** Returns whether an encoded payload matches a header's commitment. */
   public static boolean matchesEncoded(BlockHeader header, Bytes encoded) {
     try {
       return matches(header, Payload.decode(encoded, 1_000));
@@ -76,7 +76,7 @@ public final class SimApplication {
     return before != null && block.header().timestampMillis() > before;
   }
 
-  /** Judges a block on top of its parent's state. */
+  /** Validates a block against its parent's state. */
   public boolean validate(Block block, Payload payload) {
     return validate(block, execute(parentState(block), payload));
   }
@@ -97,7 +97,7 @@ public final class SimApplication {
     return valid;
   }
 
-  /** Applies a final block. */
+  /** Applies a decided block. */
   public void decide(Block block, Payload payload) {
     decide(block, execute(parentState(block), payload));
   }
@@ -112,7 +112,7 @@ public final class SimApplication {
         block.header().stateCommitment().equals(state)
             && !block.header().application().equals(POISON),
         "I-2 validity",
-        () -> block + " is decided and invalid");
+        () -> block + " is decided but invalid");
     states.put(block.commitment(), state);
     timestamps.put(block.commitment(), block.header().timestampMillis());
   }
@@ -125,7 +125,8 @@ public final class SimApplication {
   private Hash parentState(Block block) {
     Hash parent = states.get(block.leaf().parent());
     if (parent == null) {
-      throw new Violation("I-2 application", "the parent of " + block + " was never accepted here");
+      throw new Violation(
+          "I-2 application", "the parent of " + block + " was never validated by this node");
     }
     return parent;
   }

@@ -5,7 +5,7 @@ import io.hotshot4j.sim.disk.SimDisk;
 import io.hotshot4j.transport.PeerId;
 import org.jspecify.annotations.Nullable;
 
-/** What outlives the incarnations of a node: its place in the network, its key and its disk. */
+/** The parts of a node that survive restarts: its network index, its key and its disk. */
 public final class SimNode {
   public final int index;
   public final PublicKey key;
@@ -21,12 +21,12 @@ public final class SimNode {
     this.disk = disk;
   }
 
-  /** The running incarnation, or null while the node is down. */
+  /** Returns the running instance, or null while the node is down. */
   public @Nullable Incarnation running() {
     return running;
   }
 
-  /** Sets the wall clock so far off. */
+  /** Sets the offset of the node's wall clock. */
   public void setWallClock(long offsetMillis) {
     wallOffsetMillis = offsetMillis;
   }

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Pending transactions of one incarnation, oldest first. */
+/** The pending transactions of a running node, oldest first. */
 public final class SimPool {
   private static final int CAPACITY = 256;
 
-  /** Most transactions in a block. */
+  /** The maximum number of transactions in a block. */
   public static final int PER_BLOCK = 16;
 
   private final SimDisk disk;

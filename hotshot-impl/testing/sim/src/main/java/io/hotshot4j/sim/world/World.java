@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What the parts of a simulation share. */
+/** The state that the components of a simulation share. */
 public final class World {
   public static final Consumer<String> NO_LOG = line -> {};
 
@@ -42,7 +42,7 @@ public final class World {
   public final BitSet byzantine;
   public final List<SimNode> nodes;
 
-  /** How many payloads were sent before their parent was certified. */
+  /** The number of payloads sent before their parent was certified. */
   public long payloadsAhead;
 
   private final Consumer<String> log;
@@ -92,44 +92,44 @@ public final class World {
     return index;
   }
 
-  /** Nodes that follow the protocol, down ones included. */
+  /** Returns the honest nodes, including those that are down. */
   public List<SimNode> honest() {
     return honest;
   }
 
-  /** Whether a data availability committee keeps the payloads. */
+  /** Returns whether a DA committee stores the payloads. */
   public boolean dispersed() {
     return genesis.availability().isDispersed();
   }
 
-  /** Whether a node is one of those who keep payloads whole. */
+  /** Returns whether a node stores complete payloads. */
   public boolean storesPayloads(int node) {
     return daCommittee.contains(node);
   }
 
-  /** What everybody takes for the payload of a block, once it has retrieved it. */
+  /** Returns the payload that any node obtains when it retrieves the block with this header. */
   public Payload payloadOf(BlockHeader header) {
     return vid.restore(header.vidCommitment())
         .filter(payload -> SimApplication.matches(header, payload))
         .orElse(Payload.EMPTY);
   }
 
-  /** The disks of all members and observers. */
+  /** Returns the disks of all members and observers. */
   public List<SimDisk> disks() {
     return nodes.stream().map(node -> node.disk).toList();
   }
 
-  /** What a node is. */
+  /** Returns a node's role. */
   public Role role(int node) {
     return node < scenario.roles.size() ? scenario.roles.get(node) : Role.HONEST;
   }
 
-  /** Whether the adversary plays a node. */
+  /** Returns whether the adversary controls a node. */
   public boolean isScripted(int node) {
     return role(node) == Role.SCRIPTED;
   }
 
-  /** The view of the most advanced honest node. */
+  /** Returns the view of the most advanced honest node. */
   public long highestView() {
     long highest = 0;
     for (SimNode node : honest()) {

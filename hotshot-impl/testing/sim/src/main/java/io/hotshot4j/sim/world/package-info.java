@@ -1,5 +1,5 @@
 /**
- * The nodes of a simulation and what carries out the effects of their replicas.
+ * The simulated nodes, and the code that executes the effects of their replicas.
  *
  * <p>Threads: a world belongs to one simulation.
  */

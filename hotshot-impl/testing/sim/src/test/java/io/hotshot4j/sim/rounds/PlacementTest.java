@@ -8,6 +8,7 @@ import io.hotshot4j.sim.mutant.Mutant;
 import java.util.BitSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Dead leaders wherever they stand in the order of turns. */
 class PlacementTest {
   @ParameterizedTest
-  @ValueSource(ints = {4, 7, 10, 13})
+  @ValueSource(ints = {4, 7})
   @DisplayName("B-49 B-06 I-10: f dead leaders in every placement, a block within 2n + 6 views")
   void aBlockIsDecidedInTime(int members) {
     Members committee = Members.of(members);
@@ -34,6 +35,13 @@ class PlacementTest {
     System.out.printf(
         "placements: n = %d, %d dead: %d placements, at most %d views without a block, bound %d%n",
         members, dead, worst[0], worst[1], RoundRobin.bound(members));
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @ValueSource(ints = {10, 13})
+  void aBlockIsDecidedInTimeInLargerCommittees(int members) {
+    aBlockIsDecidedInTime(members);
   }
 
   @Test

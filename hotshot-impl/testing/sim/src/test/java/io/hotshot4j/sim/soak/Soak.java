@@ -39,7 +39,8 @@ public final class Soak {
     long firstSeed = Long.parseLong(arguments[2]);
     Soak soak = new Soak(minutes, firstSeed, Path.of(arguments[3]));
     System.out.printf(
-        "soaking for %.1f minutes in %d threads from seed %d on%n", minutes, threads, firstSeed);
+        "soaking for %.1f minutes in %d threads, starting at seed %d%n",
+        minutes, threads, firstSeed);
     System.exit(soak.run(threads) == 0 ? 0 : 1);
   }
 
