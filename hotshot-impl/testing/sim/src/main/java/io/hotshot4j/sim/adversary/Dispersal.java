@@ -137,11 +137,6 @@ final class Dispersal {
     return new VidShare(share.view(), share.vid(), share.member(), share.common(), bytes);
   }
 
-  /** A commitment to other shares than those of the payload that the header commits to. */
-  Hash otherVid(long salt) {
-    return world.vid.disperseNonsense(salt);
-  }
-
   DaVote vote(SimNode member, View view, Hash payload, Hash vid) {
     Statement statement = Statement.daVote(world.genesis.domain(), Epoch.FIRST, view, payload, vid);
     return new DaVote(
