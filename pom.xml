@@ -46,8 +46,11 @@
     <!-- For the JVMs that run tests. Most end before compiling well has paid; modules that compute for long use the first alone. -->
     <test.jvm>-XX:+UseSerialGC</test.jvm>
     <argLine>${test.jvm} -XX:TieredStopAtLevel=1</argLine>
-    <!-- The fast tier. The profiles "slow" and "full" select the others. -->
-    <excludedGroups>slow</excludedGroups>
+    <!-- The profiles "slow" and "full" select the other tiers; see TierFilter. -->
+    <test.tier>fast</test.tier>
+    <test.shared>${maven.multiModuleProjectDirectory}/hotshot-impl/testing/checks/src/shared</test.shared>
+    <!-- What tests print goes to target/*-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
     <guava.version>33.8.0-jre</guava.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -156,6 +159,11 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -299,12 +307,43 @@
             </includes>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <redirectTestOutputToFile>false</redirectTestOutputToFile>
             <systemPropertyVariables>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
               <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
+              <test.tier>${test.tier}</test.tier>
+              <test.network.lock>${maven.multiModuleProjectDirectory}/target/network.lock</test.network.lock>
             </systemPropertyVariables>
           </configuration>
+        </plugin>
+        <plugin>
+          <!-- For modules whose "process" packages run the launchers, which need the packaged jars. -->
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>3.6.1</version>
+          <configuration>
+            <includes>
+              <include>**/process/*Test.java</include>
+            </includes>
+            <useModulePath>false</useModulePath>
+            <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <test.tier>${test.tier}</test.tier>
+              <test.network.lock>${maven.multiModuleProjectDirectory}/target/network.lock</test.network.lock>
+            </systemPropertyVariables>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -357,24 +396,54 @@
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId></plugin>
       <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>progress</id>
+            <inherited>false</inherited>
+            <goals><goal>bsh-property</goal></goals>
+            <configuration>
+              <source>this.interpreter.source(project.getBasedir() + "/.mvn/progress.bsh");</source>
+            </configuration>
+          </execution>
+          <execution>
+            <id>test-tiers</id>
+            <goals>
+              <goal>add-test-source</goal>
+              <goal>add-test-resource</goal>
+            </goals>
+            <configuration>
+              <sources><source>${test.shared}/java</source></sources>
+              <resources><resource><directory>${test.shared}/resources</directory></resource></resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- The slow tier only: tests tagged "slow". -->
       <id>slow</id>
       <properties>
-        <groups>slow</groups>
-        <excludedGroups/>
+        <test.tier>slow</test.tier>
       </properties>
     </profile>
     <profile>
-      <!-- Both tiers. A test that is named with -Dtest runs whatever its tier. -->
       <id>full</id>
+      <properties>
+        <test.tier>full</test.tier>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that is named with -Dtest runs whatever its tier, and prints to the console. -->
+      <id>named-test</id>
       <activation><property><name>test</name></property></activation>
       <properties>
-        <excludedGroups/>
+        <test.tier>full</test.tier>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
     <profile>

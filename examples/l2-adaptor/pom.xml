@@ -66,25 +66,11 @@
         <!-- Real processes through the launchers, which need the packaged jars. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.6.1</version>
         <configuration>
-          <useModulePath>false</useModulePath>
-          <trimStackTrace>false</trimStackTrace>
-          <includes>
-            <include>**/process/*Test.java</include>
-          </includes>
           <classpathDependencyExcludes>
             <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
           </classpathDependencyExcludes>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

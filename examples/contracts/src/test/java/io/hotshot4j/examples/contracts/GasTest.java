@@ -21,12 +21,14 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The committed contracts on a real EVM, with certificates made in Java: they are accepted, and the
  * README says what that costs.
  */
+@Tag("slow")
 class GasTest {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final Hash GENESIS = hash("genesis");

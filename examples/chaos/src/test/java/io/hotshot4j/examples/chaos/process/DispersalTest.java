@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ten members, four of which keep the payloads. */
 @Timeout(240)
+@Tag("slow")
 class DispersalTest {
   private static final int MEMBERS = 10;
   private static final int COMMITTEE = 4;

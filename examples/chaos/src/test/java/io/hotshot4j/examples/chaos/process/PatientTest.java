@@ -12,11 +12,13 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a client measures, on a clock of the test's own. */
 @Timeout(60)
+@Tag("slow")
 class PatientTest {
   private final AtomicLong clock = new AtomicLong();
   private final AtomicLong process = new AtomicLong(1);

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What stands on L1 is everything, once and in order, while writers are killed and compete,
  * providers fail and lie, and L1 is reorganised.
  */
+@Tag("slow")
 class BatchWriterTest {
   private static final Wallet WALLET = new Wallet(3);
 

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Rollup nodes that are fed by different sequencers come to the same state, whatever anybody
  * submits and whoever is killed meanwhile.
  */
+@Tag("slow")
 class SameStateTest {
   private static final int BLOCKS = Integer.getInteger("rollup.blocks", 150);
   private static final int ACCOUNTS = 6;

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.crypto.Bip32ECKeyPair;
@@ -35,6 +36,7 @@ import org.web3j.tx.RawTransactionManager;
 import org.web3j.tx.response.PollingTransactionReceiptProcessor;
 
 /** Wallet libraries use the adaptor like any Ethereum node. */
+@Tag("slow")
 class WalletsTest {
   private static final Hash GENESIS = Keccak.hash(Bytes.ofUtf8("genesis"));
   private static final Hash COMMITTEE = Keccak.hash(Bytes.ofUtf8("committee"));

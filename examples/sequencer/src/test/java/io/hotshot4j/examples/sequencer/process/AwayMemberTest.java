@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** C-20: a member was away until the others had forgotten the blocks that it needs next. */
 @Timeout(300)
+@Tag("slow")
 class AwayMemberTest {
   private static final int MEMBERS = 4;
   private static final int AWAY = 3;

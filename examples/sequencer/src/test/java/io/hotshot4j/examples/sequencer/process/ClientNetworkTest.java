@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client library with a network of real processes, one of which dies. */
 @Timeout(120)
+@Tag("slow")
 class ClientNetworkTest {
   private static final int MEMBERS = 4;
   private static final long NAMESPACE = 7;

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which network a node takes part in, from its very first start on. */
 @Timeout(180)
+@Tag("slow")
 class NewNetworkTest {
   private static final int MEMBERS = 4;
 

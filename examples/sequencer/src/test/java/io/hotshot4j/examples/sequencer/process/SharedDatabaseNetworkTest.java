@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two members share a PostgreSQL database, the others have their own. */
 @Timeout(180)
+@Tag("slow")
 class SharedDatabaseNetworkTest {
   private static final int MEMBERS = 4;
   private static final int OWN = 3;

@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** C-11, C-12: a member of a running network loses what it has signed, and is needed later. */
 @Timeout(180)
+@Tag("slow")
 class WipedMemberTest {
   private static final int MEMBERS = 4;
 

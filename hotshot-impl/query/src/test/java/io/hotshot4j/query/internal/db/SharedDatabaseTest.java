@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What only a server has: several who write, and times when it is away. */
 @Timeout(60)
+@Tag("slow")
 class SharedDatabaseTest {
   private static final int BLOCKS = 200;
 
