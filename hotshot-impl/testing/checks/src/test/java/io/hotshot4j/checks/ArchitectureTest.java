@@ -61,6 +61,7 @@ class ArchitectureTest {
             LayerRules.internalsAreTheirOwn(Part.RUNTIME, ROOT),
             LayerRules.internalsAreTheirOwn(Part.STORAGE, ROOT),
             LayerRules.internalsAreTheirOwn(Part.VID, ROOT),
+            LayerRules.internalsAreTheirOwn(Part.QUERY, ROOT),
             LayerRules.protobufStaysInTheCodec(ROOT),
             LayerRules.nettyStaysInTheTransports(ROOT),
             LayerRules.packagesHaveNoCycles(ROOT),

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
+import java.util.jar.JarInputStream;
 import java.util.jar.JarOutputStream;
 import javassist.bytecode.AccessFlag;
 import javassist.bytecode.ClassFile;
@@ -96,6 +97,17 @@ final class ReleasedApi {
       }
     }
     return bytes.toByteArray();
+  }
+
+  /** The classes in a jar, by the names of their files. */
+  static Map<String, byte[]> unpack(byte[] jar) throws IOException {
+    Map<String, byte[]> classes = new TreeMap<>();
+    try (JarInputStream entries = new JarInputStream(new ByteArrayInputStream(jar))) {
+      for (JarEntry entry; (entry = entries.getNextJarEntry()) != null; ) {
+        classes.put(entry.getName(), entries.readAllBytes());
+      }
+    }
+    return classes;
   }
 
   private static byte[] signatures(byte[] compiled) throws IOException {

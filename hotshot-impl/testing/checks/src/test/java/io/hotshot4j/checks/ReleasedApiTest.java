@@ -19,20 +19,38 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Programs written for the release keep working. */
+/** Programs written for a release keep working, and the API grows only where it can. */
 class ReleasedApiTest {
-  @Test
-  void everythingAProgramCouldCallIsThere() throws IOException {
-    assertEquals("", ReleasedApi.broken(released(), ReleasedApi.jar(library())));
+  private static final String LATEST = "c486f2dc";
+
+  @ParameterizedTest
+  @ValueSource(strings = {"8ff7183", LATEST})
+  void everythingAProgramCouldCallIsThere(String release) throws IOException {
+    assertEquals("", ReleasedApi.broken(released(release), ReleasedApi.jar(library())));
   }
 
   @Test
   void whatIsMissingIsFound() throws IOException {
     Map<String, byte[]> library = library();
     library.remove("io/hotshot4j/api/HotShotNode.class");
-    String complaint = ReleasedApi.broken(released(), ReleasedApi.jar(library));
+    String complaint = ReleasedApi.broken(released(LATEST), ReleasedApi.jar(library));
     assertTrue(complaint.contains("REMOVED INTERFACE"), complaint);
+  }
+
+  @Test
+  void frozenTypesDoNotGrow() throws IOException {
+    assertEquals(List.of(), FrozenApi.growth(ReleasedApi.unpack(released(LATEST)), library()));
+  }
+
+  @Test
+  void growthOfFrozenTypesIsFound() throws IOException {
+    Map<String, byte[]> earlier = ReleasedApi.unpack(released("8ff7183"));
+    List<String> growth = FrozenApi.growth(earlier, library());
+    assertTrue(growth.stream().anyMatch(line -> line.contains("Footprint has a new component")));
+    assertTrue(growth.stream().anyMatch(line -> line.contains("Effect$Redeliver is a new type")));
   }
 
   @Test
@@ -66,8 +84,9 @@ class ReleasedApiTest {
         "hello, consensus\n".repeat(4), printed.toString(StandardCharsets.UTF_8).replace("\r", ""));
   }
 
-  private static byte[] released() throws IOException {
-    try (InputStream jar = ReleasedApiTest.class.getResourceAsStream("/released/api.jar")) {
+  private static byte[] released(String release) throws IOException {
+    try (InputStream jar =
+        ReleasedApiTest.class.getResourceAsStream("/released/api-" + release + ".jar")) {
       return jar.readAllBytes();
     }
   }
