@@ -74,8 +74,8 @@ class DispersalApiTest {
       assertEquals(common.path("common"), share.path("common"));
       assertEquals(api.get("/v0/availability/leaf/1"), common.path("block"));
       assertEquals(2, common.at("/block/header/chain_config/da_committee_size").intValue());
-      assertTrue(proven(common).contains("have in common"));
-      assertTrue(proven(share).contains("what member 0 has to hold of block 1"));
+      assertTrue(proven(common).contains("is the VID common data"));
+      assertTrue(proven(share).contains("the shares of member 0 for block 1"));
     }
   }
 
@@ -122,7 +122,7 @@ class DispersalApiTest {
               dispersal.common().encoded(),
               dispersal.share(0).encoded());
       JsonNode share = api.get(SHARE + 1);
-      assertTrue(proven(share).contains("what member 0 has to hold"));
+      assertTrue(proven(share).contains("the shares of member 0"));
       assertEquals(share.path("common"), api.get(COMMON + 1).path("common"));
     }
   }

@@ -61,7 +61,7 @@ class ProofApiTest {
     assertEquals(2, answer.path("transactions").size());
     assertEquals("b", new String(answer.at("/transactions/0/payload").binaryValue()));
     assertEquals(api.get("/v0/availability/leaf/1"), answer.path("block"));
-    assertTrue(proven(BLOCK + "1/namespace/2").contains("these 2 are all transactions"));
+    assertTrue(proven(BLOCK + "1/namespace/2").contains("these 2 are all the transactions"));
     assertTrue(proven(BLOCK + "1/namespace/18446744073709551615").contains("these 1 are all"));
   }
 
@@ -69,7 +69,7 @@ class ProofApiTest {
   @ValueSource(strings = {"1/namespace/0", "1/namespace/3", "2/namespace/1", "0/namespace/1"})
   void anAbsentNamespaceIsProvenAbsent(String path) throws Exception {
     assertEquals(0, api.get(BLOCK + path).path("transactions").size());
-    assertTrue(proven(BLOCK + path).contains("has no transaction of namespace"));
+    assertTrue(proven(BLOCK + path).contains("has no transactions in namespace"));
   }
 
   @Test
@@ -84,8 +84,8 @@ class ProofApiTest {
     assertEquals(1, answer.path("index").intValue());
     assertEquals(1, answer.path("block_height").intValue());
     assertEquals(answer, api.get(TRANSACTION + "1/1"));
-    assertTrue(proven(TRANSACTION + "1/1").contains("number 0 of namespace 2"));
-    assertTrue(proven(TRANSACTION + "1/2").contains("number 1 of namespace 2"));
+    assertTrue(proven(TRANSACTION + "1/1").contains("position 0 of namespace 2"));
+    assertTrue(proven(TRANSACTION + "1/2").contains("position 1 of namespace 2"));
   }
 
   @Test
@@ -95,7 +95,8 @@ class ProofApiTest {
     for (int height = 1; height <= 5; height++) {
       for (int key = 0; key < height; key++) {
         String text = proven("/v0/block-state/" + height + "/" + key);
-        assertTrue(text.contains(key == 0 ? "block 0" : "it lies below another"), text);
+        assertTrue(
+            text.contains(key == 0 ? "block 0" : "it is an ancestor of a final block"), text);
       }
     }
     assertEquals("5", api.get("/v0/block-state/block-height").toString());

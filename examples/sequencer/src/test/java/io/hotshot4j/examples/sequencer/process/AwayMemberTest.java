@@ -64,8 +64,8 @@ class AwayMemberTest {
       awaitHeight(network, AWAY, HEIGHT);
       network.awaitReady(AWAY);
       String log = network.log(ProcessNetwork.name(AWAY)).substring(before);
-      assertTrue(log.contains("goes on from the snapshot at height"), log);
-      assertTrue(!log.contains("signs nothing before"), "its record is still there");
+      assertTrue(log.contains("continuing from the snapshot at height"), log);
+      assertTrue(!log.contains("will not sign until"), "its record is still there");
       assertEquals(404, status(network, AWAY, left - 1));
 
       // The others are no quorum without it, and it answers queries as before.
