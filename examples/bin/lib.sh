@@ -1,9 +1,9 @@
 # Sourced by the launchers, with $bin set to this directory.
-# Runs a program of an example module from what the build leaves in its target directory.
+# Runs a program of an example module from the build output in its target directory.
 
 root=$(cd "$bin/../.." && pwd -P)
 
-# use_module NAME: whose programs launch runs
+# use_module NAME: selects the module whose programs launch runs
 use_module() {
   module=$1
   jar=$root/examples/$module/target/hotshot-$module.jar
@@ -35,10 +35,10 @@ launch() {
     exit 1
   fi
   if [ -z "${LC_ALL:-}${LC_CTYPE:-}${LANG:-}" ]; then
-    # Without a locale Java cannot open files whose names go beyond ASCII.
+    # Without a locale Java cannot open files with non-ASCII names.
     export LC_ALL=C.UTF-8
   fi
-  # The JVM checks whether the archive of classes fits, and starts without it if not.
+  # The JVM ignores the class data archive if it does not match.
   archive=$(dirname "$jar")/classes.jsa
   [ -f "$archive" ] || archive=
   class=$1

@@ -1,4 +1,4 @@
-# What examples/demo starts, in containers: a CDN server and five sequencers.
+# The network of examples/demo, in containers: a CDN server and five sequencers.
 #   mvn -Pimages -DskipTests -pl examples/sequencer -am package
 #   docker load -i examples/sequencer/target/hotshot4j-sequencer.tar
 #   docker compose -f examples/deploy/compose.yaml up --wait
@@ -9,21 +9,21 @@ x-sequencer: &sequencer
   environment: &environment
     ESPRESSO_SEQUENCER_CDN_URL: tcp://cdn-server:20000
     ESPRESSO_SEQUENCER_API_PORT: "20001"
-    # All interfaces of the container; who may reach it is said under ports.
+    # Listen on all interfaces of the container; "ports" controls access from outside.
     ESPRESSO_SEQUENCER_API_HOST: 0.0.0.0
     ESPRESSO_SEQUENCER_STORAGE: /state/sequencer
   depends_on: [cdn-server]
   restart: on-failure
   read_only: true
-  # The driver of the query database unpacks itself there, to be run.
+  # The SQLite driver extracts its native library to /tmp and loads it from there.
   tmpfs: ["/tmp:exec"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   mem_limit: 1g
-  # Longer than a node takes to end in good order.
+  # Allows enough time for a clean shutdown.
   stop_grace_period: 30s
   healthcheck: &healthcheck
-    # Healthy once the node does its work, which needs the others.
+    # A node is healthy once it is ready, which requires a quorum of members.
     test: [CMD, /app/bin/answers, "20001", /readyz]
     interval: 10s
     timeout: 5s
@@ -39,7 +39,7 @@ services:
       ESPRESSO_CDN_SERVER_NUM_NODES: "5"
       ESPRESSO_CDN_SERVER_START_DELAY: 1s
       ESPRESSO_CDN_SERVER_METRICS_PORT: "20010"
-      # What it may hold for slow readers is direct memory.
+      # The server buffers frames for slow readers in direct memory.
       HOTSHOT4J_JAVA_OPTS: -XX:MaxDirectMemorySize=1g
     restart: on-failure
     read_only: true
@@ -51,7 +51,7 @@ services:
       <<: *healthcheck
       test: [CMD, /app/bin/answers, "20010", /metrics]
 
-  # Each has a volume, which holds its key: a node without it is another node.
+  # Each volume holds a node's key. A node that loses its volume gets a new identity.
   sequencer-1:
     <<: *sequencer
     ports: ["127.0.0.1:20001:20001"]

@@ -1,5 +1,5 @@
-# A CDN server and four members. They find each other by themselves; for a network whose members
-# are fixed beforehand see README.md.
+# A CDN server and four members. The first four nodes to connect become the members. To define
+# the members in advance, see README.md.
 apiVersion: v1
 kind: Service
 metadata:
@@ -16,7 +16,7 @@ metadata:
   name: hotshot-cdn
 spec:
   replicas: 1
-  # Never two at a time: half of the nodes would be at the other one.
+  # Never run two servers at once: the nodes would be split between them.
   strategy: {type: Recreate}
   selector:
     matchLabels: {app: hotshot-cdn}
@@ -24,7 +24,7 @@ spec:
     metadata:
       labels: {app: hotshot-cdn}
     spec:
-      # Variables that Kubernetes makes of the names of services may be taken for ours.
+      # The variables that Kubernetes derives from service names could be mistaken for settings.
       enableServiceLinks: false
       automountServiceAccountToken: false
       securityContext:
@@ -42,7 +42,7 @@ spec:
             - {name: ESPRESSO_CDN_SERVER_PORT, value: "20000"}
             - {name: ESPRESSO_CDN_SERVER_NUM_NODES, value: "4"}
             - {name: ESPRESSO_CDN_SERVER_METRICS_PORT, value: "20010"}
-            # What it may hold for slow readers is direct memory.
+            # The server buffers frames for slow readers in direct memory.
             - {name: HOTSHOT4J_JAVA_OPTS, value: -XX:MaxDirectMemorySize=1g}
           ports:
             - {name: relay, containerPort: 20000}
@@ -71,7 +71,7 @@ kind: Service
 metadata:
   name: hotshot-sequencer
 spec:
-  # Its readers are sent to nodes that do their work.
+  # Routes API clients to nodes that are ready.
   selector: {app: hotshot-sequencer}
   ports:
     - {name: api, port: 20001}
@@ -93,9 +93,9 @@ metadata:
 spec:
   serviceName: hotshot-sequencers
   replicas: 4
-  # All at once: none is ready before a quorum is there.
+  # Start all pods at once: none becomes ready until a quorum is running.
   podManagementPolicy: Parallel
-  # One at a time, and the next only once the one before takes part again.
+  # Update one pod at a time, and wait until it is ready before updating the next.
   updateStrategy: {type: RollingUpdate}
   selector:
     matchLabels: {app: hotshot-sequencer}
@@ -114,7 +114,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       affinity:
         podAntiAffinity:
-          # With two members on one machine, that machine is more than may fail.
+          # Spread the members: the network cannot tolerate losing a machine that runs two.
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
               podAffinityTerm:
@@ -133,7 +133,7 @@ spec:
             - {name: ESPRESSO_SEQUENCER_STORAGE, value: /state/sequencer}
           ports:
             - {name: api, containerPort: 20001}
-          # It answers from its first second on, whatever it waits for.
+          # A node responds here as soon as it starts, even while it is not ready.
           livenessProbe:
             httpGet: {path: /healthz, port: api}
             periodSeconds: 20
@@ -156,7 +156,7 @@ spec:
       volumes:
         - {name: tmp, emptyDir: {}}
   volumeClaimTemplates:
-    # The key of the member is there, and what it has signed: never delete it, never copy it.
+    # Holds the member's key and safety record. Never delete or copy this volume.
     - metadata:
         name: state
       spec:
@@ -169,7 +169,7 @@ kind: PodDisruptionBudget
 metadata:
   name: hotshot-sequencer
 spec:
-  # Of four members one may be missing.
+  # Four members tolerate one being offline.
   maxUnavailable: 1
   selector:
     matchLabels: {app: hotshot-sequencer}
