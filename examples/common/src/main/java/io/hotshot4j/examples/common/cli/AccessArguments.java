@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What can be said about who may submit through an HTTP API, and how it is protected. */
+/** The options that control TLS for an HTTP API and who may submit through it. */
 public final class AccessArguments {
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec spec;
@@ -19,38 +19,38 @@ public final class AccessArguments {
       names = "--tls-certificate",
       paramLabel = "FILE",
       description =
-          "Serve the HTTP API over TLS, as https://, with the certificate in this PEM file and those"
-              + " behind it, such as certbot's fullchain.pem. A new one is taken over within"
-              + " seconds. [default: plain HTTP]")
+          "Serve the HTTP API over TLS with the certificate chain in this PEM file, such as"
+              + " certbot's fullchain.pem. A changed file is reloaded within seconds. [default:"
+              + " plain HTTP]")
   private @Nullable Path certificate;
 
   @Option(
       names = "--tls-key",
       paramLabel = "FILE",
-      description = "The private key of that certificate, in PEM, such as certbot's privkey.pem.")
+      description = "PEM file with the certificate's private key, such as certbot's privkey.pem.")
   private @Nullable Path key;
 
   @Option(
       names = "--submit-tokens",
       paramLabel = "FILE",
       description =
-          "Take transactions only from who sends a token of this file, 'name token' a line, in a"
-              + " header 'Authorization: Bearer ...'. A changed file is taken over within seconds."
-              + " [default: from everybody]")
+          "Require a bearer token from this file to submit transactions. Each line is 'name token';"
+              + " clients send 'Authorization: Bearer ...'. A changed file is reloaded within"
+              + " seconds. [default: no token required]")
   private @Nullable Path submitTokens;
 
   /**
-   * Both together.
+   * Returns the access settings.
    *
-   * @throws ParameterException if the certificate or its key is missing
+   * @throws ParameterException if only one of the certificate and the key is given
    */
   public Access get() {
     if ((certificate == null) != (key == null)) {
       throw new ParameterException(
           Objects.requireNonNull(spec).commandLine(),
           certificate == null
-              ? "--tls-key needs --tls-certificate: whose key it is"
-              : "--tls-certificate needs --tls-key: the private key that belongs to it");
+              ? "--tls-key needs --tls-certificate: specify the certificate for this key"
+              : "--tls-certificate needs --tls-key: specify the certificate's private key");
     }
     return new Access(
         certificate == null || key == null

@@ -18,8 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Settings in a file: {@code name = value} lines with the long names of options, and comments after
- * a {@code #}. What a line does not say clearly is refused.
+ * A configuration file with {@code name = value} lines, using the long names of options, and {@code
+ * #} comments. Malformed or ambiguous lines are rejected.
  */
 public final class ConfigFile {
   /** Where there is none. */
@@ -36,7 +36,7 @@ public final class ConfigFile {
   /** A {@code #} without a space before it belongs to the value. */
   private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)#.*");
 
-  /** What a line says, and where it stands. */
+  /** A value and the line that sets it. */
   public record Setting(String value, Path file, int line) {
     /** The place for a message. */
     String place() {
@@ -51,10 +51,9 @@ public final class ConfigFile {
   }
 
   /**
-   * Reads a file.
+   * Reads a file that may set the given names.
    *
-   * @param names that may be set
-   * @throws ProgramException that says what is wrong, where, and what is allowed
+   * @throws ProgramException with the position of an error and the allowed values
    */
   public static ConfigFile read(Path file, Collection<String> names) {
     Map<String, Setting> settings = new HashMap<>();
@@ -68,22 +67,19 @@ public final class ConfigFile {
       Matcher said = SETTING.matcher(line);
       if (!said.matches()) {
         throw new ProgramException(
-            file + " line " + (i + 1) + ": '" + name(line) + "' is not followed by = and a value");
+            "%s line %s: '%s' is not followed by = and a value".formatted(file, i + 1, name(line)));
       }
       String name = said.group("name").toLowerCase(Locale.ROOT);
       Setting setting = new Setting(value(said.group("value").strip()), file, i + 1);
       if (!names.contains(name)) {
         throw new ProgramException(
-            setting.place()
-                + ": there is no setting '"
-                + name
-                + "'; there are "
-                + String.join(", ", new TreeSet<>(names)));
+            "%s: unknown setting '%s'; valid settings are %s"
+                .formatted(setting.place(), name, String.join(", ", new TreeSet<>(names))));
       }
       Setting before = settings.putIfAbsent(name, setting);
       if (before != null) {
         throw new ProgramException(
-            setting.place() + ": " + name + " is set already, in line " + before.line());
+            setting.place() + ": " + name + " is already set on line " + before.line());
       }
     }
     return new ConfigFile(settings);
@@ -110,13 +106,15 @@ public final class ConfigFile {
       }
       return UserText.decode(bytes);
     } catch (NoSuchFileException e) {
-      throw new ProgramException("there is no file " + file, e);
+      throw new ProgramException("file not found: " + file, e);
     } catch (IOException e) {
       throw new ProgramException("cannot read " + file + ": " + e.getMessage(), e);
     }
   }
 
-  /** What it sets a name to. An empty value sets nothing, as with variables. */
+  /**
+   * Returns the setting for a name. As with environment variables, an empty value counts as unset.
+   */
   public Optional<Setting> find(String name) {
     return Optional.ofNullable(settings.get(name)).filter(setting -> !setting.value().isEmpty());
   }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Values of options; each failure says what is allowed. */
+/** Parsers for option values. Each error message states the allowed values. */
 public final class Converters {
   private static final Duration LONGEST = Duration.ofHours(1);
 
@@ -29,7 +29,7 @@ public final class Converters {
     }
   }
 
-  /** An address of a machine, by number or name. */
+  /** An IP address or a host name. */
   public static final class Address implements ITypeConverter<InetAddress> {
     @Override
     public InetAddress convert(String value) {
@@ -37,7 +37,7 @@ public final class Converters {
         return InetAddress.getByName(value);
       } catch (UnknownHostException e) {
         throw new TypeConversionException(
-            "'" + value + "' is no address of a machine, such as 127.0.0.1");
+            "'" + value + "' is not a known host name or an IP address such as 127.0.0.1");
       }
     }
   }
@@ -66,7 +66,7 @@ public final class Converters {
     }
   }
 
-  /** A height of the chain. */
+  /** A block height. */
   public static final class Height implements ITypeConverter<Long> {
     @Override
     public Long convert(String value) {
@@ -128,7 +128,7 @@ public final class Converters {
     }
   }
 
-  /** Reverse proxies. */
+  /** The addresses of trusted reverse proxies. */
   public static final class Proxies implements ITypeConverter<TrustedProxies> {
     @Override
     public TrustedProxies convert(String value) {
@@ -136,7 +136,7 @@ public final class Converters {
         return TrustedProxies.parse(value);
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException(
-            e.getMessage() + ": addresses and ranges such as 127.0.0.1,10.0.0.0/8 are expected");
+            e.getMessage() + "; expected addresses and ranges such as 127.0.0.1,10.0.0.0/8");
       }
     }
   }
@@ -150,7 +150,7 @@ public final class Converters {
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException(
             e.getMessage()
-                + ": scheme, host and port such as https://explorer.example are expected, or *");
+                + "; expected scheme, host and port such as https://explorer.example, or *");
       }
     }
   }
@@ -167,7 +167,7 @@ public final class Converters {
     }
   }
 
-  /** A level of logging. */
+  /** A log level. */
   public static final class Level implements ITypeConverter<LogLevel> {
     @Override
     public LogLevel convert(String value) {
@@ -180,7 +180,7 @@ public final class Converters {
     }
   }
 
-  /** What the lines of a log look like. */
+  /** A log format. */
   public static final class LogFormat implements ITypeConverter<LogOutput.Format> {
     @Override
     public LogOutput.Format convert(String value) {
@@ -192,7 +192,7 @@ public final class Converters {
     }
   }
 
-  /** How many full log files may stay. */
+  /** The number of rotated log files to keep. */
   public static final class LogFiles implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String value) {
@@ -200,7 +200,7 @@ public final class Converters {
     }
   }
 
-  /** Bytes of a file. */
+  /** A file size, such as {@code 100M}. */
   public static final class Size implements ITypeConverter<Long> {
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,9}) ?([KMG])I?B?");
     private static final long LEAST = 10 << 10;
@@ -232,12 +232,8 @@ public final class Converters {
       throw new TypeConversionException(e.getMessage());
     }
     throw new TypeConversionException(
-        "'"
-            + value
-            + "' is not between "
-            + Durations.format(least)
-            + " and "
-            + Durations.format(most));
+        "'%s' is not between %s and %s"
+            .formatted(value, Durations.format(least), Durations.format(most)));
   }
 
   private static long number(String value, long least, long most) {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as people write them: {@code 10s}, {@code 5m}, {@code 1ms}, {@code 1m30s}. */
+/** Parses and formats durations such as {@code 10s}, {@code 5m}, {@code 1ms} and {@code 1m30s}. */
 public final class Durations {
   private static final int LONGEST_TEXT = 40;
   private static final Pattern PART = Pattern.compile("([0-9]{1,12})\\s*(us|ms|s|min|m|h)\\s*");

@@ -4,7 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How much a program says on standard error. */
+/** The verbosity of a program's log. */
 public enum LogLevel {
   ERROR,
   WARN,
@@ -12,7 +12,7 @@ public enum LogLevel {
   DEBUG,
   TRACE;
 
-  /** Makes it the level of this process; libraries stay at warnings unless debugging. */
+  /** Sets the level for this process. Libraries log at WARN, or at INFO for DEBUG and TRACE. */
   public void apply() {
     Level level = Level.valueOf(name());
     logger(org.slf4j.Logger.ROOT_LOGGER_NAME)

@@ -9,22 +9,24 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Passwords and tokens: from the first line of a file, else from an environment variable. */
+/**
+ * Reads a password or token from the first line of a file, or else from an environment variable.
+ */
 public final class Passwords {
   private static final long MAX_BYTES = 4096;
 
   private Passwords() {}
 
-  /** The password that was said, if one was. */
+  /** Returns the password, if one was given. */
   public static Optional<char[]> find(
       @Nullable Path file, String variable, Map<String, String> environment) {
     return find("password", file, variable, environment);
   }
 
   /**
-   * What was said, if something was.
+   * Returns the secret, if one was given.
    *
-   * @param what it is, for messages
+   * @param what the kind of secret, for error messages
    * @throws ProgramException if the file cannot be used
    */
   public static Optional<char[]> find(

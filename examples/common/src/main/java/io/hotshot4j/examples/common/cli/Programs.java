@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/** What the programs have in common: environment variables, and errors of one line. */
+/** Behaviour shared by all programs: environment variables and one-line error messages. */
 public final class Programs {
   /** Set by the launchers. */
   private static final String STATE_PROPERTY = "hotshot4j.state";
@@ -31,11 +31,10 @@ public final class Programs {
   }
 
   /**
-   * The command line of a program.
+   * Creates the command line of a program.
    *
-   * @param command an annotated object
-   * @param variables names of options and the environment variables that stand in for them
-   * @param environment the environment
+   * @param command an object with picocli annotations
+   * @param variables the environment variable for each option name
    */
   public static CommandLine commandLine(
       Object command, Map<String, String> variables, Map<String, String> environment) {
@@ -67,7 +66,7 @@ public final class Programs {
     }
   }
 
-  /** What to tell of a failure. */
+  /** Returns the message to show for a failure. */
   public static String message(Throwable failure) {
     Throwable told =
         failure instanceof CompletionException && failure.getCause() != null
@@ -76,16 +75,16 @@ public final class Programs {
     return String.valueOf(told.getMessage());
   }
 
-  /** Where state directories are made unless told otherwise. */
+  /** Returns the default parent of state directories. */
   public static Path stateRoot() {
     return Path.of(System.getProperty(STATE_PROPERTY, ".state"));
   }
 
   /**
-   * Where a program keeps its state; absent if in memory.
+   * Returns a program's state directory, or empty if its state is in memory.
    *
-   * @param storage what {@code --storage} says
-   * @param name of the directory if it says nothing
+   * @param storage the value of {@code --storage}
+   * @param name the directory name to use if the option is not set
    */
   public static Optional<Path> storageDirectory(@Nullable String storage, String name) {
     if (storage == null) {
@@ -94,7 +93,7 @@ public final class Programs {
     return storage.equals("memory") ? Optional.empty() : Optional.of(Path.of(storage));
   }
 
-  /** Closes a part of the program in good order when the process is told to end. */
+  /** Closes a resource when the JVM shuts down. */
   public static void closeAtExit(AutoCloseable part) {
     Runtime.getRuntime()
         .addShutdownHook(
@@ -104,7 +103,7 @@ public final class Programs {
                     part.close();
                   } catch (Exception e) {
                     // The process ends in any case.
-                    LoggerFactory.getLogger(Programs.class).warn("closing failed", e);
+                    LoggerFactory.getLogger(Programs.class).warn("cleanup at shutdown failed", e);
                   }
                 },
                 "shutdown"));
@@ -113,14 +112,16 @@ public final class Programs {
   private int explain(ParameterException error, String[] arguments) {
     String message = String.valueOf(error.getMessage());
     if (error instanceof MissingParameterException missing) {
-      message = "missing " + missing.getMissing().stream().map(this::naming).collect(joined());
+      message =
+          "missing "
+              + missing.getMissing().stream().map(this::naming).collect(Collectors.joining(", "));
     } else if (error.getArgSpec() instanceof OptionSpec option
         && Stream.of(arguments).noneMatch(argument -> names(option, argument))) {
       message += sources.place(option).map(place -> " (from " + place + ")").orElse("");
     }
     String first = message.lines().findFirst().orElse("");
     if (Stream.of(arguments).anyMatch(argument -> argument.startsWith("@"))) {
-      first += " (options in a file: one a line, UTF-8 without a byte order mark)";
+      first += " (an @file must have one option per line, in UTF-8 without a byte order mark)";
     }
     CommandLine commandLine = error.getCommandLine();
     say(commandLine, first + "; see --help");
@@ -149,7 +150,7 @@ public final class Programs {
     if (LogOutput.isFile() || LogOutput.isJsonOnStandardError()) {
       // Who reads that log wants to know why it ends.
       LoggerFactory.getLogger(Programs.class)
-          .error("the program ends: {}", failure.getMessage(), isBug ? failure : null);
+          .error("exiting: {}", failure.getMessage(), isBug ? failure : null);
     }
     if (!LogOutput.isJsonOnStandardError()) {
       say(commandLine, String.valueOf(failure.getMessage()));
@@ -164,9 +165,5 @@ public final class Programs {
     PrintWriter err = commandLine.getErr();
     err.println(commandLine.getCommandName() + ": " + message);
     err.flush();
-  }
-
-  private static java.util.stream.Collector<CharSequence, ?, String> joined() {
-    return Collectors.joining(", ");
   }
 }

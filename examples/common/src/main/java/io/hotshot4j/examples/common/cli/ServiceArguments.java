@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** What can be said to every program that runs until it is told to stop: its log, and a file. */
+/** The logging and configuration file options that all long-running programs share. */
 public final class ServiceArguments {
   /** {@link Sources} reads the file before the other options are set. */
   public static final String CONFIG = "--config";
@@ -37,7 +37,7 @@ public final class ServiceArguments {
       defaultValue = "info",
       paramLabel = "LEVEL",
       converter = Converters.Level.class,
-      description = "error, warn, info, debug or trace. [default: info]")
+      description = "Log level: error, warn, info, debug or trace. [default: info]")
   private LogLevel logLevel = LogLevel.INFO;
 
   @Option(
@@ -45,13 +45,13 @@ public final class ServiceArguments {
       defaultValue = "text",
       paramLabel = "FORMAT",
       converter = Converters.LogFormat.class,
-      description = "text, or json for one object a line. [default: text]")
+      description = "Log format: text, or json for one object per line. [default: text]")
   private LogOutput.Format logFormat = LogOutput.Format.TEXT;
 
   @Option(
       names = "--log-file",
       paramLabel = "FILE",
-      description = "Where to log. [default: standard error]")
+      description = "File to write the log to. [default: standard error]")
   private @Nullable Path logFile;
 
   @Option(
@@ -60,8 +60,7 @@ public final class ServiceArguments {
       paramLabel = "SIZE",
       converter = Converters.Size.class,
       description =
-          "When the log file is put aside as FILE.1 and begun anew, from 10K to 100G."
-              + " [default: 100M]")
+          "Size at which the log file is rotated to FILE.1, from 10K to 100G. [default: 100M]")
   private long logFileSize;
 
   @Option(
@@ -69,22 +68,22 @@ public final class ServiceArguments {
       defaultValue = "5",
       paramLabel = "COUNT",
       converter = Converters.LogFiles.class,
-      description = "How many of those put aside to keep, 1 to 20. [default: 5]")
+      description = "Number of rotated log files to keep, from 1 to 20. [default: 5]")
   private int logFiles;
 
   @Option(
       names = CONFIG,
       paramLabel = "FILE",
       description =
-          "File with 'name = value' lines that stand in for these options, and # comments. An"
-              + " option or its variable wins over the file. [default: none]")
+          "Configuration file that sets these options, with 'name = value' lines and # comments."
+              + " Options and environment variables override it. [default: none]")
   private @Nullable Path config;
 
   /**
-   * The variables of a program.
+   * Returns the environment variable for each option of a program.
    *
-   * @param prefix of those that stand in for these options
-   * @param own those for its other options, by their names
+   * @param prefix the prefix of the variables for the shared options
+   * @param own the variables for the program's own options, by option name
    */
   public static Map<String, String> variables(String prefix, Map<String, String> own) {
     Map<String, String> all = new TreeMap<>(own);
@@ -92,7 +91,7 @@ public final class ServiceArguments {
     return Map.copyOf(all);
   }
 
-  /** Opens the log as it was told, and says there what else was. */
+  /** Opens the log as configured and logs the settings in effect. */
   public void begin() {
     logLevel.apply();
     try {

@@ -20,8 +20,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Where options have their values from: the command line, else their environment variables, else
- * the file that {@code --config} names, else their defaults.
+ * Resolves option values from the command line, environment variables, the {@code --config} file
+ * and defaults, in that order of precedence.
  */
 public final class Sources implements IDefaultValueProvider, IParameterPreprocessor {
   private static final String COMMAND_LINE = "command line";
@@ -48,7 +48,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         : "";
   }
 
-  /** Reads the file before anybody asks for defaults. */
+  /** Reads the configuration file before any default value is needed. */
   @Override
   public boolean preprocess(
       Stack<String> arguments,
@@ -129,7 +129,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         .or(() -> fromFile(argument).map(ConfigFile.Setting::place));
   }
 
-  /** The settings of a program that are not its defaults, by where they come from. */
+  /** Returns the settings that differ from their defaults, grouped by source. */
   public static String inForce(CommandSpec program) {
     return program.defaultValueProvider() instanceof Sources sources
         ? sources.inForce(program.commandLine().getParseResult())

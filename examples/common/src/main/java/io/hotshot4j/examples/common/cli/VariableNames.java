@@ -10,8 +10,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Descriptions of options with the environment variables that stand in for them, so that programs
- * may share an option and have variables of their own.
+ * Adds environment variable names to option descriptions, so that programs can share an option and
+ * still use different variables for it.
  */
 final class VariableNames extends ResourceBundle {
   private static final String VARIABLE = " [env: ";

@@ -8,7 +8,7 @@ import picocli.CommandLine.IVersionProvider;
 
 /** The version the build wrote into the jar. */
 public final class Version implements IVersionProvider {
-  /** Its text. */
+  /** Returns the version. */
   public static String current() {
     Properties properties = new Properties();
     try (@Nullable InputStream in = Version.class.getResourceAsStream("/version.properties")) {

@@ -16,9 +16,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events as JSON objects, one a line, for machines: time, level, logger and message; the node, and
- * the first view and height that the message names, where there are any; the exception with its
- * stack trace.
+ * Encodes each event as one line of JSON: time, level, logger and message, plus, if present, the
+ * node, the first view and height in the message, and the exception with its stack trace.
  */
 final class JsonLines extends EncoderBase<ILoggingEvent> {
   /** Property of the logger context that names the node of this process. */

@@ -3,18 +3,17 @@ package io.hotshot4j.examples.common.log;
 import java.nio.file.Path;
 
 /**
- * A file for the log. When it is full it becomes {@code FILE.1}, the one before {@code FILE.2}, and
- * so on.
+ * A log file. When full, it is rotated to {@code FILE.1}, which moves to {@code FILE.2}, and so on.
  *
- * @param path of the file that is written
- * @param bytes after which the next one begins
- * @param kept how many full ones stay
+ * @param path the current file
+ * @param bytes the size at which the file is rotated
+ * @param kept the number of rotated files to keep
  */
 public record LogFile(Path path, long bytes, int kept) {
-  /** Logback would take a % for the beginning of a pattern. */
+  /** Rejects a path with a %, which Logback would interpret as a pattern. */
   public LogFile {
     if (path.toAbsolutePath().toString().contains("%")) {
-      throw new IllegalArgumentException("the name has a %");
+      throw new IllegalArgumentException("the path must not contain %");
     }
   }
 }

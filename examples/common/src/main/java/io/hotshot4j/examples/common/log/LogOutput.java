@@ -22,14 +22,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Where the log of this process goes: text on standard error, until something else is opened. */
+/** The destination of this process's log. The default is text on standard error. */
 public final class LogOutput {
   /** So that a full file is put aside at once, not a minute later. */
   private static final Duration BETWEEN_LOOKS = Duration.buildByMilliseconds(0);
 
   private LogOutput() {}
 
-  /** What lines look like. */
+  /** The format of log lines. */
   public enum Format {
     /** For people. */
     TEXT,
@@ -38,9 +38,9 @@ public final class LogOutput {
   }
 
   /**
-   * Sends all that is logged from now on somewhere.
+   * Redirects all further log output.
    *
-   * @param file absent for standard error
+   * @param file the log file, or empty for standard error
    * @throws IOException if the file cannot be written
    */
   public static void open(Format format, Optional<LogFile> file) throws IOException {
@@ -61,7 +61,7 @@ public final class LogOutput {
     root(context).addAppender(output);
   }
 
-  /** Names the node of this process, for lines in JSON. */
+  /** Sets the node name that appears in JSON log lines. */
   public static void setNode(String name) {
     // A sequencer may run within a program that logs otherwise.
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
@@ -69,12 +69,12 @@ public final class LogOutput {
     }
   }
 
-  /** Whether it is a file. */
+  /** Returns whether the log goes to a file. */
   public static boolean isFile() {
     return current() instanceof RollingFileAppender;
   }
 
-  /** Whether standard error is for machines now. */
+  /** Returns whether the log goes to standard error as JSON. */
   public static boolean isJsonOnStandardError() {
     return current() instanceof ConsoleAppender<ILoggingEvent> console
         && console.getEncoder() instanceof JsonLines;

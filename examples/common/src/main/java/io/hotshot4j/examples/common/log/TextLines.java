@@ -2,9 +2,9 @@ package io.hotshot4j.examples.common.log;
 
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 
-/** Events as lines for people. One event is one line, whatever strangers put into it. */
+/** Encodes each event as exactly one line of text, even if it contains untrusted input. */
 public final class TextLines extends PatternLayoutEncoder {
-  /** Made by the configuration, too. */
+  /** Creates the encoder. {@code logback.xml} also uses this constructor. */
   public TextLines() {
     setPattern(
         "%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} %-5level %logger{0}"

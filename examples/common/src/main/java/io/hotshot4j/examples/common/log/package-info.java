@@ -1,4 +1,4 @@
-/** The log of a program: where it goes and what its lines look like. */
+/** Log destinations and formats. */
 @NullMarked
 package io.hotshot4j.examples.common.log;
 

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** JSON that people edit: one document, each field once, and a fault is told with its place. */
+/** Parses manually edited JSON. Rejects duplicate fields and trailing content. */
 public final class StrictJson {
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
@@ -20,9 +20,9 @@ public final class StrictJson {
   private StrictJson() {}
 
   /**
-   * Reads a document.
+   * Parses a document.
    *
-   * @throws IllegalArgumentException naming line, column and what is wrong there
+   * @throws IllegalArgumentException with the line, column and cause of an error
    */
   public static JsonNode tree(byte[] json) {
     try {
@@ -32,7 +32,7 @@ public final class StrictJson {
           place(e.getLocation()) + " is not JSON: " + cause(e.getOriginalMessage()), e);
     } catch (IOException e) {
       // Where the first bytes look like UTF-16 or UTF-32 and the others are none.
-      throw new IllegalArgumentException("it is no text: " + e.getMessage(), e);
+      throw new IllegalArgumentException("it is not valid text: " + e.getMessage(), e);
     }
   }
 

@@ -2,7 +2,7 @@ package io.hotshot4j.examples.common.text;
 
 import java.time.Duration;
 
-/** How long something takes, for people who wait for it. */
+/** Estimates the remaining time of a job, for progress messages. */
 public final class TimeLeft {
   private static final long MINUTE = 60;
   private static final long HOUR = 60 * MINUTE;
@@ -10,10 +10,10 @@ public final class TimeLeft {
   private TimeLeft() {}
 
   /**
-   * How long the rest takes if it goes on like this.
+   * Returns the remaining time at the current rate.
    *
-   * @param rest units that are left
-   * @param done units done in the time before, 1 or more
+   * @param rest the units of work that remain
+   * @param done the units completed in {@code time}, 1 or more
    */
   public static String of(long rest, long done, Duration time) {
     long seconds = Math.round((double) rest / done * time.toMillis() / 1000);

@@ -12,7 +12,7 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes strictly, in the encoding that a byte order mark names, and counts lines meanwhile. */
+/** Decodes text strictly, in the encoding that its byte order mark indicates, and counts lines. */
 final class UserReader extends Reader {
   private static final int CHUNK = 8 * 1024;
 

@@ -7,19 +7,19 @@ import java.io.Reader;
 import java.io.StringWriter;
 
 /**
- * Text that somebody wrote with an editor: UTF-8, or what a byte order mark says, which Windows
- * puts in front. Nothing is guessed: what is neither is refused, with its line.
+ * Decodes files written in a text editor: UTF-8, or the encoding that a byte order mark indicates.
+ * Other encodings are never guessed; they cause an error with a line number.
  */
 public final class UserText {
-  /** What a byte order mark is once it is decoded. */
+  /** The decoded byte order mark. */
   public static final char MARK = '\uFEFF';
 
   private UserText() {}
 
   /**
-   * The text without its byte order mark.
+   * Returns the text without its byte order mark.
    *
-   * @throws java.nio.charset.CharacterCodingException with a message that says what to do
+   * @throws java.nio.charset.CharacterCodingException if the bytes are not valid text
    */
   public static String decode(byte[] bytes) throws IOException {
     StringWriter text = new StringWriter(bytes.length);
@@ -29,7 +29,7 @@ public final class UserText {
     return text.toString();
   }
 
-  /** The same as it streams in: whoever reads it gets the exception where the fault is. */
+  /** Returns a reader that decodes like {@link #decode}, and throws on reaching invalid bytes. */
   public static Reader reader(InputStream bytes) {
     return new UserReader(bytes);
   }

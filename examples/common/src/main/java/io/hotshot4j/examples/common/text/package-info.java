@@ -1,4 +1,4 @@
-/** Text files as people and their editors save them. */
+/** Parsing and formatting of text that people write or read. */
 @NullMarked
 package io.hotshot4j.examples.common.text;
 

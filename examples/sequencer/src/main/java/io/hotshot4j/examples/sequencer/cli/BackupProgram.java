@@ -17,19 +17,24 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Writes the chain and the genesis in a state directory to a file with checksums, whether a"
-            + " sequencer uses it or not. What the node has signed stays out: a node restored from"
-            + " the file asks the other members how far they are before it signs.")
+        "Writes the chain and the genesis of a state directory to a checksummed file. The sequencer"
+            + " may be running. The safety record is not included, so a restored member rejoins: it"
+            + " asks the other members for their progress before it signs.")
 final class BackupProgram extends StateProgram {
   @Parameters(index = "0", paramLabel = "DIR", description = "State directory of a sequencer.")
   private @Nullable Path directory;
 
-  @Parameters(index = "1", paramLabel = "FILE", description = "File to write, a new one.")
+  @Parameters(
+      index = "1",
+      paramLabel = "FILE",
+      description = "Backup file to write. It must not exist yet.")
   private @Nullable Path file;
 
   @Option(
       names = "--with-key",
-      description = "Also the private key, as it is in key.pem: whoever has the file has the key.")
+      description =
+          "Include the private key, exactly as stored in key.pem. Anyone who can read the backup"
+              + " then has the key file.")
   private boolean withKey;
 
   @Override
@@ -40,9 +45,9 @@ final class BackupProgram extends StateProgram {
     if (!withKey) {
       Path key = StateDirectory.look(from).key();
       say(
-          "the key is not in it: keep a copy of "
-              + (Files.exists(key) ? key : "the file that --key names")
-              + " apart");
+          "the backup does not include the key: back up "
+              + (Files.exists(key) ? key : "the file given with --key")
+              + " separately");
     }
   }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What can be said to {@code cdn-server}. */
+/** The options of {@code cdn-server}. */
 final class CdnServerArguments {
   /** Options and their environment variables. */
   static final Map<String, String> VARIABLES =
@@ -50,7 +50,7 @@ final class CdnServerArguments {
       paramLabel = "ADDRESS",
       converter = Converters.Address.class,
       description =
-          "Address of this machine to listen on, for --metrics-port as well. [default: all]")
+          "Local address to listen on; also applies to --metrics-port. [default: all interfaces]")
   @Nullable InetAddress host;
 
   @Option(
@@ -58,7 +58,7 @@ final class CdnServerArguments {
       required = true,
       paramLabel = "COUNT",
       converter = Converters.Nodes.class,
-      description = "Number of nodes that found the network, 1 or more. Required.")
+      description = "Number of members that bootstrap the network, 1 or more. Required.")
   int nodes;
 
   @Option(
@@ -67,7 +67,8 @@ final class CdnServerArguments {
       paramLabel = "DURATION",
       converter = Converters.Wait.class,
       description =
-          "Least time from the start of this server to the start of the network. [default: 10s]")
+          "Minimum time between the start of this server and the start of the network. [default:"
+              + " 10s]")
   Duration startDelay = Duration.ZERO;
 
   @Option(
@@ -76,8 +77,8 @@ final class CdnServerArguments {
       paramLabel = "DURATION",
       converter = Converters.Wait.class,
       description =
-          "Least time in a view before its leader proposes a block with transactions. [default:"
-              + " 1s]")
+          "Minimum time that a leader waits in a view before it proposes a block with transactions."
+              + " [default: 1s]")
   Duration minProposeTime = Duration.ZERO;
 
   @Option(
@@ -86,7 +87,7 @@ final class CdnServerArguments {
       paramLabel = "DURATION",
       converter = Converters.Wait.class,
       description =
-          "Time after which a leader proposes with fewer transactions than the minimum. [default:"
+          "Time after which a leader proposes even with fewer than --min-transactions. [default:"
               + " 30s]")
   Duration maxProposeTime = Duration.ZERO;
 
@@ -95,7 +96,7 @@ final class CdnServerArguments {
       defaultValue = "1",
       paramLabel = "COUNT",
       converter = Converters.Count.class,
-      description = "Pending transactions that make a leader propose. [default: 1]")
+      description = "Number of pending transactions that triggers a proposal. [default: 1]")
   int minTransactions;
 
   @Option(
@@ -103,7 +104,9 @@ final class CdnServerArguments {
       defaultValue = "60s",
       paramLabel = "DURATION",
       converter = Converters.Timeout.class,
-      description = "Time after which a node gives up on a view. [default: 60s]")
+      description =
+          "Upper limit of the view timeout. The actual timeout adapts to the measured view duration"
+              + " and is usually much shorter. [default: 60s]")
   Duration nextViewTimeout = Duration.ZERO;
 
   @Option(
@@ -112,7 +115,8 @@ final class CdnServerArguments {
       paramLabel = "RATIO",
       converter = Converters.Factor.class,
       description =
-          "Growth of that time with each failed view, numerator:denominator. [default: 11:10]")
+          "Factor by which that limit grows with each failed view since the last decide, as"
+              + " numerator:denominator. [default: 11:10]")
   Ratio timeoutRatio = new Ratio(1, 1);
 
   @Option(
@@ -120,7 +124,7 @@ final class CdnServerArguments {
       defaultValue = "1ms",
       paramLabel = "DURATION",
       converter = Converters.Wait.class,
-      description = "Pause before each proposal. [default: 1ms]")
+      description = "Delay before each proposal. [default: 1ms]")
   Duration roundStartDelay = Duration.ZERO;
 
   @Option(
@@ -128,7 +132,7 @@ final class CdnServerArguments {
       defaultValue = "10000",
       paramLabel = "COUNT",
       converter = Converters.Count.class,
-      description = "Most transactions in a block, 1 or more. [default: 10000]")
+      description = "Maximum number of transactions in a block, 1 or more. [default: 10000]")
   int maxTransactions;
 
   @Option(
@@ -136,24 +140,24 @@ final class CdnServerArguments {
       paramLabel = "COUNT",
       converter = Converters.Nodes.class,
       description =
-          "Members that keep payloads whole, 1 to the number of nodes; the others keep shares, of"
-              + " which those of more than a third of the members restore a payload. [default: all"
-              + " keep all payloads]")
+          "Size of the data availability (DA) committee, whose members store full payloads: 1 to"
+              + " --num-nodes. Other members store shares; the shares of more than a third of the"
+              + " members can reconstruct a payload. [default: all members store all payloads]")
   @Nullable Integer daCommittee;
 
   @Option(
       names = "--genesis",
       paramLabel = "FILE",
       description =
-          "Genesis file: fixes the members, chain id, block limits and data availability committee."
-              + " Other keys observe.")
+          "Genesis file that defines the members, chain ID, block limits and DA committee. Nodes"
+              + " with other keys join as observers.")
   @Nullable Path genesis;
 
   @Option(
       names = "--metrics-port",
       paramLabel = "PORT",
       converter = Converters.Port.class,
-      description = "Serve meters for Prometheus at /metrics of this port. [default: none]")
+      description = "Serve Prometheus metrics at /metrics on this port. [default: none]")
   @Nullable Integer metricsPort;
 
   /** The genesis file, if one is given. */
@@ -185,10 +189,8 @@ final class CdnServerArguments {
   Timing timing() {
     if (minProposeTime.compareTo(maxProposeTime) > 0) {
       throw new ProgramException(
-          "--min-propose-time "
-              + Durations.format(minProposeTime)
-              + " is longer than --max-propose-time "
-              + Durations.format(maxProposeTime));
+          "--min-propose-time %s is longer than --max-propose-time %s"
+              .formatted(Durations.format(minProposeTime), Durations.format(maxProposeTime)));
     }
     return new Timing(
         nextViewTimeout,

@@ -32,9 +32,9 @@ import picocli.CommandLine.Mixin;
     usageHelpAutoWidth = true,
     versionProvider = Version.class,
     description =
-        "Hands the network's configuration to every node, gives the start signal and relays"
-            + " messages. Durations are written 10s, 5m or 1ms. An option wins over its environment"
-            + " variable.")
+        "Runs the CDN server, which sends the network configuration to every node, gives the start"
+            + " signal and relays messages. Write durations as 10s, 5m or 1ms. An option overrides"
+            + " its environment variable.")
 public final class CdnServerProgram implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(CdnServerProgram.class);
 
@@ -43,7 +43,7 @@ public final class CdnServerProgram implements Callable<Integer> {
 
   private CdnServerProgram() {}
 
-  /** The program. */
+  /** Runs the program. */
   public static void main(String[] arguments) {
     System.exit(commandLine(System.getenv()).execute(arguments));
   }
@@ -83,15 +83,14 @@ public final class CdnServerProgram implements Callable<Integer> {
 
   private void refuse(Availability said, Genesis genesis) {
     throw new ProgramException(
-        "--da-committee is "
-            + said.committeeSize()
-            + ", but the genesis file "
-            + arguments.genesisFile().orElseThrow()
-            + " has "
-            + (genesis.availability().isDispersed()
-                ? "\"daCommittee\": " + genesis.availability().committeeSize()
-                : "no \"daCommittee\"")
-            + ": leave out the option, the genesis decides");
+        ("--da-committee is %s, but the genesis file %s has %s: omit the option,"
+                + " because the genesis file sets this value")
+            .formatted(
+                said.committeeSize(),
+                arguments.genesisFile().orElseThrow(),
+                genesis.availability().isDispersed()
+                    ? "\"daCommittee\": " + genesis.availability().committeeSize()
+                    : "no \"daCommittee\""));
   }
 
   CdnServerOptions options() {
@@ -111,13 +110,9 @@ public final class CdnServerProgram implements Callable<Integer> {
     Genesis genesis = GenesisFile.read(arguments.genesisFile().get());
     if (genesis.committee().size() != arguments.nodes) {
       throw new ProgramException(
-          "--num-nodes is "
-              + arguments.nodes
-              + ", but the genesis file "
-              + arguments.genesisFile().get()
-              + " has "
-              + genesis.committee().size()
-              + " members");
+          "--num-nodes is %s, but the genesis file %s has %s members"
+              .formatted(
+                  arguments.nodes, arguments.genesisFile().get(), genesis.committee().size()));
     }
     arguments
         .availability()

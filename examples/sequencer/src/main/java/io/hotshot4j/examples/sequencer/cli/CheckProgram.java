@@ -16,9 +16,10 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Verifies the whole chain in a state directory against its genesis, whether a sequencer uses"
-            + " it or not: checksums, certificates, parents, payloads and the roots over all blocks"
-            + " below. Ends with 0, or with 1 and the first fault.")
+        "Verifies the whole chain in a state directory against its genesis: checksums,"
+            + " certificates, parent links, payloads and block Merkle roots. The sequencer may be"
+            + " running. Exits with 0 if the chain is valid; otherwise prints the first error and"
+            + " exits with 1.")
 final class CheckProgram extends StateProgram {
   @Parameters(paramLabel = "DIR", description = "State directory of a sequencer.")
   private @Nullable Path directory;
@@ -28,6 +29,6 @@ final class CheckProgram extends StateProgram {
     Path checked = Objects.requireNonNull(directory);
     List<String> repairs = new ArrayList<>();
     say("good: " + timed(() -> StateCheck.run(checked, progress(), repairs::add)));
-    repairs.forEach(repair -> say("the next start repairs what a crash left: " + repair));
+    repairs.forEach(repair -> say("the next start repairs this crash damage: " + repair));
   }
 }

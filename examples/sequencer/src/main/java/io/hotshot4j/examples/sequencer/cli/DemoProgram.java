@@ -19,12 +19,14 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Starts a CDN server and five sequencers as processes of this machine, submits a few"
-            + " transactions and runs until Ctrl-C.")
+        "Starts a CDN server and five sequencers as local processes, submits sample transactions"
+            + " and runs until you press Ctrl-C.")
 public final class DemoProgram implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
 
-  @Option(names = "--background", description = "Return once transactions are decided.")
+  @Option(
+      names = "--background",
+      description = "Leave the network running in the background once transactions are decided.")
   private boolean background;
 
   @Option(
@@ -32,13 +34,13 @@ public final class DemoProgram implements Callable<Integer> {
       paramLabel = "PORT",
       converter = Converters.Port.class,
       description =
-          "Port of the CDN server; those of the sequencers follow. [default: 20000, or 20100, 20200"
-              + " ... if one of them is taken]")
+          "Port of the CDN server; the sequencers use the following ports. [default: 20000, or"
+              + " 20100, 20200 ... if a port is in use]")
   private @Nullable Integer port;
 
   private DemoProgram() {}
 
-  /** The program. */
+  /** Runs the program. */
   public static void main(String[] arguments) {
     CommandLine program = Programs.commandLine(new DemoProgram(), Map.of(), Map.of());
     System.exit(program.execute(arguments));
@@ -51,13 +53,13 @@ public final class DemoProgram implements Callable<Integer> {
   }
 
   /** Says what runs. */
-  @Command(name = "status", description = "Says what runs.")
+  @Command(name = "status", description = "Lists the demo's processes.")
   int status() {
     return DemoSteps.run(spec, (demo, bin, state) -> demo.status());
   }
 
   /** Stops the demo. */
-  @Command(name = "down", description = "Stops what the demo started, and nothing else.")
+  @Command(name = "down", description = "Stops only the processes that the demo started.")
   int down() {
     return DemoSteps.run(spec, (demo, bin, state) -> demo.down());
   }

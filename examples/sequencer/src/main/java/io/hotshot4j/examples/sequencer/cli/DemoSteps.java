@@ -9,23 +9,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** What the programs that start demos have in common. */
+/** Code shared by the demo programs. */
 public final class DemoSteps {
   private DemoSteps() {}
 
-  /** Something to do with a demo. */
+  /** An action on a demo. */
   public interface Step {
-    /**
-     * Does it.
-     *
-     * @param demo whose network it is
-     * @param bin directory of the launchers
-     * @param state directory for everything that is kept
-     */
+    /** Runs the action, given the launchers' directory and the state directory. */
     void run(Demo demo, Path bin, Path state);
   }
 
-  /** Does a step for a program, whose failures are for the user. */
+  /** Runs a step, reports its failure to the user, and returns the exit code. */
   public static int run(@Nullable CommandSpec program, Step step) {
     Path bin = Path.of(System.getProperty("hotshot4j.bin", "examples/bin"));
     Path state = Programs.stateRoot();

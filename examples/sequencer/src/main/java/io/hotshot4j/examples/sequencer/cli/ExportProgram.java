@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Writes the decided blocks in a state directory with their certificates to a file, whether"
-            + " a sequencer uses it or not. Any node of the network can begin with it.")
+        "Writes the decided blocks of a state directory, with their certificates, to a file that"
+            + " any new node of the network can import. The sequencer may be running.")
 final class ExportProgram extends StateProgram {
   private final OutputStream standardOutput;
 
@@ -34,21 +34,21 @@ final class ExportProgram extends StateProgram {
   @Parameters(
       index = "1",
       paramLabel = "FILE",
-      description = "File to write, a new one; - is standard output.")
+      description = "File to write, which must not exist yet, or - for standard output.")
   private @Nullable Path file;
 
   @Option(
       names = "--from",
       paramLabel = "HEIGHT",
       converter = Converters.Height.class,
-      description = "The first block. [default: the lowest that is there]")
+      description = "First block to export. [default: the oldest stored block]")
   private @Nullable Long from;
 
   @Option(
       names = "--to",
       paramLabel = "HEIGHT",
       converter = Converters.Height.class,
-      description = "The last block. [default: the latest]")
+      description = "Last block to export. [default: the latest block]")
   private @Nullable Long to;
 
   ExportProgram(OutputStream standardOutput) {

@@ -17,22 +17,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lets a new node begin with a chain from a file. */
+/** Creates a new node's state from an exported chain. */
 @Command(
     name = "sequencer import",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Checks every block of an exported chain and makes a state directory of it, or adds it to"
-            + " what was imported there before. A sequencer that starts there gets only the rest"
-            + " from the network.")
+        "Verifies every block of an exported chain and creates a state directory from it, or"
+            + " extends an earlier import. A sequencer started on that directory fetches only the"
+            + " remaining blocks from the network.")
 final class ImportProgram extends StateProgram {
   private final InputStream standardInput;
 
   @Parameters(
       index = "0",
       paramLabel = "FILE",
-      description = "What 'sequencer export' wrote; - is standard input.")
+      description = "File written by 'sequencer export', or - for standard input.")
   private @Nullable Path file;
 
   @Parameters(index = "1", paramLabel = "DIR", description = "State directory of a new sequencer.")
@@ -42,8 +42,8 @@ final class ImportProgram extends StateProgram {
       names = "--genesis",
       paramLabel = "FILE",
       description =
-          "Genesis file of the network that the chain must be of. Without, and without a genesis.json"
-              + " in DIR, the file says which it is.")
+          "Genesis file of the network that the chain must belong to. By default, genesis.json in"
+              + " DIR is used if it exists; otherwise the genesis in FILE is trusted.")
   private @Nullable Path genesis;
 
   ImportProgram(InputStream standardInput) {
@@ -57,7 +57,7 @@ final class ImportProgram extends StateProgram {
       say(
           "genesis "
               + GenesisFile.read(Objects.requireNonNull(directory).resolve("genesis.json")).hash()
-              + ": compare it with that of your network");
+              + ": compare it with the genesis hash of your network");
     }
   }
 

@@ -12,20 +12,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Says what is in a state directory. */
+/** Summarizes a state directory. */
 @Command(
     name = "sequencer inspect",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Says what is in a state directory, whether a sequencer uses it or not, and changes nothing"
-            + " in it: the network, the node's key, blocks, what it has signed, transactions that"
-            + " wait, and sizes.")
+        "Summarizes a state directory: network, key, blocks, safety record, pending transactions"
+            + " and file sizes. Changes nothing. The sequencer may be running.")
 final class InspectProgram extends StateProgram {
   @Parameters(paramLabel = "DIR", description = "State directory of a sequencer.")
   private @Nullable Path directory;
 
-  @Option(names = "--json", description = "For programs.")
+  @Option(names = "--json", description = "Print JSON instead of text.")
   private boolean json;
 
   @Override
@@ -40,7 +39,7 @@ final class InspectProgram extends StateProgram {
                   .writeValueAsString(found)
               : InspectionText.of(found));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("what was found cannot be written", e);
+      throw new IllegalStateException("cannot format the result as JSON", e);
     }
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What is in a state directory, in lines for people. */
+/** Formats an {@link Inspection} as text. */
 final class InspectionText {
   private final List<String> lines = new ArrayList<>();
 
@@ -20,17 +20,17 @@ final class InspectionText {
     text.chain(found.chain());
     text.signed(found.signed());
     if (found.snapshotHeight() != null) {
-      text.add("snapshot", "of block " + found.snapshotHeight());
+      text.add("snapshot", "at block " + found.snapshotHeight());
     }
     int waiting = found.accepted().waiting();
     if (waiting > 0) {
       text.add(
           "accepted",
-          waiting
-              + (waiting == 1 ? " transaction is" : " transactions are")
-              + " in none of the latest "
-              + found.accepted().blocksSearched()
-              + " blocks");
+          "%s%s not in the latest %s blocks"
+              .formatted(
+                  waiting,
+                  waiting == 1 ? " transaction is" : " transactions are",
+                  found.accepted().blocksSearched()));
     }
     text.add(
         "sizes",
@@ -52,19 +52,19 @@ final class InspectionText {
         "members",
         network.members()
             + (network.payloadKeepers() == network.members()
-                ? ", all of them keep payloads"
-                : ", " + network.payloadKeepers() + " of them keep payloads"));
+                ? ", all of them store payloads"
+                : ", " + network.payloadKeepers() + " of them store payloads"));
   }
 
   private void key(Inspection.Key key) {
-    String file = key.hasFile() ? "" : "; key.pem is not there, so --key has to name it";
+    String file = key.hasFile() ? "" : "; key.pem is missing, so start the node with --key";
     if (key.publicKey() == null) {
       add("key", (key.hasFile() ? "encrypted" : "unknown") + file);
     } else {
       add(
           "key",
           key.publicKey()
-              + (key.member() == null ? ", no member" : ", member " + key.member())
+              + (key.member() == null ? ", not a member" : ", member " + key.member())
               + file);
     }
   }
@@ -76,14 +76,13 @@ final class InspectionText {
     }
     add(
         "blocks",
-        chain.firstHeight()
-            + " to "
-            + chain.lastHeight()
-            + ", the last one in view "
-            + chain.lastView()
-            + " at "
-            + chain.lastTime()
-            + (chain.undecided() == 0 ? "" : "; " + chain.undecided() + " undecided"));
+        "%s to %s, the last one in view %s at %s%s"
+            .formatted(
+                chain.firstHeight(),
+                chain.lastHeight(),
+                chain.lastView(),
+                chain.lastTime(),
+                chain.undecided() == 0 ? "" : "; " + chain.undecided() + " undecided"));
   }
 
   private void signed(Inspection.@Nullable Signed signed) {
@@ -91,21 +90,19 @@ final class InspectionText {
       return;
     }
     if (signed.isLost()) {
-      add("votes", "no record: a member asks the others how far they are before it signs");
+      add("votes", "no safety record: a member will rejoin before it signs");
     } else if (signed.lockView() == 0 && signed.voteView() == 0 && signed.timeoutView() == 0) {
       add("votes", "none");
     } else {
       add(
           "votes",
-          "last vote in view "
-              + signed.voteView()
-              + ", proposal "
-              + signed.proposalView()
-              + ", timeout "
-              + signed.timeoutView()
-              + "; locked on view "
-              + signed.lockView()
-              + (signed.floorView() == 0 ? "" : "; signs above view " + signed.floorView()));
+          "last vote in view %s, proposal %s, timeout %s; locked on view %s%s"
+              .formatted(
+                  signed.voteView(),
+                  signed.proposalView(),
+                  signed.timeoutView(),
+                  signed.lockView(),
+                  signed.floorView() == 0 ? "" : "; signs above view " + signed.floorView()));
     }
   }
 

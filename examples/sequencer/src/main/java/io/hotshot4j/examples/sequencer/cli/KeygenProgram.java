@@ -26,14 +26,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes a key pair: writes the private half to a file and prints the public one. */
+/** Generates a key pair, writes the private key to a file and prints the public key. */
 @Command(
     name = "keygen",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Makes an Ed25519 key: writes it to FILE (PKCS#8 in PEM, readable by its owner only) and"
-            + " prints the public key. An existing file is never overwritten.")
+        "Generates an Ed25519 key, writes it to FILE (PKCS#8 in PEM, readable only by its owner)"
+            + " and prints the public key. Never overwrites an existing file.")
 public final class KeygenProgram implements Callable<Integer> {
   /** The environment variable that holds the password. */
   static final String PASSWORD_VARIABLE = "ESPRESSO_KEYGEN_PASSWORD";
@@ -53,26 +53,27 @@ public final class KeygenProgram implements Callable<Integer> {
       names = "--password-file",
       paramLabel = "FILE",
       description =
-          "File with a password to encrypt the key with; the variable "
+          "Encrypt the key with the password in this file. Alternatively, set "
               + PASSWORD_VARIABLE
-              + " may hold it instead.")
+              + " to the password.")
   private @Nullable Path passwordFile;
 
-  @Option(names = "--password", description = "Ask for a password to encrypt the key with.")
+  @Option(names = "--password", description = "Prompt for a password to encrypt the key with.")
   private boolean ask;
 
   @Option(
       names = "--member",
       description =
-          "Print the key's entry for the members of a genesis file instead, with the Ethereum"
-              + " address that belongs to it. If FILE exists, it is read and stays as it is.")
+          "Print the key's entry for the members list of a genesis file, including its Ethereum"
+              + " address, instead of the public key. If FILE exists, it is read and left"
+              + " unchanged.")
   private boolean asMember;
 
   private KeygenProgram(Map<String, String> environment) {
     this.environment = environment;
   }
 
-  /** The program. */
+  /** Runs the program. */
   public static void main(String[] arguments) {
     System.exit(commandLine(System.getenv()).execute(arguments));
   }
@@ -115,7 +116,7 @@ public final class KeygenProgram implements Callable<Integer> {
         Files.createDirectories(parent);
       }
     } catch (IOException e) {
-      throw new ProgramException("cannot make the directory of " + target + ": " + e, e);
+      throw new ProgramException("cannot create the directory of " + target + ": " + e, e);
     }
     KeyFiles.write(target, pair, password);
     return pair;
@@ -129,8 +130,8 @@ public final class KeygenProgram implements Callable<Integer> {
   private void warn() {
     PrintWriter err = java.util.Objects.requireNonNull(spec).commandLine().getErr();
     err.println(
-        "keygen: the password begins or ends with white space, which is part of it: leave it out,"
-            + " or give the same to sequencer");
+        "keygen: the password begins or ends with white space, which is part of the password:"
+            + " remove it, or give the sequencer exactly the same password");
     err.flush();
   }
 
@@ -143,12 +144,13 @@ public final class KeygenProgram implements Callable<Integer> {
   private static char[] prompt() {
     @Nullable Console console = System.console();
     if (console == null) {
-      throw new ProgramException("there is no terminal to ask for a password on");
+      throw new ProgramException(
+          "cannot prompt for a password: there is no terminal; use --password-file");
     }
     char[] first = console.readPassword("Password: ");
-    char[] second = console.readPassword("Again: ");
+    char[] second = console.readPassword("Repeat password: ");
     if (first == null || !Arrays.equals(first, second)) {
-      throw new ProgramException("the passwords differ");
+      throw new ProgramException("the passwords do not match");
     }
     Arrays.fill(second, '\0');
     return first;

@@ -51,11 +51,9 @@ final class NodeConverters {
         // Said below, with all that is allowed.
       }
       throw new TypeConversionException(
-          "'"
-              + value
-              + "' is not all, a number of blocks from "
-              + LEAST_BLOCKS
-              + " on, or a time of 1h or more such as 30d or 12h");
+          ("'%s' is not 'all', a block count of at least %s, or a duration of at least 1h"
+                  + " such as 30d or 12h")
+              .formatted(value, LEAST_BLOCKS));
     }
   }
 }

@@ -6,7 +6,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** Says every few seconds how far a job is; nothing of one that is done before. */
+/** Prints a job's progress every 5 seconds. Prints nothing for a shorter job. */
 final class ProgressLines implements Progress {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -35,7 +35,7 @@ final class ProgressLines implements Progress {
     told = now;
     Duration time = Duration.ofNanos(now - begun);
     out.printf(
-        "%s: %d of %d, %d a second, %s left%n",
+        "%s: %d of %d, %d per second, %s left%n",
         what,
         done,
         total,

@@ -9,20 +9,23 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Makes a state directory of a backup. */
+/** Creates a state directory from a backup. */
 @Command(
     name = "sequencer restore",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Compares all checksums of a backup and makes a state directory of it. A member that starts"
-            + " there asks the others how far they are and signs nothing before a quorum has"
-            + " answered, as with --rejoin.")
+        "Verifies all checksums of a backup and creates a state directory from it. A member started"
+            + " on that directory rejoins, as with --rejoin: it signs nothing until a quorum of"
+            + " other members has reported its progress.")
 final class RestoreProgram extends StateProgram {
-  @Parameters(index = "0", paramLabel = "FILE", description = "What 'sequencer backup' wrote.")
+  @Parameters(index = "0", paramLabel = "FILE", description = "File written by 'sequencer backup'.")
   private @Nullable Path file;
 
-  @Parameters(index = "1", paramLabel = "DIR", description = "Directory to make, or an empty one.")
+  @Parameters(
+      index = "1",
+      paramLabel = "DIR",
+      description = "State directory to create. If it exists, it must be empty.")
   private @Nullable Path directory;
 
   @Override
@@ -39,8 +42,8 @@ final class RestoreProgram extends StateProgram {
     say("restored " + chain + " to " + to);
     if (!restored[0].hasKey()) {
       String whose = restored[0].member().map(PublicKey::toString).orElse("this node");
-      say("put the key of " + whose + " there as key.pem, or name it with --key");
+      say("copy the key of " + whose + " to key.pem in that directory, or specify it with --key");
     }
-    say("make sure that no other process uses that key; then start the sequencer as always");
+    say("make sure that no other process uses that key, then start the sequencer as usual");
   }
 }

@@ -8,9 +8,8 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 
 /**
- * Runs a CDN server and the only member of its network in this process until a transaction is
- * decided. The build has the JVM write down which classes that took: with this archive the
- * launchers start a program in two thirds of the time.
+ * Runs a CDN server and a single member in this process until a transaction is decided. The build
+ * archives the classes that this loads, which cuts the programs' start-up time by a third.
  */
 public final class SampleProgram {
   private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -18,7 +17,7 @@ public final class SampleProgram {
 
   private SampleProgram() {}
 
-  /** The program; its argument is an empty directory for the state of the member. */
+  /** Runs the program. The argument is an empty directory for the member's state. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     int cdnPort = freePort();
     int port = freePort();

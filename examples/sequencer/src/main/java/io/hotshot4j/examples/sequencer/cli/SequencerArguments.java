@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What can be said to {@code sequencer}. */
+/** The options of {@code sequencer}. */
 final class SequencerArguments {
   /** The environment variable that holds the password of an encrypted key. */
   static final String PASSWORD_VARIABLE = "ESPRESSO_SEQUENCER_KEY_PASSWORD";
@@ -52,8 +52,8 @@ final class SequencerArguments {
       paramLabel = "ID",
       converter = Converters.ChainId.class,
       description =
-          "Chain to take part in, 0 or more. [default: that of the genesis or the storage directory,"
-              + " else 0]")
+          "ID of the chain to join, 0 or more. [default: the ID in the genesis file or the storage"
+              + " directory, otherwise 0]")
   @Nullable Long chainId;
 
   @Option(
@@ -77,9 +77,9 @@ final class SequencerArguments {
       paramLabel = "ADDRESSES",
       converter = Converters.Proxies.class,
       description =
-          "Reverse proxies that the HTTP API believes when Forwarded or X-Forwarded-For says whose"
-              + " request it is, so that bounds by client hold behind them: addresses and ranges"
-              + " such as 127.0.0.1,10.0.0.0/8. [default: none]")
+          "Reverse proxies whose Forwarded and X-Forwarded-For headers are trusted, so that"
+              + " per-client limits apply to the real clients: addresses and ranges such as"
+              + " 127.0.0.1,10.0.0.0/8. [default: none]")
   TrustedProxies trustedProxies = TrustedProxies.NONE;
 
   @Option(
@@ -87,9 +87,9 @@ final class SequencerArguments {
       paramLabel = "ORIGINS",
       converter = Converters.Origins.class,
       description =
-          "Whose web pages may read the HTTP API in a visitor's browser, such as"
-              + " https://explorer.example,http://localhost:3000; '*' for all. None of them may"
-              + " submit transactions. [default: only the node's own]")
+          "Origins whose web pages may read the HTTP API from a browser (CORS), such as"
+              + " https://explorer.example,http://localhost:3000, or '*' for all. These pages"
+              + " cannot submit transactions. [default: only the node's own origin]")
   PageOrigins pageOrigins = PageOrigins.OWN;
 
   @Mixin AccessArguments access = new AccessArguments();
@@ -98,39 +98,40 @@ final class SequencerArguments {
       names = {"-c", "--cdn-url"},
       required = true,
       paramLabel = "URL",
-      description = "The CDN server, tcp://host:port. Required.")
+      description = "Address of the CDN server, as tcp://host:port. Required.")
   String cdnUrl = "";
 
   @Option(
       names = "--key",
       paramLabel = "FILE",
       description =
-          "Private key made by keygen. [default: key.pem in the storage directory, made on the"
-              + " first start]")
+          "Private key file created by keygen. [default: key.pem in the storage directory,"
+              + " generated at the first start]")
   @Nullable Path key;
 
   @Option(
       names = "--key-password-file",
       paramLabel = "FILE",
       description =
-          "File with the password of an encrypted key; the variable "
+          "File with the password of an encrypted key. Alternatively, set "
               + PASSWORD_VARIABLE
-              + " may hold it instead.")
+              + " to the password.")
   @Nullable Path keyPasswordFile;
 
   @Option(
       names = "--storage",
       paramLabel = "DIR",
       description =
-          "Directory of the node's state, or 'memory' for none. [default: .state/sequencer-PORT]")
+          "Directory for the node's state, or 'memory' to store nothing on disk. [default:"
+              + " .state/sequencer-PORT]")
   @Nullable String storage;
 
   @Option(
       names = "--genesis",
       paramLabel = "FILE",
       description =
-          "Genesis file: take part in no other network. The storage directory keeps a copy, and"
-              + " another genesis is refused from then on.")
+          "Genesis file of the only network that this node may join. The node keeps a copy in its"
+              + " storage directory and rejects any other genesis from then on.")
   @Nullable Path genesis;
 
   @Option(
@@ -140,9 +141,10 @@ final class SequencerArguments {
       paramLabel = "BOOLEAN",
       converter = Converters.YesNo.class,
       description =
-          "Discard the record of what this member has signed and ask the other members how far they"
-              + " are: for a state directory that was restored from a copy, or whose record is"
-              + " missing or damaged. For one start of one member at a time: it needs the others'"
+          "Discard this member's safety record (what it has signed) and ask the other members for"
+              + " their progress before signing again. Use it if the state directory was restored"
+              + " from a copy, or if the record is missing or damaged. Use it for one start only,"
+              + " and on one member at a time, because rejoining relies on the other members'"
               + " records.")
   boolean rejoin;
 
@@ -153,9 +155,9 @@ final class SequencerArguments {
       paramLabel = "BOOLEAN",
       converter = Converters.YesNo.class,
       description =
-          "Whether to fetch the payloads of decided blocks that this node does not keep anyway,"
-              + " where a committee keeps them: true or false. Without, queries about their"
-              + " transactions find nothing here. [default: true]")
+          "In a network with a DA committee, whether to fetch the payloads of decided blocks that"
+              + " this node does not already store: true or false. If false, queries on this node"
+              + " do not find the transactions of those blocks. [default: true]")
   boolean retrieval;
 
   @Option(
@@ -164,8 +166,8 @@ final class SequencerArguments {
       paramLabel = "DURATION",
       converter = NodeConverters.Spin.class,
       description =
-          "How long to stay awake for the next message, up to 10ms. Lowers latency where views take"
-              + " less than that, and keeps up to one processor busy then. [default: 0s]")
+          "How long to busy-wait for the next message, up to 10ms. Lowers latency when views are"
+              + " shorter than this, at the cost of up to one CPU core. [default: 0s]")
   Duration spinWait = Duration.ZERO;
 
   @Option(
@@ -174,20 +176,20 @@ final class SequencerArguments {
       paramLabel = "BLOCKS|TIME",
       converter = NodeConverters.Kept.class,
       description =
-          "Which blocks to keep, with their transactions: all, the latest so many such as 1000000,"
-              + " from 1000 on, or those of the last days or hours such as 30d. Older ones are not"
-              + " found here any more. [default: all]")
+          "Blocks to retain, with their transactions: 'all', a number of recent blocks such as"
+              + " 1000000 (at least 1000), or a duration such as 30d (at least 1h). Older blocks"
+              + " are pruned from this node. [default: all]")
   Retention retention = Retention.ALL;
 
   @Option(
       names = "--query-db",
       paramLabel = "URL",
       description =
-          "PostgreSQL database for queries, jdbc:postgresql://HOST/DATABASE?user=NAME; the variable "
+          "PostgreSQL query database, as jdbc:postgresql://HOST/DATABASE?user=NAME. You can set the"
+              + " password in "
               + QUERY_DB_PASSWORD_VARIABLE
-              + " may hold the password. Sequencers of one network may share it."
-              + " [default: a database of its own in the storage"
-              + " directory]")
+              + ". Sequencers of the same network can share a database. [default: an embedded"
+              + " database in the storage directory]")
   @Nullable String queryDb;
 
   /** Where the state is kept; absent if in memory. */

@@ -35,17 +35,17 @@ import picocli.CommandLine.Spec;
     usageHelpAutoWidth = true,
     versionProvider = Version.class,
     description =
-        "Connects to a CDN server, takes part in its network and serves the HTTP API. An option"
-            + " wins over its environment variable.",
+        "Runs a sequencer node, which joins the network through a CDN server and serves the HTTP"
+            + " API. An option overrides its environment variable.",
     footer = {
       "",
-      "Other things to do with the state of a sequencer, each with its own --help:",
-      "  sequencer inspect DIR        say what is in it",
+      "Commands for a state directory, each with its own --help:",
+      "  sequencer inspect DIR        summarize its contents",
       "  sequencer check DIR          verify its chain",
-      "  sequencer backup DIR FILE    save it while the sequencer runs",
-      "  sequencer restore FILE DIR   make a state directory of a backup",
-      "  sequencer export DIR FILE    write its chain for another node",
-      "  sequencer import FILE DIR    begin with that chain"
+      "  sequencer backup DIR FILE    back it up, even while the sequencer runs",
+      "  sequencer restore FILE DIR   create it from a backup",
+      "  sequencer export DIR FILE    export its chain for another node",
+      "  sequencer import FILE DIR    create it from an exported chain"
     })
 public final class SequencerProgram implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(SequencerProgram.class);
@@ -60,7 +60,7 @@ public final class SequencerProgram implements Callable<Integer> {
     this.environment = environment;
   }
 
-  /** The program. */
+  /** Runs the program. */
   public static void main(String[] arguments) {
     Map<String, String> environment = System.getenv();
     System.exit(
@@ -79,8 +79,9 @@ public final class SequencerProgram implements Callable<Integer> {
     service.begin();
     if (settings.host().isEmpty()) {
       LOG.warn(
-          "the HTTP API listens on all interfaces, and whoever reaches port {} may use it: --host"
-              + " 127.0.0.1 binds it to this machine, --host 0.0.0.0 says that all are meant",
+          "the HTTP API listens on all interfaces, so anyone who can reach port {} can use it: set"
+              + " --host 127.0.0.1 for local access only, or --host 0.0.0.0 to suppress this"
+              + " warning",
           settings.port());
     }
     try (Sequencer sequencer =

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** What the programs that work on a state directory have in common. */
+/** The base class of the commands that work on a state directory. */
 abstract class StateProgram implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
 

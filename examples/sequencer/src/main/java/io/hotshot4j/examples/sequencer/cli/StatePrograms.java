@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 
-/** The programs behind a first word such as {@code sequencer inspect}. */
+/** Dispatches subcommands such as {@code sequencer inspect}. */
 final class StatePrograms {
   private StatePrograms() {}
 

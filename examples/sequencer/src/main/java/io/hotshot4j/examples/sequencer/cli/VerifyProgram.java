@@ -31,22 +31,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Checks a downloaded answer of the API offline. */
+/** Verifies a downloaded API response offline. */
 @Command(
     name = "verify",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     exitCodeOnExecutionException = 2,
     description =
-        "Checks an answer of the HTTP API that brings a proof, as it was downloaded, against"
-            + " nothing but a genesis file: availability/leaf/..., availability/transaction/...,"
+        "Verifies a downloaded HTTP API response that contains a proof, trusting only a genesis"
+            + " file. Supported routes: availability/leaf/..., availability/transaction/...,"
             + " availability/block/:height/namespace/:namespace, availability/vid/common/:height,"
             + " node/vid/share/:height and block-state/:height/:key.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:it proves what it says, which is printed",
-      "1:it does not",
-      "2:it could not be checked: wrong option, unreadable file, another kind of document"
+      "0:the proof is valid; the proven statement is printed",
+      "1:the response is not proven; the reason is printed",
+      "2:nothing was checked: invalid option, unreadable file or unsupported document"
     })
 public final class VerifyProgram implements Callable<Integer> {
   private static final int MAX_LENGTH = 64 << 20;
@@ -68,7 +68,7 @@ public final class VerifyProgram implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       arity = "0..1",
-      description = "File with the answer in JSON. [default: standard input]")
+      description = "File with the JSON response. [default: standard input]")
   private @Nullable Path file;
 
   @Option(
@@ -82,45 +82,44 @@ public final class VerifyProgram implements Callable<Integer> {
       names = "--block",
       paramLabel = "FILE",
       description =
-          "File with an answer of block-state or availability/leaf that proves the block final,"
-              + " where the other one does not.")
+          "File with a block-state or availability/leaf response that proves the block final."
+              + " Needed if the main response does not prove that itself.")
   private @Nullable Path block;
 
   @Option(
       names = "--payload",
       paramLabel = "FILE",
       description =
-          "File with an answer of availability/payload/:height for the same block. Where a"
-              + " committee keeps the payloads, it takes this to prove that transactions are in the"
-              + " block.")
+          "File with the availability/payload/:height response for the same block. In a network"
+              + " with a DA committee, it is needed to prove that transactions are in the block.")
   private @Nullable Path payload;
 
   @Option(
       names = "--height",
       paramLabel = "HEIGHT",
       converter = Converters.Height.class,
-      description = "Accept a proof about the block at this height only.")
+      description = "Require the proof to be for the block at this height.")
   private @Nullable Long height;
 
   @Option(
       names = "--namespace",
       paramLabel = "NUMBER",
       converter = Converters.Namespace.class,
-      description = "Accept a proof of all of this namespace only.")
+      description = "Require the proof to cover all transactions of this namespace.")
   private @Nullable Long namespace;
 
   @Option(
       names = "--transaction",
       paramLabel = "HASH",
       converter = Converters.HashValue.class,
-      description = "Accept a proof of this transaction only.")
+      description = "Require the proof to be for this transaction.")
   private @Nullable Hash transaction;
 
   private VerifyProgram(InputStream standardInput) {
     this.standardInput = standardInput;
   }
 
-  /** The program. */
+  /** Runs the program. */
   public static void main(String[] arguments) {
     System.exit(commandLine(System.getenv(), System.in).execute(arguments));
   }
@@ -180,7 +179,7 @@ public final class VerifyProgram implements Callable<Integer> {
         throw new ProgramException(name + " is longer than " + MAX_LENGTH + " bytes");
       }
       if (bytes.length == 0) {
-        throw new ProgramException(name + " is empty: there was no answer of a node");
+        throw new ProgramException(name + " is empty: expected a response from a node");
       }
       return parser.parse(UserText.decode(bytes).getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {

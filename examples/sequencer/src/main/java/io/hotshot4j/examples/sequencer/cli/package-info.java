@@ -1,7 +1,7 @@
 /**
- * The programs: {@code cdn-server}, {@code sequencer}, {@code keygen} and {@code demo}. Options win
- * over environment variables, which win over defaults; a wrong value gives one line and exit code
- * 2. Only here are processes ended, signals handled and standard streams written.
+ * The command-line programs. Options override environment variables, which override defaults. An
+ * invalid value produces a one-line error and exit code 2. Only this package exits the process,
+ * handles signals and writes to the standard streams.
  */
 @NullMarked
 package io.hotshot4j.examples.sequencer.cli;

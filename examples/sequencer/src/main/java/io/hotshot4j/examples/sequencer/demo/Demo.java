@@ -33,11 +33,11 @@ public final class Demo {
   private volatile boolean stopping;
 
   /**
-   * A demo.
+   * Creates a demo.
    *
-   * @param bin directory of the launchers
-   * @param state directory for everything it keeps
-   * @param out where it reports
+   * @param bin the directory of the launchers
+   * @param state the directory for the demo's state and logs
+   * @param out the destination of progress messages
    */
   public Demo(Path bin, Path state, PrintWriter out) {
     this.bin = bin;
@@ -46,9 +46,9 @@ public final class Demo {
   }
 
   /**
-   * Starts everything; returns once sample transactions are decided.
+   * Starts the network and returns once sample transactions are decided.
    *
-   * @param port the CDN server's, and those of the sequencers follow; absent for free ones
+   * @param port the CDN server's port, followed by the sequencers' ports; empty to find free ones
    */
   public void up(Optional<Integer> port) {
     whole(
@@ -58,7 +58,7 @@ public final class Demo {
         });
   }
 
-  /** Runs a step; if it fails everything is stopped, since a half-started demo is of no use. */
+  /** Runs a step, and stops all processes if it fails. */
   public void whole(Runnable step) {
     try {
       step.run();
@@ -69,16 +69,16 @@ public final class Demo {
   }
 
   /**
-   * Starts the CDN server and the sequencers; returns once they are ready.
+   * Starts the CDN server and the sequencers, and returns once they are ready.
    *
-   * @param name of the network, which is the same again at the next start
-   * @param port the CDN server's, and those of the sequencers follow; absent for free ones
-   * @param more how many ports behind those are needed, too
-   * @return the first port for what runs beside the network
+   * @param name the network's name; starting the same name again resumes that network
+   * @param port the CDN server's port, followed by the sequencers' ports; empty to find free ones
+   * @param more the number of further consecutive ports that the caller needs
+   * @return the first of those further ports
    */
   public int network(String name, Optional<Integer> port, int more) {
     if (files.started().stream().anyMatch(process -> process.handle().isPresent())) {
-      throw new DemoException("the demo is running already; stop it with: examples/demo down");
+      throw new DemoException("the demo is already running; stop it with: examples/demo down");
     }
     files.clear();
     int count = NODES + 1 + more;
@@ -98,16 +98,16 @@ public final class Demo {
     return base + NODES + 1;
   }
 
-  /** The sequencers that were started. */
+  /** Returns clients for the sequencers that were started. */
   public List<NodeClient> sequencers() {
     return clients(files.started());
   }
 
-  /** Submits a transaction now and then and reports what was decided, until the network is gone. */
+  /** Submits a transaction every second and reports progress until the network stops. */
   public void follow() {
     List<Started> processes = files.started();
     List<NodeClient> nodes = clients(processes);
-    say("a sample transaction is submitted each second; Ctrl-C ends the demo");
+    say("submitting one sample transaction per second; press Ctrl-C to stop the demo");
     long submitted = 0;
     long reported = height(nodes.get(0));
     for (int tick = 1; !stopping; tick++) {
@@ -117,14 +117,7 @@ public final class Demo {
       }
       if (tick % (REPORT_SECONDS * TICKS_A_SECOND) == 0) {
         long height = height(nodes.get(0));
-        say(
-            "height "
-                + height
-                + ", "
-                + (height - reported)
-                + " blocks in "
-                + REPORT_SECONDS
-                + " s");
+        say("height %s, %s blocks in %s s".formatted(height, height - reported, REPORT_SECONDS));
         reported = height;
       }
       requireAlive(processes);
@@ -132,7 +125,7 @@ public final class Demo {
     }
   }
 
-  /** Says what runs. */
+  /** Prints the status of each process. */
   public void status() {
     List<Started> processes = files.started();
     if (processes.stream().noneMatch(process -> process.handle().isPresent())) {
@@ -140,26 +133,26 @@ public final class Demo {
       return;
     }
     for (Started process : processes) {
-      String where = process.handle().isPresent() ? "pid " + process.pid() : "has ended";
+      String where = process.handle().isPresent() ? "pid " + process.pid() : "exited";
       String doing =
           isSequencer(process)
               ? new NodeClient(process.port())
                   .get("/v0/status/block-height")
                   .map(answer -> ", block height " + answer.body())
-                  .orElse(", no answer")
+                  .orElse(", not responding")
               : "";
       String url = process.name().equals("cdn-server") ? "tcp" : "http";
       say(process.name() + "  " + url + "://localhost:" + process.port() + "  " + where + doing);
     }
   }
 
-  /** Stops what was started and nothing else, and says so. */
+  /** Calls {@link #stop} and prints the result. */
   public void down() {
     int stopped = stop();
     say(stopped == 0 ? "the demo is not running" : "stopped " + stopped + " processes");
   }
 
-  /** Stops what was started and nothing else; returns how many processes that were. */
+  /** Stops only the processes that the demo started, and returns their number. */
   public int stop() {
     stopping = true;
     List<ProcessHandle> running =
@@ -195,7 +188,7 @@ public final class Demo {
     start(name, port, bin.resolve(program), arguments, Map.of());
   }
 
-  /** Starts a program that is stopped with the rest; its log is among theirs. */
+  /** Starts an additional process, which is logged and stopped like the others. */
   public void start(
       String name,
       int port,
@@ -257,7 +250,7 @@ public final class Demo {
   }
 
   private void printUrls(List<NodeClient> nodes) {
-    say("watch it at " + nodes.get(0).base() + "/");
+    say("watch the network at " + nodes.get(0).base() + "/");
     for (int i = 0; i < nodes.size(); i++) {
       say("sequencer " + (i + 1) + "  " + nodes.get(i).base() + "/");
     }
@@ -276,23 +269,18 @@ public final class Demo {
       long view =
           await(reader, "/v0/availability/header/" + height).body().path("view").longValue();
       say(
-          "transaction decided in block "
-              + height
-              + ", view "
-              + view
-              + "  "
-              + reader.base()
-              + path);
+          "transaction decided in block %s, view %s  %s%s"
+              .formatted(height, view, reader.base(), path));
     }
   }
 
   private NodeClient.Answer await(NodeClient node, String path) {
     return await(
-        "answer from " + node.base() + path,
+        "response from " + node.base() + path,
         () -> node.get(path).filter(answer -> answer.status() == 200));
   }
 
-  /** Waits until something has come; fails if a process has ended or it takes minutes. */
+  /** Polls until a value is available. Fails if a process exits or 2 minutes pass. */
   public <T> T await(String what, Supplier<Optional<T>> source) {
     List<Started> processes = files.started();
     long end = System.nanoTime() + START_LIMIT.toNanos();
@@ -313,7 +301,7 @@ public final class Demo {
     for (Started process : processes) {
       if (process.handle().isEmpty() && !stopping) {
         throw new DemoException(
-            process.name() + " has ended; its log ends with:\n" + files.tail(process.name(), 10));
+            process.name() + " has exited; its log ends with:\n" + files.tail(process.name(), 10));
       }
     }
   }
@@ -358,7 +346,7 @@ public final class Demo {
     }
   }
 
-  /** Tells whoever watches. */
+  /** Prints a progress message. */
   public void say(String text) {
     out.println(text);
     out.flush();

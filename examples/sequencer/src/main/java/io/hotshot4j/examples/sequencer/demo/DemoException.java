@@ -1,15 +1,15 @@
 package io.hotshot4j.examples.sequencer.demo;
 
-/** The demo cannot go on; the message is for its user. */
+/** Thrown when the demo cannot continue. The message is meant for the user. */
 public final class DemoException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** With what went wrong. */
+  /** Creates an exception with a message. */
   public DemoException(String message) {
     super(message);
   }
 
-  /** With what went wrong and why. */
+  /** Creates an exception with a message and a cause. */
   public DemoException(String message, Throwable cause) {
     super(message, cause);
   }

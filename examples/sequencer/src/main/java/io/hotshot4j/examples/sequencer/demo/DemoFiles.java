@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** What the demo keeps on disk: which processes it started, their logs and their state. */
+/** The demo's files: the list of its processes, their logs and their state. */
 final class DemoFiles {
   private final Path state;
 

@@ -23,22 +23,22 @@ public final class NodeClient {
 
   private final String base;
 
-  /** Of the sequencer on a port of this machine. */
+  /** Creates a client for the sequencer on a local port. */
   public NodeClient(int port) {
     this.base = "http://localhost:" + port;
   }
 
-  /** Where the sequencer is. */
+  /** Returns the sequencer's base URL. */
   public String base() {
     return base;
   }
 
-  /** What it answers: status and body, or nothing if it does not answer. */
+  /** Sends a GET request and returns the response, or empty if there is none. */
   public Optional<Answer> get(String path) {
     return send(HttpRequest.newBuilder(URI.create(base + path)).GET());
   }
 
-  /** Submits a transaction and gives its hash. */
+  /** Submits a transaction and returns its hash. */
   public String submit(long namespace, String payload) {
     String body =
         "{\"namespace\":"
@@ -50,9 +50,9 @@ public final class NodeClient {
         send(HttpRequest.newBuilder(URI.create(base + "/v0/submit/submit"))
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(body)))
-            .orElseThrow(() -> new DemoException(base + " does not answer"));
+            .orElseThrow(() -> new DemoException(base + " does not respond"));
     if (answer.status() != 200) {
-      throw new DemoException(base + " refused a transaction: " + answer.body());
+      throw new DemoException(base + " rejected a transaction: " + answer.body());
     }
     return answer.body().asText();
   }
@@ -71,11 +71,6 @@ public final class NodeClient {
     }
   }
 
-  /**
-   * An answer.
-   *
-   * @param status HTTP status
-   * @param body JSON
-   */
+  /** A response, with its HTTP status and JSON body. */
   public record Answer(int status, JsonNode body) {}
 }

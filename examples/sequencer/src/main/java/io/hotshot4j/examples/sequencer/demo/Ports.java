@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.Optional;
 
-/** Finds a row of free ports, below those that Linux gives to outgoing connections. */
+/** Finds consecutive free ports below the ephemeral port range of Linux. */
 final class Ports {
   private static final int FIRST = 20_000;
   private static final int STEP = 100;
@@ -22,26 +22,20 @@ final class Ports {
       }
     }
     throw new DemoException(
-        "no "
-            + count
-            + " free ports in a row at "
-            + FIRST
-            + ", "
-            + (FIRST + STEP)
-            + ", ... "
-            + LAST);
+        "cannot find %s consecutive free ports at %s, %s, ... %s"
+            .formatted(count, FIRST, FIRST + STEP, LAST));
   }
 
   /** The port that was asked for, if so many from it on are free. */
   static int requireFree(int base, int count) {
     if (base + count - 1 > HIGHEST) {
       throw new DemoException(
-          "--port " + base + " leaves no room for " + count + " ports in a row");
+          "--port " + base + " is too high: the demo needs " + count + " consecutive ports");
     }
     fault(base, count)
         .ifPresent(
             fault -> {
-              throw new DemoException(fault + ": choose another with --port, or leave it out");
+              throw new DemoException(fault + ": choose another with --port, or omit the option");
             });
     return base;
   }

@@ -7,15 +7,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A process the demo started, as its file remembers it. When it started tells it from another
- * process that got the same id later.
+ * A process that the demo started. The start time distinguishes it from a later process with the
+ * same ID.
  *
- * @param name what it is
- * @param pid its process id
- * @param startMillis when the operating system says it started, 0 if it does not say
- * @param port it listens on
- * @param startTicks the same in time since the machine started, which does not change with the
- *     clock; 0 if it is not known
+ * @param startMillis the start time that the operating system reports; 0 if unknown
+ * @param startTicks the start time since boot, which clock changes do not affect; 0 if unknown
  */
 record Started(String name, long pid, long startMillis, int port, long startTicks) {
   private static final long TOLERANCE_MILLIS = 1_000;
@@ -55,7 +51,7 @@ record Started(String name, long pid, long startMillis, int port, long startTick
           Integer.parseInt(words[3]),
           words.length > 4 ? Long.parseLong(words[4]) : 0);
     } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-      throw new DemoException("'" + line + "' is not a line the demo writes", e);
+      throw new DemoException("'" + line + "' is not a valid line of the demo's process list", e);
     }
   }
 

@@ -11,38 +11,42 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.function.ToDoubleFunction;
 
-/** Serves the meters of a CDN server at {@code /metrics} on a port of their own. */
+/** Serves a CDN server's metrics at {@code /metrics} on a separate port. */
 public final class CdnMeters implements AutoCloseable {
   private final Meters meters = new Meters();
   private final CdnServer relay;
   private final HttpServer server;
 
   /**
-   * Serves from now on.
+   * Starts serving.
    *
-   * @param address of the port; port 0 for any free one
-   * @throws IOException if it cannot be had
+   * @param address the address to listen on; port 0 selects a free port
+   * @throws IOException if the address cannot be bound
    */
   public CdnMeters(CdnServer relay, InetSocketAddress address) throws IOException {
     this.relay = relay;
-    gauge("connections", "Open connections.", CdnServerStatus::connections);
-    gauge("members", "Members connected.", CdnServerStatus::connected);
-    gauge("members.expected", "Members of the network.", CdnServerStatus::expected);
-    gauge("observers", "Other nodes connected.", CdnServerStatus::observers);
-    gauge("started", "1 once the start signal was given.", s -> s.started() ? 1 : 0);
-    count("frames", "Frames taken from nodes.", CdnServerStatus::relayedFrames);
-    count("bytes", "Their bytes.", CdnServerStatus::relayedBytes);
+    gauge("connections", "Number of open connections.", CdnServerStatus::connections);
+    gauge("members", "Number of connected members.", CdnServerStatus::connected);
+    gauge("members.expected", "Number of members in the network.", CdnServerStatus::expected);
+    gauge("observers", "Number of connected observers.", CdnServerStatus::observers);
+    gauge("started", "1 after the start signal, otherwise 0.", s -> s.started() ? 1 : 0);
+    count("frames", "Frames received from nodes.", CdnServerStatus::relayedFrames);
+    count("bytes", "Bytes of frames received from nodes.", CdnServerStatus::relayedBytes);
     count(
-        "frames.dropped", "Deliveries without room or connection.", CdnServerStatus::droppedFrames);
+        "frames.dropped",
+        "Frames dropped because the recipient was disconnected or buffer space ran out.",
+        CdnServerStatus::droppedFrames);
     count("connections.refused", "Connections refused.", CdnServerStatus::refusedConnections);
     count(
-        "clients.slow", "Connections of nodes that did not keep up.", CdnServerStatus::slowClients);
+        "clients.slow",
+        "Connections closed because the node did not keep up.",
+        CdnServerStatus::slowClients);
     server = HttpServer.create(address, 0);
     server.createContext("/metrics", this::answer);
     server.start();
   }
 
-  /** The port it listens on. */
+  /** Returns the port that it listens on. */
   public int port() {
     return server.getAddress().getPort();
   }

@@ -13,16 +13,16 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.File;
 import java.nio.file.Path;
 
-/** The registry of one program, with the meters of its JVM. */
+/** A program's metrics registry, including JVM metrics. */
 public final class Meters implements AutoCloseable {
-  /** What Prometheus expects in front of its text. */
+  /** The content type of the Prometheus text format. */
   public static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final JvmGcMetrics collector = new JvmGcMetrics();
 
-  /** With those of the JVM. */
+  /** Creates a registry with the JVM metrics. */
   public Meters() {
     new JvmMemoryMetrics().bindTo(registry);
     collector.bindTo(registry);
@@ -32,27 +32,27 @@ public final class Meters implements AutoCloseable {
     new UptimeMetrics().bindTo(registry);
   }
 
-  /** Where to register more. */
+  /** Returns the underlying registry. */
   public MeterRegistry registry() {
     return registry;
   }
 
-  /** Adds the room on the disk of a directory. */
+  /** Registers the free and total space of the disk that holds a directory. */
   public void watchDisk(Path directory) {
     File file = directory.toFile();
     Gauge.builder("hotshot.disk.free", file, File::getUsableSpace)
-        .description("Bytes that can be used on the disk of the state directory.")
+        .description("Usable space on the disk of the state directory.")
         .baseUnit("bytes")
         .strongReference(true)
         .register(registry);
     Gauge.builder("hotshot.disk.total", file, File::getTotalSpace)
-        .description("Size of that disk.")
+        .description("Total size of the disk of the state directory.")
         .baseUnit("bytes")
         .strongReference(true)
         .register(registry);
   }
 
-  /** All of them. */
+  /** Returns all metrics in the Prometheus text format. */
   public String text() {
     return registry.scrape();
   }

@@ -34,12 +34,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The transactions that clients were told are accepted, in a file until they are decided: a node
- * that is killed submits them again at its next start. They are not synced, so a loss of power may
- * take the last ones.
+ * Stores accepted transactions until they are decided, so that a killed node can resubmit them at
+ * its next start. Writes are not synced, so a power failure may lose the latest ones.
  *
- * <p>Each is a length and a CRC-32C, four bytes each, and the transaction. What is decided leaves
- * the file when it has doubled, and at each start. Thread-safe.
+ * <p>Each record is a 4-byte length, a 4-byte CRC-32C and the transaction. The file is compacted at
+ * each start and whenever its size has doubled. Thread-safe.
  */
 public final class AcceptedLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AcceptedLog.class);
@@ -131,7 +130,8 @@ public final class AcceptedLog implements AutoCloseable {
     if (unfinished.size() > 0) {
       unfinished.forget(isDecided);
       if (!resumed && unfinished.size() > 0) {
-        LOG.info("submitting {} transactions accepted before the last end", unfinished.size());
+        LOG.info(
+            "resubmitting {} transactions accepted before the last shutdown", unfinished.size());
       }
       resumed = true;
       unfinished.offer(engine);
@@ -155,7 +155,7 @@ public final class AcceptedLog implements AutoCloseable {
           .orTimeout(10, TimeUnit.SECONDS)
           .join();
     } catch (RejectedExecutionException | CompletionException e) {
-      LOG.debug("old blocks are kept for longer: {}", e + "");
+      LOG.debug("pruning is postponed: {}", e + "");
       return false; // Closed, perhaps just now, or the query database has failed for a moment.
     }
   }
@@ -181,8 +181,7 @@ public final class AcceptedLog implements AutoCloseable {
       // So the client's answer stays true while this process runs.
       unwritten.add(transaction);
       if (!failing) {
-        LOG.warn(
-            "accepted transactions are in memory only, {} cannot be written: {}", file, e + "");
+        LOG.warn("accepted transactions are in memory only; cannot write {}: {}", file, e + "");
       }
       failing = true;
       closeFile();
@@ -206,8 +205,7 @@ public final class AcceptedLog implements AutoCloseable {
       rewrite(kept -> {});
       return true;
     } catch (IOException | RuntimeException e) {
-      LOG.warn(
-          "{} keeps what has been decided for longer, it cannot be rewritten: {}", file, e + "");
+      LOG.warn("cannot compact {}; it will keep growing: {}", file, e + "");
       longest = 2 * length;
       return false;
     }
@@ -256,10 +254,7 @@ public final class AcceptedLog implements AutoCloseable {
     return bytes[0];
   }
 
-  /**
-   * Reads a file without changing it, decided transactions included; a record that was cut off ends
-   * it.
-   */
+  /** Reads all records, including decided transactions, up to the first truncated one. */
   public static void read(Path file, PoolLimits limits, Consumer<Transaction> each)
       throws IOException {
     try (DataInputStream in =
@@ -313,7 +308,7 @@ public final class AcceptedLog implements AutoCloseable {
         open.close();
       }
     } catch (IOException e) {
-      LOG.debug("closing {} failed; every record was written before", file, e);
+      LOG.debug("cannot close {}; all records were already written", file, e);
     }
   }
 }

@@ -4,10 +4,7 @@ import io.hotshot4j.examples.common.text.TimeLeft;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How fast a node that is behind gets to where others are, judged by the last ten to twenty
- * seconds. Not thread-safe.
- */
+/** Measures a lagging node's catch-up rate over the last 10 to 20 seconds. Not thread-safe. */
 final class CatchUp {
   /** From one line in the log to the next. */
   static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -79,7 +76,7 @@ final class CatchUp {
     return place
         + ", "
         + pace
-        + " blocks a second"
+        + " blocks per second"
         + (nearer > 0 ? ", " + TimeLeft.of(latest.rest(), nearer, time) + " left" : "");
   }
 }

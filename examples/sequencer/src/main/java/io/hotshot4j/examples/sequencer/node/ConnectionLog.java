@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the log and {@code /readyz} how it goes with the CDN server. */
+/** Reports the state of the CDN connection to the log and to {@code /readyz}. */
 final class ConnectionLog implements CdnClientListener {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionLog.class);
 
@@ -27,7 +27,7 @@ final class ConnectionLog implements CdnClientListener {
   @Override
   public void onConnected(CdnAddress address) {
     LOG.info("connected to the CDN server at {}", address);
-    state.connected("connected to the CDN server at " + address + ", waiting for the start");
+    state.connected("connected to the CDN server at " + address + ", waiting for the start signal");
   }
 
   @Override

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says which blocks were decided, the empty ones only to who asks for details, and counts them. */
+/** Logs and counts decided blocks. Empty blocks are logged at DEBUG level. */
 final class DecideLog implements BlockArchive {
   private static final Logger LOG = LoggerFactory.getLogger(DecideLog.class);
 
@@ -65,7 +65,7 @@ final class DecideLog implements BlockArchive {
 
   @Override
   public CompletionStage<Void> begin(Block at, BlockTree below) {
-    LOG.info("begins at block {} with a snapshot, without the blocks below", at.height());
+    LOG.info("starting from the snapshot at block {}; earlier blocks are not stored", at.height());
     return archive.begin(at, below);
   }
 

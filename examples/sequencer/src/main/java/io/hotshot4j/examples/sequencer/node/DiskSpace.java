@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.sequencer.node;
 
 /**
- * Judges how much room the disk of a node has left. At the reserve a node has to stop: it needs
- * some room to stop in good order, and one whose writes fail has lost the last of them. Equal disks
- * fill at the same time, so the warning has to come early. Not thread-safe.
+ * Classifies a node's free disk space. The node must stop at the reserve, because a clean stop
+ * needs some space and failed writes lose data. The warning comes early, because members with equal
+ * disks fill them at the same time. Not thread-safe.
  */
 final class DiskSpace {
   /** What a node does about it. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.hotshot4j.examples.sequencer.node.DiskSpace.Room;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -14,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks each second, on a thread of its own, whether the disk of a node has room: warns while there
- * is some left, has the node stop at the reserve, and go on once there is room again.
+ * Checks free disk space every second on its own thread. Warns when space is low, suspends the node
+ * at the reserve, and resumes it when space is available again.
  */
 final class DiskWatch implements Runnable, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
@@ -61,11 +62,7 @@ final class DiskWatch implements Runnable, AutoCloseable {
   private final DiskSpace space = new DiskSpace();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread made = new Thread(task, "sequencer-disk");
-            made.setDaemon(true);
-            return made;
-          });
+          new ThreadFactoryBuilder().setNameFormat("sequencer-disk").setDaemon(true).build());
 
   private Room told = Room.ENOUGH;
 
@@ -124,7 +121,7 @@ final class DiskWatch implements Runnable, AutoCloseable {
     String why =
         "a write to "
             + directory
-            + " failed for want of room; this node goes on once there is some";
+            + " failed because the disk is full; this node resumes when space is available";
     LOG.error("leaving the network: {}", why);
     node.leave(why);
   }
@@ -140,7 +137,7 @@ final class DiskWatch implements Runnable, AutoCloseable {
         tell(before, usable, total);
       }
     } catch (IOException e) {
-      LOG.debug("how much room {} has cannot be found out: {}", directory, e + "");
+      LOG.debug("cannot determine the free space of {}: {}", directory, e + "");
     }
   }
 
@@ -148,9 +145,9 @@ final class DiskWatch implements Runnable, AutoCloseable {
     long reserve = DiskSpace.reserve(total);
     if (told == Room.NONE) {
       String why =
-          "the disk of %s is full: %s are left, %s are kept free; make room and this node goes on"
+          "the disk of %s is full: %s free, %s reserved; this node resumes automatically"
                   .formatted(directory, size(usable), size(reserve))
-              + " by itself once there are "
+              + " when free space reaches "
               + size(DiskSpace.enoughAgain(total));
       LOG.error("leaving the network: {}", why);
       node.leave(why);
@@ -158,14 +155,14 @@ final class DiskWatch implements Runnable, AutoCloseable {
     }
     if (told == Room.LITTLE) {
       LOG.warn(
-          "the disk of {} has {} left, and at {} this node stops taking part: make room, or keep"
-              + " fewer blocks with --retain",
+          "low disk space: {} has {} free, and this node leaves the network at {}; free up space,"
+              + " or keep fewer blocks with --retain",
           directory,
           size(usable),
           size(reserve));
     }
     if (before == Room.NONE) {
-      LOG.info("the disk of {} has {} left: going on", directory, size(usable));
+      LOG.info("the disk of {} has {} free: resuming", directory, size(usable));
       node.comeBack();
     }
   }

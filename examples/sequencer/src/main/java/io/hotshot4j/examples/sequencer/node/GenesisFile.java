@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The genesis as a file people can read and write:
+ * Reads and formats genesis files:
  *
  * <pre>{@code
  * {
@@ -47,8 +47,9 @@ import java.util.Set;
  * its state before the first block, is zero if left out. {@code hash}, if there, must be that of
  * the rest.
  *
- * <p>{@code ethereum}, the address with which a member signs for contracts and its proof, as {@code
- * keygen --member} prints them, stands for the part of {@code application} that names them all.
+ * <p>{@code ethereum} is the address with which a member signs for contracts, and its proof, as
+ * printed by {@code keygen --member}. These fields are an alternative to listing all addresses in
+ * {@code application}.
  */
 public final class GenesisFile {
   private static final long MAX_LENGTH = 4 << 20;
@@ -67,15 +68,15 @@ public final class GenesisFile {
 
   private GenesisFile() {}
 
-  /** The text of a genesis. */
+  /** Formats a genesis as the content of a genesis file. */
   public static String format(Genesis genesis) {
     return GenesisText.of(genesis);
   }
 
   /**
-   * Reads a file.
+   * Reads a genesis file.
    *
-   * @throws SequencerException naming the file and what is wrong with it
+   * @throws SequencerException if the file is unreadable or invalid
    */
   public static Genesis read(Path file) {
     try {
@@ -92,9 +93,9 @@ public final class GenesisFile {
   }
 
   /**
-   * Reads the text of a file.
+   * Parses the content of a genesis file.
    *
-   * @throws SequencerException or {@link IllegalArgumentException} saying what is wrong with it
+   * @throws SequencerException or {@link IllegalArgumentException} if the content is invalid
    */
   public static Genesis parse(String text) {
     JsonNode root = StrictJson.tree(text.getBytes(StandardCharsets.UTF_8));
@@ -133,11 +134,8 @@ public final class GenesisFile {
     String hash = text(root, "hash");
     if (!hash.isEmpty() && !hash.equalsIgnoreCase(genesis.hash().toString())) {
       throw new SequencerException(
-          "'hash' is "
-              + hash
-              + ", but the rest has hash "
-              + genesis.hash()
-              + ": correct or remove it");
+          "'hash' is %s, but the other fields have hash %s: correct or remove it"
+              .formatted(hash, genesis.hash()));
     }
     return genesis;
   }
@@ -159,8 +157,7 @@ public final class GenesisFile {
     Bytes addresses = addresses(root.path("members"), committee);
     if (!said.isEmpty() && !addresses.isEmpty() && !said.equals(addresses)) {
       throw new SequencerException(
-          "'application' is another than that of the 'ethereum' fields of the members: leave out"
-              + " one of the two");
+          "'application' conflicts with the members' 'ethereum' fields; remove one");
     }
     return addresses.isEmpty() ? said : addresses;
   }
@@ -176,12 +173,8 @@ public final class GenesisFile {
                 : Optional.of(MemberAddress.decode(Bytes.ofHex(text))));
       } catch (DecodeException | IllegalArgumentException e) {
         throw new SequencerException(
-            "member "
-                + addresses.size()
-                + ", 'ethereum' is '"
-                + text
-                + "', not what keygen --member prints: "
-                + e.getMessage(),
+            "member %s, 'ethereum' is '%s', not a value printed by keygen --member: %s"
+                .formatted(addresses.size(), text, e.getMessage()),
             e);
       }
     }
@@ -224,11 +217,9 @@ public final class GenesisFile {
       // Said below.
     }
     throw new SequencerException(
-        "key '"
-            + text
-            + "' ("
-            + text.length()
-            + " digits): not a public key, which keygen prints in 64 hex digits");
+        ("key '%s' (%s digits): not a public key; expected the 64 hex digits that"
+                + " keygen prints")
+            .formatted(text, text.length()));
   }
 
   /**
@@ -238,7 +229,7 @@ public final class GenesisFile {
   private static String text(JsonNode node, String field) {
     JsonNode value = node.path(field);
     if (!value.isMissingNode() && !value.isTextual()) {
-      throw new SequencerException("'" + field + "' is " + value + ", not a text in quotes");
+      throw new SequencerException("'" + field + "' is " + value + ", not a quoted string");
     }
     return value.asText("").strip();
   }
@@ -266,11 +257,8 @@ public final class GenesisFile {
       String name = names.next();
       if (!known.contains(name)) {
         throw new SequencerException(
-            where
-                + " has an unknown field '"
-                + name
-                + "', known are "
-                + known.stream().sorted().toList());
+            "%s has an unknown field '%s'; valid fields are %s"
+                .formatted(where, name, known.stream().sorted().toList()));
       }
     }
   }

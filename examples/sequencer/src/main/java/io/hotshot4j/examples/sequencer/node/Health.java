@@ -10,12 +10,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Tells from what a node decides, and when, whether it does its work, and if not, why and what an
- * operator can do: connections prove nothing. An idle network decides an empty block now and then
- * and is healthy; one with something to do decides within seconds. A status does not say since
- * when, so the node has to be looked at again and again.
- *
- * <p>Threads: any.
+ * Derives a node's readiness, and advice for the operator, from what it decides and when. Being
+ * connected is not enough. A healthy idle network decides an occasional empty block; a busy one
+ * decides within seconds. A status has no history, so it must be sampled regularly. Thread-safe.
  */
 final class Health {
   /** How long a node that has just started is told by others how far they are. */
@@ -73,9 +70,8 @@ final class Health {
     if (status.rejoining().isPresent()) {
       return new Readiness(
           false,
-          "joining: "
-              + status.rejoining().get()
-              + "; members that have their state have to run and be connected");
+          "joining: %s; members with intact state must be running and connected"
+              .formatted(status.rejoining().get()));
     }
     if (!status.connected()) {
       return new Readiness(
@@ -83,15 +79,15 @@ final class Health {
           "waiting for a quorum of members, peers present: "
               + status.peersPresent()
               + status.connectionProblem().map(problem -> ", " + problem).orElse("")
-              + "; start the others, or look at the network between them");
+              + "; start the other members, or check the network between them");
     }
     if (!caughtUp && !started.isLongerThan(SETTLING) && isNearTheTop(status)) {
-      return new Readiness(false, "has just started, asks the others how far they are");
+      return new Readiness(false, "just started, asking the other nodes for their progress");
     }
     if (!caughtUp || late.isLongerThan(LAG)) {
       return new Readiness(
           false,
-          "getting blocks from others: " + catchUp.text() + "; nothing to do while that rises");
+          "catching up: " + catchUp.text() + "; no action is needed while the height increases");
     }
     if (waiting.isLongerThan(patience.plus(prescribed(status)))
         || failing.isLongerThan(patience)
@@ -118,8 +114,10 @@ final class Health {
         + " s"
         + (waits == 0
             ? ""
-            : waits == 1 ? ", 1 transaction waits" : ", " + waits + " transactions wait")
-        + "; /readyz of the other members says which of them do not take part";
+            : waits == 1
+                ? ", 1 transaction is pending"
+                : ", " + waits + " transactions are pending")
+        + "; check /readyz on the other members to find those that are not participating";
   }
 
   private void observe(NodeStatus status, long now) {

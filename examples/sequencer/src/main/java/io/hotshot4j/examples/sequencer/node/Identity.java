@@ -14,12 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who a node is and which network it knows.
+ * A node's key and the network that it belongs to.
  *
- * @param key its key pair
  * @param genesis the network, if known before the start
- * @param hasRun whether it has taken part in that network before
- * @param hasStorage whether it will know that network at its next start
+ * @param hasRun whether the node has taken part in that network before
+ * @param hasStorage whether the node will remember that network at its next start
  */
 record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean hasStorage) {
   private static final Logger LOG = LoggerFactory.getLogger(Identity.class);
@@ -29,16 +28,14 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
     Optional<Genesis> given = settings.genesis().map(GenesisFile::read);
     if (stored.isPresent() && given.isPresent() && !stored.equals(given)) {
       throw new SequencerException(
-          "the state directory "
-              + state.get().path()
-              + " belongs to the network with genesis "
-              + stored.get().hash()
-              + ", but "
-              + settings.genesis().get()
-              + " describes "
-              + given.get().hash()
-              + ": give the genesis file of that network or none, or use another --storage"
-              + " directory");
+          ("the state directory %s belongs to the network with genesis %s, but %s"
+                  + " describes %s: pass the matching genesis file, omit --genesis, or use another"
+                  + " --storage directory")
+              .formatted(
+                  state.get().path(),
+                  stored.get().hash(),
+                  settings.genesis().get(),
+                  given.get().hash()));
     }
     Optional<Genesis> genesis = stored.or(() -> given);
     boolean hasRun = state.filter(StateDirectory::hasRun).isPresent();
@@ -47,18 +44,17 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
       throw new SequencerException(
           "the state directory "
               + state.get().path()
-              + " holds consensus state but no genesis.json: give the network's genesis file with"
-              + " --genesis, or restore genesis.json; other nodes of the network have the same");
+              + " holds consensus state but no genesis.json: pass the network's genesis file with"
+              + " --genesis, or copy genesis.json from another node");
     }
     if (genesis.isPresent()
         && settings.chainId().orElse(genesis.get().chainId()) != genesis.get().chainId()) {
       throw new SequencerException(
-          "--chain-id is "
-              + settings.chainId().getAsLong()
-              + ", but "
-              + (stored.isPresent() ? "the state directory " + state.get().path() : "the genesis")
-              + " is of chain "
-              + genesis.get().chainId());
+          "--chain-id is %s, but %s belongs to chain %s"
+              .formatted(
+                  settings.chainId().getAsLong(),
+                  stored.isPresent() ? "the state directory " + state.get().path() : "the genesis",
+                  genesis.get().chainId()));
     }
     return new Identity(key(settings, state), genesis, hasRun, state.isPresent());
   }
@@ -83,13 +79,13 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
         return KeyFiles.read(settings.key().get(), settings.keyPassword());
       }
       if (state.isEmpty()) {
-        LOG.warn("no --key and no storage: this node's key is gone when it ends");
+        LOG.warn("no --key and no storage: this node's key will be lost when it exits");
         return Ed25519.generate();
       }
       Path file = state.get().key();
       if (!Files.exists(file)) {
         KeyFiles.write(file, Ed25519.generate(), settings.keyPassword());
-        LOG.info("made a key in {}", file);
+        LOG.info("generated a key in {}", file);
       }
       return KeyFiles.read(file, settings.keyPassword());
     } catch (KeyFileException e) {

@@ -16,13 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the Ethereum addresses of the founding members into the genesis, so that contracts can know
+ * Adds the Ethereum addresses of the initial members to the genesis, so that contracts can identify
  * the committee.
  */
 public final class MemberAddresses implements ApplicationGenesis {
   private static final Logger LOG = LoggerFactory.getLogger(MemberAddresses.class);
 
-  /** A member that brings none, or another one's, is a member without: the others can do it. */
+  /** A member that supplies no address, or someone else's, is recorded without one. */
   @Override
   public Bytes of(Committee committee, List<Bytes> memberData) {
     List<Optional<MemberAddress>> addresses = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class MemberAddresses implements ApplicationGenesis {
     try {
       return EthereumCommittee.genesisOf(committee, addresses);
     } catch (DecodeException e) {
-      throw new IllegalStateException("checked addresses are refused", e);
+      throw new IllegalStateException("addresses that passed validation were rejected", e);
     }
   }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What has been opened, to be closed last opened first. Thread-safe. */
+/** Resources that are closed in the reverse order of opening. Thread-safe. */
 final class OpenParts implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OpenParts.class);
 
@@ -22,7 +22,7 @@ final class OpenParts implements AutoCloseable {
       }
     }
     close(part);
-    throw new IllegalStateException("closed while it was starting");
+    throw new IllegalStateException("closed during startup");
   }
 
   synchronized boolean isClosed() {

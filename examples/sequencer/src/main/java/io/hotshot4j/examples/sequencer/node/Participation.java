@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One stay in the network: the connection to the CDN server and, from its start signal on, the
- * engine. A sequencer may have several, one after the other. Thread-safe.
+ * One period of participation in the network: the CDN connection and, after the start signal, the
+ * engine. A sequencer may go through several in sequence. Thread-safe.
  */
 final class Participation implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Participation.class);
@@ -151,7 +151,7 @@ final class Participation implements AutoCloseable {
     }
     outcome.started();
     state.ifPresent(directory -> directory.store(genesis));
-    LOG.info("node runs as {} in view {}", node.status().role(), node.status().view());
+    LOG.info("node is running as {} in view {}", node.status().role(), node.status().view());
     gateway.started(node, network.timing());
     parts.add(new Watch(gateway.state(), gateway.submissions(), System::nanoTime).begin());
     node.termination().thenAccept(this::terminated);
@@ -191,21 +191,17 @@ final class Participation implements AutoCloseable {
   private void requireSame(Genesis known, Genesis offered) {
     if (!known.equals(offered)) {
       throw new SequencerException(
-          "the CDN server at "
-              + settings.cdn()
-              + " started the network with genesis "
-              + offered.hash()
-              + ", this node belongs to the one with genesis "
-              + known.hash());
+          ("the CDN server at %s started the network with genesis %s, but this node"
+                  + " belongs to the network with genesis %s")
+              .formatted(settings.cdn(), offered.hash(), known.hash()));
     }
   }
 
   private void requireRetention(Genesis genesis) {
     if (!settings.retention().isAll() && genesis.availability().isDispersed()) {
       throw new SequencerException(
-          "--retain is for networks in which every member keeps all payloads, and in this one a"
-              + " committee does: a member that has lost its disk could not come back. Start this"
-              + " node without --retain");
+          "--retain is not supported in a network with a DA committee, because a member that lost"
+              + " its disk could not rejoin. Start this node without --retain");
     }
   }
 
@@ -214,7 +210,7 @@ final class Participation implements AutoCloseable {
       failed(
           termination
               .cause()
-              .orElseGet(() -> new SequencerException("the node stopped by itself")));
+              .orElseGet(() -> new SequencerException("the node stopped unexpectedly")));
     } else if (!parts.isClosed()) {
       outcome.ended(Optional.empty());
     }

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transactions that came before the network started: as many as the engine's own pool holds. Each
- * is kept until the engine has taken it, because the engine has less room for one sender than this.
+ * Holds transactions that arrive before the network starts, up to the limits of the engine's pool.
+ * Each stays until the engine accepts it, because the engine's per-sender limit is lower.
  * Thread-safe.
  */
 final class PreStartPool {
@@ -98,13 +98,14 @@ final class PreStartPool {
     }
     if (failure != null) {
       LOG.warn(
-          "transaction {}, taken before the start, was refused: {}",
+          "transaction {}, accepted before the network started, was rejected: {}",
           transaction.hash(),
           failure.getMessage());
     } else if (result == SubmitResult.TOO_LARGE) {
       LOG.warn(
-          "transaction {}, taken before the start, is too large for the blocks of this network and"
-              + " dropped: a node that is given the genesis file (--genesis) refuses it at once",
+          "transaction {}, accepted before the network started, is too large for this network's"
+              + " blocks and was dropped; with --genesis, a node rejects such transactions"
+              + " immediately",
           transaction.hash());
     }
     synchronized (this) {

@@ -7,8 +7,8 @@ import io.hotshot4j.api.types.View;
 import java.util.function.LongSupplier;
 
 /**
- * The engine's storage, in which blocks stay as long as the query database has them: what is lost
- * there comes from here, and other members get what this node says it keeps.
+ * Consensus storage that prunes a block only after the query database has. The database can thus be
+ * rebuilt from it, and other members can fetch every block that this node claims to store.
  */
 final class RetainingStorage extends ForwardingStorage {
   private final LongSupplier oldest;

@@ -100,7 +100,7 @@ final class RunState {
     return trouble
         .get()
         .filter(why -> engine.ready())
-        .map(why -> new Readiness(false, why + "; " + engine.detail() + " meanwhile"))
+        .map(why -> new Readiness(false, "%s; still running as %s".formatted(why, engine.detail())))
         .orElse(engine);
   }
 

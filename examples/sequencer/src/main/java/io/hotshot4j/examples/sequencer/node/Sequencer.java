@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A sequencer in this process: serves its API at once, joins the network when the CDN server gives
- * the start signal, and leaves it while its disk has no room. Thread-safe.
+ * A sequencer node in this process. It serves its API immediately, joins the network at the CDN
+ * server's start signal, and leaves the network while its disk is full. Thread-safe.
  */
 public final class Sequencer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sequencer.class);
@@ -73,7 +73,7 @@ public final class Sequencer implements AutoCloseable {
   }
 
   /**
-   * Starts one.
+   * Starts a sequencer.
    *
    * @throws RuntimeException with a message for the operator if its state, key, genesis or port
    *     cannot be used
@@ -87,7 +87,7 @@ public final class Sequencer implements AutoCloseable {
     Sequencer sequencer = new Sequencer(settings, disks);
     LogOutput.setNode(sequencer.identity.key().publicKey().toString());
     LOG.info(
-        "node {} serves on port {}, connecting to {}",
+        "node {} is serving on port {}, connecting to {}",
         sequencer.identity.key().publicKey(),
         sequencer.api.port(),
         settings.cdn());
@@ -96,17 +96,17 @@ public final class Sequencer implements AutoCloseable {
     return sequencer;
   }
 
-  /** Port of the API. */
+  /** Returns the port of the HTTP API. */
   public int port() {
     return api.port();
   }
 
-  /** The node for the API. */
+  /** Returns the view of this node that the HTTP API uses. */
   public SequencerGateway gateway() {
     return gateway;
   }
 
-  /** Completes when the node was closed; fails if it stopped by itself or was refused. */
+  /** Returns a stage that completes on close, or fails if the node fails or is refused. */
   public CompletionStage<Void> ended() {
     return ended;
   }

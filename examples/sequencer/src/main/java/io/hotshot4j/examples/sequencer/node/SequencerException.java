@@ -2,16 +2,16 @@ package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.examples.common.ProgramException;
 
-/** The program cannot go on; the message tells the operator why and what to do. */
+/** Thrown when the program cannot continue. The message tells the operator why and what to do. */
 public class SequencerException extends ProgramException {
   private static final long serialVersionUID = 1L;
 
-  /** With what went wrong. */
+  /** Creates an exception with a message. */
   public SequencerException(String message) {
     super(message);
   }
 
-  /** With what went wrong and why. */
+  /** Creates an exception with a message and a cause. */
   public SequencerException(String message, Throwable cause) {
     super(message, cause);
   }

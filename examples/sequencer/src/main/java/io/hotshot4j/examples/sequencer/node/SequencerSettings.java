@@ -13,25 +13,25 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a sequencer is told.
+ * The settings of a sequencer.
  *
- * @param chainId chain to take part in; absent for that of the genesis, or 0 if none is known
- * @param host address of the HTTP API; absent for all interfaces
- * @param port of the HTTP API; 0 for any free one
- * @param trustedProxies reverse proxies that the HTTP API believes
- * @param pageOrigins whose web pages may read the HTTP API
- * @param access who may submit through the HTTP API, and whether over TLS
- * @param cdn where the CDN server is
- * @param key file of the private key; absent for the one in the storage directory
- * @param keyPassword password of that file
- * @param storage directory of the state; absent for none
- * @param genesis genesis file; absent to learn it from the CDN server
- * @param rejoin whether to discard the record of what this member has signed
- * @param retrieval whether to fetch payloads that this node does not keep anyway
- * @param spinWait how long the replica stays awake for the next message
+ * @param chainId the chain to join; empty for the genesis's chain, or 0 if no genesis is known
+ * @param host the address of the HTTP API; empty for all interfaces
+ * @param port the port of the HTTP API; 0 selects a free port
+ * @param trustedProxies the reverse proxies that the HTTP API trusts
+ * @param pageOrigins the origins whose web pages may read the HTTP API
+ * @param access the TLS and submission token settings of the HTTP API
+ * @param cdn the address of the CDN server
+ * @param key the private key file; empty for the one in the storage directory
+ * @param keyPassword the password of the key file
+ * @param storage the state directory; empty to keep state in memory
+ * @param genesis the genesis file; empty to get the genesis from the CDN server
+ * @param rejoin whether to discard the safety record
+ * @param retrieval whether to fetch payloads that this node does not already store
+ * @param spinWait how long the replica busy-waits for the next message
  * @param retention which blocks to keep
- * @param version of the program
- * @param queryServer the query database on a server; absent for one in the storage directory
+ * @param version the program's version
+ * @param queryServer an external query database; empty for one in the storage directory
  */
 public record SequencerSettings(
     OptionalLong chainId,
@@ -51,7 +51,7 @@ public record SequencerSettings(
     Retention retention,
     String version,
     Optional<DatabaseAddress> queryServer) {
-  /** With an HTTP API in plain HTTP and for everybody, and a query database of its own. */
+  /** Creates settings with plain HTTP, no submission tokens and an embedded query database. */
   public SequencerSettings(
       long chainId,
       Optional<String> host,

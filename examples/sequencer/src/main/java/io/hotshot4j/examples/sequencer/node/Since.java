@@ -2,7 +2,7 @@ package io.hotshot4j.examples.sequencer.node;
 
 import java.time.Duration;
 
-/** How long something has been so without a break, as far as it was looked at. One thread. */
+/** Measures how long a sampled condition has held continuously. Not thread-safe. */
 final class Since {
   private boolean so;
   private long begin;

@@ -31,9 +31,9 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /**
-   * Opens a directory, made if missing.
+   * Opens and locks a directory, creating it if necessary.
    *
-   * @throws SequencerException if it cannot be used or another process uses it
+   * @throws SequencerException if it cannot be used or another process has locked it
    */
   public static StateDirectory open(Path directory) {
     return open(directory, StateDirectory::pause);
@@ -60,17 +60,17 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  /** One that is only looked at, whoever uses it: nothing is made or locked. */
+  /** Returns a read-only view of a directory, without creating or locking anything. */
   public static StateDirectory look(Path directory) {
     if (!Files.isDirectory(directory)) {
-      throw new SequencerException("there is no directory " + directory);
+      throw new SequencerException("directory not found: " + directory);
     }
     return new StateDirectory(directory, null);
   }
 
   /**
-   * Whether a sequencer has it open. To be asked by another process: within one, closing a file
-   * frees the locks on it.
+   * Returns whether a sequencer has locked the directory. Call this only from another process:
+   * closing a file releases all of a process's locks on it.
    */
   public boolean isInUse() {
     Path lock = directory.resolve("lock");
@@ -105,44 +105,44 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  /** The directory. */
+  /** Returns the path of the directory. */
   public Path path() {
     return directory;
   }
 
-  /** The node's private key. */
+  /** Returns the path of the node's private key. */
   public Path key() {
     return directory.resolve("key.pem");
   }
 
-  /** The engine's storage. */
+  /** Returns the path of the engine's storage. */
   public Path consensus() {
     return directory.resolve("consensus");
   }
 
-  /** Whether the engine has stored anything here. */
+  /** Returns whether the engine has stored anything here. */
   public boolean hasRun() {
     return Files.exists(consensus());
   }
 
-  /** The query database. */
+  /** Returns the path of the query database. */
   public Path query() {
     return directory.resolve("query");
   }
 
-  /** Transactions that were accepted and not decided yet. */
+  /** Returns the path of the log of accepted transactions. */
   public Path accepted() {
     return directory.resolve("accepted.log");
   }
 
-  /** The genesis of the network this node has taken part in. */
+  /** Returns the stored genesis, if there is one. */
   public Optional<Genesis> genesis() {
     return Files.exists(genesisFile())
         ? Optional.of(GenesisFile.read(genesisFile()))
         : Optional.empty();
   }
 
-  /** Keeps a genesis unless there is one: durable when this returns. */
+  /** Durably stores the genesis, unless one is already stored. */
   public void store(Genesis genesis) {
     if (Files.exists(genesisFile())) {
       return;

@@ -86,7 +86,7 @@ final class Submissions {
   /** Hands the early transactions to an engine that has just started, oldest first. */
   void handOver(HotShotNode node) {
     if (early.size() > 0) {
-      LOG.info("submitting {} transactions that came before the start", early.size());
+      LOG.info("submitting {} transactions accepted before the network started", early.size());
     }
     early.offer(node::submit);
   }
@@ -113,10 +113,10 @@ final class Submissions {
     if (waiting > 0) {
       LOG.warn(
           log().isEmpty()
-              ? "{} transactions wait in the pool, which is not kept: clients submit again what is"
-                  + " not decided, which does no harm"
-              : "{} transactions wait in the pool: they are kept and submitted again at the next"
-                  + " start",
+              ? "{} transactions are still in the pool and will be lost: clients can safely"
+                  + " resubmit any that are not decided"
+              : "{} transactions are still in the pool: they are stored and will be resubmitted at"
+                  + " the next start",
           waiting);
     }
   }

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -9,9 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at a running node each second, on a thread of its own: tells the log once when the node
- * stops doing its work and once when it goes on, now and then how far it is if it is behind, and
- * offers it again what it had no room for.
+ * Checks a running node every second on its own thread. Logs readiness changes and catch-up
+ * progress, and resubmits transactions that the engine had no capacity for.
  */
 final class Watch implements Runnable, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
@@ -21,11 +21,7 @@ final class Watch implements Runnable, AutoCloseable {
   private final LongSupplier nanoClock;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread made = new Thread(task, "sequencer-watch");
-            made.setDaemon(true);
-            return made;
-          });
+          new ThreadFactoryBuilder().setNameFormat("sequencer-watch").setDaemon(true).build());
 
   private boolean ready = true;
   private long sinceNanos;
@@ -51,7 +47,7 @@ final class Watch implements Runnable, AutoCloseable {
     }
     submissions.offerAgain();
     state.judged().ifPresent(this::tell);
-    state.progress().ifPresent(text -> LOG.info("getting blocks from others: {}", text));
+    state.progress().ifPresent(text -> LOG.info("catching up: {}", text));
   }
 
   private void tell(Readiness now) {

@@ -1,6 +1,6 @@
 /**
- * One sequencer: its directory, its key and genesis, and the road from "waiting for the CDN" to a
- * running engine. {@code SequencerNode} may be used by any thread.
+ * A sequencer node: its state directory, key and genesis, and its life cycle from waiting for the
+ * CDN server to running the engine. The entry point, {@link Sequencer}, is thread-safe.
  */
 @NullMarked
 package io.hotshot4j.examples.sequencer.node;

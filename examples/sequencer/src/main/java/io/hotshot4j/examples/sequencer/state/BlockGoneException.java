@@ -3,7 +3,7 @@ package io.hotshot4j.examples.sequencer.state;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import java.util.function.Supplier;
 
-/** A sequencer has dropped a block, as it was told to, that was there when a job began. */
+/** Thrown when a running sequencer has pruned a block that existed when a job began. */
 final class BlockGoneException extends SequencerException {
   private static final long serialVersionUID = 1L;
 
@@ -11,9 +11,7 @@ final class BlockGoneException extends SequencerException {
   private static final int ATTEMPTS = 10;
 
   BlockGoneException(long height, Throwable cause) {
-    super(
-        "block " + height + " has just been dropped by the sequencer that runs there: try again",
-        cause);
+    super("block " + height + " was just pruned by the running sequencer: try again", cause);
   }
 
   /** Does a job, and begins again with the blocks that are left if one was gone. */

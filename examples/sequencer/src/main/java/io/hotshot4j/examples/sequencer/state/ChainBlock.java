@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A decided block out of a storage or a file.
+ * A decided block read from storage or from a file.
  *
- * @param kept the block, its payload, and the records to go on with
- * @param proof why it is final
- * @param encodedProof the same as it was stored
+ * @param kept the block, its payload and the records needed to store it again
+ * @param proof the proof that it is final
+ * @param encodedProof the proof as it was stored
  */
 record ChainBlock(StoredRecords.Kept kept, CommitProof proof, Bytes encodedProof) {
   static ChainBlock of(StoredBlock stored) throws DecodeException {

@@ -19,9 +19,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether blocks are the chain of a network, given its genesis: as a light client does, block
- * by block, and whether they follow each other. What takes long is in {@link #objection}, which any
- * thread may call for any block; {@link #follow} takes them in order.
+ * Verifies blocks against a genesis, as a light client does, and checks that they form a chain. The
+ * expensive checks are in {@link #objection}, which any thread may call for any block; {@link
+ * #follow} must receive the blocks in order.
  */
 final class ChainCheck {
   private final FinalityVerifier finality;
@@ -90,7 +90,7 @@ final class ChainCheck {
       return Optional.of("the leaves of its commit proof are not linked");
     }
     if (!finality.isFinal(proof.subject(), proof)) {
-      return Optional.of("its certificate is not signed by a quorum of the genesis");
+      return Optional.of("its certificate is not signed by a quorum of the genesis members");
     }
     if (!proof.isAbout(block.commitment()) && !proof.subject().height().isAfter(block.height())) {
       return Optional.of("its commit proof is about another block");
@@ -101,7 +101,7 @@ final class ChainCheck {
     }
     return payloads.payload(block.header(), payload.get()).isPresent()
         ? Optional.empty()
-        : Optional.of("its payload is not the one that its header commits to");
+        : Optional.of("its payload does not match the commitment in its header");
   }
 
   /** What is wrong with a block as the next one. */
@@ -109,22 +109,23 @@ final class ChainCheck {
     Block block = next.block();
     Leaf parent = last;
     if (parent != null && !block.leaf().isChildOf(parent)) {
-      return Optional.of("its parent is not the block below");
+      return Optional.of("its parent is not the previous block");
     }
     Leaf awaited = proven;
     if (awaited != null
         && block.height().equals(awaited.height())
         && !block.leaf().equals(awaited)) {
-      return Optional.of("the blocks below are proven by another one at this height");
+      return Optional.of(
+          "the commit proof of the earlier blocks names a different block at this height");
     }
     BlockTree below = tree;
     Snapshot expected = snapshot;
     if (below != null && !hasRoot(block, below)) {
-      return Optional.of("its root over the blocks below is not " + below.root());
+      return Optional.of("its block Merkle root is not " + below.root());
     }
     if (expected != null && block.height().equals(expected.block().height())) {
       if (!expected.isOf(block)) {
-        return Optional.of("the snapshot at this height is of another chain");
+        return Optional.of("the snapshot at this height belongs to another chain");
       }
       below = expected.below();
       snapshot = null;

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Writes the chain in a state directory to a stream, while a sequencer uses it or not. */
+/** Writes the chain in a state directory to a stream. The sequencer may be running. */
 public final class ChainExport {
   private final StoredState state;
   private final Progress progress;
@@ -23,11 +23,11 @@ public final class ChainExport {
   }
 
   /**
-   * For any node: blocks with their proofs.
+   * Writes blocks and their proofs, for any node to import.
    *
-   * @param from the first height; the lowest there is if absent
-   * @param to the last height; the highest there is if absent
-   * @throws SequencerException if there are no such blocks, or one cannot be read
+   * @param from the first height; the lowest stored height if empty
+   * @param to the last height; the highest stored height if empty
+   * @throws SequencerException if those blocks are missing or unreadable
    */
   public static ChainReport export(
       Path directory, OutputStream out, OptionalLong from, OptionalLong to, Progress progress)
@@ -38,15 +38,8 @@ public final class ChainExport {
       long last = to.orElse(state.last());
       if (first < state.first() || last > state.last() || first > last) {
         throw new SequencerException(
-            directory
-                + " has blocks "
-                + state.first()
-                + " to "
-                + state.last()
-                + ", not "
-                + first
-                + " to "
-                + last);
+            "%s has blocks %s to %s, not %s to %s"
+                .formatted(directory, state.first(), state.last(), first, last));
       }
       ChainFileWriter file =
           new ChainFileWriter(out, ChainFile.Kind.EXPORT, state.genesis(), first, last);
@@ -59,8 +52,8 @@ public final class ChainExport {
   }
 
   /**
-   * For the node itself: also who it is, its shares of payloads and, if wanted, its key. What it
-   * has signed stays out, since that is old as soon as it is written.
+   * Writes a backup, which adds the node's public key, its payload shares and optionally its
+   * private key. The safety record is omitted, because a copy is stale as soon as it is written.
    */
   public static ChainReport backup(
       Path directory, OutputStream out, boolean withKey, Progress progress) throws IOException {
@@ -69,7 +62,7 @@ public final class ChainExport {
       long first = state.first();
       ChainFileWriter file =
           new ChainFileWriter(out, ChainFile.Kind.BACKUP, state.genesis(), first, state.last());
-      Optional<StoredRecords.Signed> signed = signed(state);
+      Optional<StoredRecords.Signed> signed = StoredState.signed(state.storage());
       if (signed.isPresent() && signed.get().key().isPresent()) {
         file.member(signed.get().key().get());
       }
@@ -86,30 +79,18 @@ public final class ChainExport {
   private static void requireBlocks(StoredState state) {
     if (state.last() < state.first()) {
       throw new SequencerException(
-          state.directory().path() + " has no blocks yet: all there is to keep is key.pem");
+          state.directory().path() + " has no blocks yet: only key.pem needs a backup");
     }
   }
 
   private static byte[] key(Path file) throws IOException {
     if (!Files.exists(file)) {
       throw new SequencerException(
-          "there is no "
-              + file
-              + ": the node was started with --key, keep that file yourself and leave out"
-              + " --with-key");
+          ("%s does not exist: if the node uses --key, omit --with-key and back up that"
+                  + " file separately")
+              .formatted(file));
     }
     return Files.readAllBytes(file);
-  }
-
-  private static Optional<StoredRecords.Signed> signed(StoredState state) {
-    Optional<Bytes> record = state.storage().state().safetyRecord();
-    try {
-      return record.isPresent()
-          ? Optional.of(StoredRecords.signed(record.get()))
-          : Optional.empty();
-    } catch (DecodeException e) {
-      throw new SequencerException("the record of votes cannot be read: " + e.getMessage(), e);
-    }
   }
 
   private ChainReport blocks(ChainFileWriter file, long first, long last, boolean own)

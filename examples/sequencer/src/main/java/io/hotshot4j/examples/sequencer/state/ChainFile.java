@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
-/** What is common to those who write and read chains as files: {@code doc/spec/chain-file.md}. */
+/** Constants of the chain file format, specified in {@code doc/spec/chain-file.md}. */
 final class ChainFile {
   static final byte CHAIN = 1;
   static final byte MEMBER = 2;

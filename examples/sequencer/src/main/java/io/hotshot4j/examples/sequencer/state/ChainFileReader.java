@@ -18,8 +18,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a chain from front to back, one record at a time: memory follows what the file holds, not
- * what it claims. Says nothing about whether the chain is a true one.
+ * Reads a chain file sequentially, one record at a time. Memory use depends on the actual data, not
+ * on declared lengths. Does not verify the chain.
  */
 final class ChainFileReader {
   private static final int MAX_GENESIS_BYTES = 4 << 20;
@@ -63,7 +63,8 @@ final class ChainFileReader {
       last = head.counter("the last height");
       genesis = GenesisFile.parse(head.raw(head.remaining()).utf8());
       if (first < 1 || last < first) {
-        throw new DecodeException("it says that it has blocks " + first + " to " + last);
+        throw new DecodeException(
+            "it declares an invalid range of blocks, " + first + " to " + last);
       }
     } catch (DecodeException | IllegalArgumentException | SequencerException e) {
       throw damaged(String.valueOf(e.getMessage()));
@@ -86,12 +87,11 @@ final class ChainFileReader {
     if (!Arrays.equals(magic, kind.magic())) {
       for (ChainFile.Kind other : ChainFile.Kind.values()) {
         if (Arrays.equals(magic, other.magic())) {
-          throw new SequencerException(
-              name + " is " + other.what + ", which takes '" + other.reader + "'");
+          throw new SequencerException(name + " is " + other.what + "; use '" + other.reader + "'");
         }
       }
       throw new SequencerException(
-          name + " is not " + kind.what + " that this version reads: it begins with other bytes");
+          name + " is not " + kind.what + " in a format that this version supports");
     }
   }
 
@@ -186,7 +186,7 @@ final class ChainFileReader {
   private void requireEnd() {
     try {
       if (in.read() >= 0) {
-        throw damaged("it goes on behind its last block");
+        throw damaged("there is data after the last block");
       }
     } catch (IOException e) {
       throw unreadable(e);
@@ -203,7 +203,7 @@ final class ChainFileReader {
       }
       if (length < 0 || length > limit) {
         throw damaged(
-            "a record of type " + type + " has " + length + " bytes, at most " + limit + " may be");
+            "a record of type %s has %s bytes; the limit is %s".formatted(type, length, limit));
       }
       byte[] bytes = in.readNBytes(length);
       CRC32C crc = ChainFile.checksum(type, length);
@@ -212,12 +212,12 @@ final class ChainFileReader {
         throw new EOFException();
       }
       if (in.readInt() != (int) crc.getValue()) {
-        throw damaged("a checksum is wrong");
+        throw damaged("checksum mismatch");
       }
       data = Bytes.wrap(bytes);
       read += length;
     } catch (EOFException e) {
-      throw new SequencerException(name + " is cut off " + place(), e);
+      throw new SequencerException(name + " is truncated " + place(), e);
     } catch (IOException e) {
       throw unreadable(e);
     }

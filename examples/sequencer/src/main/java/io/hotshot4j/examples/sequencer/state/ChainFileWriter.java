@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** Writes a chain from front to back; whoever made the stream closes it. */
+/** Writes a chain file sequentially. The caller closes the stream. */
 final class ChainFileWriter {
   private final DataOutputStream out;
   private long written;

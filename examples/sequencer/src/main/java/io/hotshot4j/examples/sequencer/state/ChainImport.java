@@ -25,10 +25,10 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills the storage of a node with a chain from a file, which nobody need trust: a block is written
- * once it is known to be final and to follow the one below. What is there when this ends, for
- * whatever reason, is a good beginning for the same file once more. It is one for a node, too,
- * unless the chain begins later and the block of its snapshot has not come.
+ * Imports a chain from an untrusted file into a node's storage. A block is written once it is known
+ * to be final and to extend the previous block. An interrupted import can be repeated with the same
+ * file. A node can also start on a partial import, unless the chain begins above block 1 and the
+ * block of its snapshot has not been imported yet.
  */
 public final class ChainImport {
   /** Blocks checked together, by all processors. */
@@ -70,17 +70,17 @@ public final class ChainImport {
   }
 
   /**
-   * Takes an exported chain over into a directory that is new, or that an earlier part of the chain
-   * was imported to.
+   * Imports an exported chain into a new directory, or into one that holds an earlier import.
    *
-   * @param name of the file, for messages
-   * @param expected the genesis of the network it has to be of, if that is known
-   * @throws SequencerException naming the height at which something is wrong
+   * @param name the file name, for error messages
+   * @param expected the genesis that the chain must have, if known
+   * @throws SequencerException with the height of the first error
    */
   public static ChainReport run(
       String name, InputStream in, Path directory, Optional<Genesis> expected, Progress progress) {
     ChainFileReader file = new ChainFileReader(name, in, ChainFile.Kind.EXPORT);
-    expected.ifPresent(genesis -> requireSame(name, file.genesis(), genesis, "the one expected"));
+    expected.ifPresent(
+        genesis -> requireSame(name, file.genesis(), genesis, "the expected genesis"));
     return fill(name, file, directory, false, progress);
   }
 
@@ -91,7 +91,8 @@ public final class ChainImport {
       directory
           .genesis()
           .ifPresent(
-              genesis -> requireSame(name, file.genesis(), genesis, "that in " + directory.path()));
+              genesis ->
+                  requireSame(name, file.genesis(), genesis, "the genesis in " + directory.path()));
       requireImported(directory);
       directory.store(file.genesis());
       try (FileStorage storage = FileStorage.open(directory.consensus())) {
@@ -107,13 +108,8 @@ public final class ChainImport {
   private static void requireSame(String name, Genesis said, Genesis known, String which) {
     if (!said.equals(known)) {
       throw new SequencerException(
-          name
-              + " is of the network with genesis "
-              + said.hash()
-              + ", and "
-              + which
-              + " is "
-              + known.hash());
+          "%s belongs to the network with genesis %s, but %s is %s"
+              .formatted(name, said.hash(), which, known.hash()));
     }
   }
 
@@ -124,19 +120,16 @@ public final class ChainImport {
     }
     boolean isImported;
     try (StorageView view = StorageView.open(directory.consensus())) {
-      Optional<Bytes> record = view.state().safetyRecord();
       isImported =
-          record.isEmpty()
-              ? view.state().lastDecided().isEmpty()
-              : StoredRecords.signed(record.get()).key().isEmpty();
-    } catch (DecodeException e) {
-      throw new SequencerException("the record of votes cannot be read: " + e.getMessage(), e);
+          StoredState.signed(view)
+              .map(signed -> signed.key().isEmpty())
+              .orElse(view.state().lastDecided().isEmpty());
     }
     if (!isImported) {
       throw new SequencerException(
           directory.path()
-              + " is the state of a node that has run, which gets its blocks from the network: name"
-              + " a new directory");
+              + " belongs to a node that has already run and gets its blocks from the network:"
+              + " specify a new directory");
     }
   }
 
@@ -161,7 +154,7 @@ public final class ChainImport {
     append(StoredRecords.withoutMemory(file.genesis(), file.member()), Durability.SYNCED);
     written.join();
     if (snapshot.isPresent()) {
-      throw fault(file.last(), "the snapshot is of a block that is not in the file");
+      throw fault(file.last(), "the snapshot refers to a block that is not in the file");
     }
     return new ChainReport(file.first(), height - 1 - unproven.size(), file.read());
   }
@@ -181,18 +174,15 @@ public final class ChainImport {
     snapshot = file.snapshot().filter(found -> begins);
     if (snapshot.isEmpty()) {
       throw new SequencerException(
-          "the file begins with block "
-              + first
-              + ", and "
-              + place
-              + (present == 0 ? " has no blocks" : " ends with block " + present)
-              + ": import what comes before it first");
+          "the file begins with block %s, but %s%s: import the earlier blocks first"
+              .formatted(
+                  first, place, present == 0 ? " has no blocks" : " ends with block " + present));
     }
     check.beginAnywhere();
     try {
       check.expect(snapshot.get());
     } catch (DecodeException e) {
-      throw fault(first, "the snapshot in front of it cannot be read: " + e.getMessage());
+      throw fault(first, "the snapshot before it cannot be read: " + e.getMessage());
     }
   }
 
@@ -250,13 +240,13 @@ public final class ChainImport {
     Optional<String> objection =
         block.height().value() == height
             ? check.follow(next)
-            : Optional.of("block " + block.height() + " is in its place");
+            : Optional.of("found block " + block.height() + " instead");
     if (objection.isPresent()) {
       throw fault(height, objection.get());
     }
     if (height <= present) {
       if (height == present && !isPresent(block)) {
-        throw fault(height, place + " has another block at this height");
+        throw fault(height, place + " has a different block at this height");
       }
       return;
     }
@@ -264,7 +254,8 @@ public final class ChainImport {
         new WriteBatch.DecidedRecord(
             block.height(), block.commitment(), sameAsBefore(next.encodedProof())));
     if (unproven.size() > MOST_UNPROVEN) {
-      throw fault(height, "nothing shows that it and " + MOST_UNPROVEN + " below it are final");
+      throw fault(
+          height, "no proof of finality for it or the " + MOST_UNPROVEN + " blocks before it");
     }
     List<Bytes> parts = own ? next.kept().own() : next.kept().common();
     append(

@@ -6,18 +6,16 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is in a state directory. Parts that are not there are absent.
+ * A summary of a state directory. Missing parts are null.
  *
- * @param directory its path
  * @param inUse whether a sequencer has it open
- * @param network what {@code genesis.json} says
- * @param key the node's own
+ * @param network the contents of {@code genesis.json}
  * @param chain the decided blocks
- * @param signed the record of what this member has signed
- * @param snapshotHeight the block that the latest snapshot was taken after
- * @param accepted transactions that clients gave to this node
- * @param bytes in files, by kind
- * @param problems why a node would not start on it, or what is damaged
+ * @param signed the safety record
+ * @param snapshotHeight the height of the latest snapshot
+ * @param accepted the transactions that this node accepted from clients
+ * @param bytes file sizes, by kind
+ * @param problems damage, and anything else that prevents a node from starting
  * @param repairs what the next start would repair
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -42,11 +40,11 @@ public record Inspection(
   public record Network(long chainId, String genesisHash, int members, int payloadKeepers) {}
 
   /**
-   * The key of a node.
+   * A node's key.
    *
-   * @param publicKey absent if the file is encrypted or missing, and no record names it
-   * @param hasFile whether {@code key.pem} is there
-   * @param member its number in the committee, if it is in it
+   * @param publicKey null if the file is encrypted or missing and the safety record has no key
+   * @param hasFile whether {@code key.pem} exists
+   * @param member the node's index in the committee, or null for a non-member
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Key(@Nullable String publicKey, boolean hasFile, @Nullable Integer member) {}
@@ -65,11 +63,11 @@ public record Inspection(
       int undecided) {}
 
   /**
-   * Views of the latest signatures; 0 for none.
+   * The views of the latest signatures; 0 for none.
    *
-   * @param isLost whether the record is missing, and the others have to be asked
-   * @param lockView view of the highest certificate
-   * @param floorView nothing is signed in it or below
+   * @param isLost whether the safety record is missing, so that the member must rejoin
+   * @param lockView the view of the highest certificate
+   * @param floorView the signing floor: the member signs nothing in or below this view
    */
   public record Signed(
       boolean isLost,
@@ -80,10 +78,10 @@ public record Inspection(
       long floorView) {}
 
   /**
-   * Transactions in {@code accepted.log}.
+   * The transactions in {@code accepted.log}.
    *
-   * @param waiting those that no block has that was looked at
-   * @param blocksSearched the latest so many
+   * @param waiting the number not found in the searched blocks
+   * @param blocksSearched the number of recent blocks that were searched
    */
   public record Accepted(int waiting, long blocksSearched) {}
 }

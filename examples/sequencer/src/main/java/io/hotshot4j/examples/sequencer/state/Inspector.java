@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at a state directory as far as it can be read, and says what cannot. */
+/** Summarizes a state directory and reports the parts that cannot be read. */
 public final class Inspector {
   /** Blocks in which accepted transactions are looked for: the younger they are, the likelier. */
   private static final int MOST_SEARCHED = 10_000;
@@ -46,9 +46,9 @@ public final class Inspector {
   }
 
   /**
-   * Looks at a directory without changing it.
+   * Inspects a directory without changing it.
    *
-   * @throws SequencerException if there is none, or it holds no state of a sequencer
+   * @throws SequencerException if it does not exist or is not a state directory
    */
   public static Inspection inspect(Path path) {
     StateDirectory directory = StateDirectory.look(path);
@@ -133,12 +133,9 @@ public final class Inspector {
 
   private Optional<StoredRecords.Signed> signed(StorageView storage) {
     try {
-      Optional<Bytes> record = storage.state().safetyRecord();
-      return record.isPresent()
-          ? Optional.of(StoredRecords.signed(record.get()))
-          : Optional.empty();
-    } catch (DecodeException e) {
-      problems.add("the record of votes cannot be read: " + e.getMessage());
+      return StoredState.signed(storage);
+    } catch (SequencerException e) {
+      problems.add(String.valueOf(e.getMessage()));
       return Optional.empty();
     }
   }

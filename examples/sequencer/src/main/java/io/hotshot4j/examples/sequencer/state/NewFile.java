@@ -14,7 +14,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Files that are there whole or not at all. */
+/** Creates files atomically. */
 public final class NewFile {
   /** Writes the content. */
   public interface Content<T> {
@@ -25,14 +25,14 @@ public final class NewFile {
   private NewFile() {}
 
   /**
-   * Writes a file that only its owner may read; durable when this returns. Begins again if a block
-   * that belongs into it was dropped meanwhile.
+   * Durably writes a file that only its owner can read. Starts over if a block that belongs in the
+   * file is pruned in the meantime.
    *
-   * @throws SequencerException if there is one of this name, or it cannot be written
+   * @throws SequencerException if the file exists or cannot be written
    */
   public static <T> T write(Path file, Content<T> content) {
     if (Files.exists(file)) {
-      throw new SequencerException(file + " is there already: name a new file");
+      throw new SequencerException(file + " already exists: specify a new file");
     }
     Path parent = file.toAbsolutePath().getParent();
     if (parent != null && !Files.isDirectory(parent)) {

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.state;
 
-/** Told by a job how far it is, again and again, on the thread that does it. */
+/** Receives progress reports on the thread that runs a job. */
 @FunctionalInterface
 public interface Progress {
   /**

@@ -12,35 +12,29 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Copies of a node's state. They never hold what the node has signed: it may have signed more
- * since, so whoever starts on a restored directory has to ask the others first, and does so by
- * itself.
+ * Backs up and restores a node's state. A backup never includes the safety record, because the node
+ * may sign more afterwards. A restored member therefore rejoins automatically.
  */
 public final class StateBackup {
   /**
-   * What was restored.
+   * The result of a restore.
    *
-   * @param chain its blocks
-   * @param member the key of the node, if it was known
-   * @param hasKey whether the private key was in the backup
+   * @param member the node's public key, if known
+   * @param hasKey whether the backup included the private key
    */
   public record Restored(ChainReport chain, Optional<PublicKey> member, boolean hasKey) {}
 
   private StateBackup() {}
 
-  /**
-   * Writes a backup of a directory, in use or not.
-   *
-   * @param withKey whether the node's private key goes into it
-   */
+  /** Writes a backup, optionally with the private key. The directory may be in use. */
   public static ChainReport write(Path directory, Path file, boolean withKey, Progress progress) {
     return NewFile.write(file, out -> ChainExport.backup(directory, out, withKey, progress));
   }
 
   /**
-   * Makes a state directory of a backup, after all of its checksums have been compared.
+   * Verifies all checksums of a backup, then creates a state directory from it.
    *
-   * @throws SequencerException if the directory holds anything, or the file is damaged
+   * @throws SequencerException if the directory is not empty or the file is damaged
    */
   public static Restored restore(Path file, Path directory, Progress progress) {
     requireEmpty(directory);
@@ -71,7 +65,7 @@ public final class StateBackup {
     try (Stream<Path> files = Files.list(directory)) {
       if (files.findAny().isPresent()) {
         throw new SequencerException(
-            directory + " is not empty: name a new directory, or move away what is there");
+            directory + " is not empty: specify a new directory, or move its contents away");
       }
     } catch (IOException e) {
       throw new SequencerException("cannot use " + directory + " as a directory: " + e, e);
@@ -83,7 +77,7 @@ public final class StateBackup {
       ChainFileReader reader = reader(file, in);
       long total = reader.last() - reader.first() + 1;
       for (long done = 1; reader.next().isPresent(); done++) {
-        progress.at("blocks of the file read", done, total);
+        progress.at("backup blocks read", done, total);
       }
     } catch (IOException e) {
       throw new SequencerException("cannot read " + file + ": " + e, e);

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.state;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.runtime.StoredRecords;
 import java.io.IOException;
@@ -34,19 +35,19 @@ public final class StateCheck {
   }
 
   /**
-   * Checks a directory, in use or not.
+   * Checks a directory, which may be in use.
    *
-   * @throws SequencerException naming the first fault, with height and file
+   * @throws SequencerException with the height and file of the first error
    */
   public static ChainReport run(Path directory, Progress progress) {
     return run(directory, progress, repair -> {});
   }
 
   /**
-   * Checks a directory, in use or not.
+   * Checks a directory, which may be in use.
    *
-   * @param repairs told what the next start would repair, such as a write that was cut off
-   * @throws SequencerException naming the first fault, with height and file
+   * @param repairs receives what the next start would repair, such as a truncated write
+   * @throws SequencerException with the height and file of the first error
    */
   public static ChainReport run(Path directory, Progress progress, Consumer<String> repairs) {
     return BlockGoneException.retry(
@@ -79,7 +80,7 @@ public final class StateCheck {
       progress.at("blocks checked", until - first, last - first + 1);
     }
     if (!check.isProven()) {
-      throw fault(last, "nothing shows that it is final");
+      throw fault(last, "it has no proof of finality");
     }
     return new ChainReport(first, last, bytes.get());
   }
@@ -97,21 +98,13 @@ public final class StateCheck {
   }
 
   private void checkSafetyRecord() {
-    try {
-      if (state.storage().state().safetyRecord().isPresent()) {
-        StoredRecords.Signed signed =
-            StoredRecords.signed(state.storage().state().safetyRecord().get());
-        if (!signed.genesis().equals(state.genesis().hash())) {
-          throw new SequencerException(
-              state.directory().consensus()
-                  + " belongs to the network with genesis "
-                  + signed.genesis()
-                  + ", and genesis.json beside it is of "
-                  + state.genesis().hash());
-        }
-      }
-    } catch (DecodeException e) {
-      throw new SequencerException("the record of votes cannot be read: " + e.getMessage(), e);
+    Hash expected = state.genesis().hash();
+    Hash found =
+        StoredState.signed(state.storage()).map(StoredRecords.Signed::genesis).orElse(expected);
+    if (!found.equals(expected)) {
+      throw new SequencerException(
+          "%s belongs to the network with genesis %s, but genesis.json has hash %s"
+              .formatted(state.directory().consensus(), found, expected));
     }
   }
 
@@ -142,7 +135,7 @@ public final class StateCheck {
       throw fault(height, looked.fault().orElse("it cannot be read"));
     }
     if (block.block().height().value() != height) {
-      throw fault(height, "block " + block.block().height() + " is in its place");
+      throw fault(height, "found block " + block.block().height() + " instead");
     }
     Optional<String> objection = check.follow(block);
     if (objection.isPresent()) {

@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The chain in a state directory, which a sequencer may be using. Nothing there changes. Any thread
- * may read blocks.
+ * A read-only view of the chain in a state directory that may be in use. Any thread may read
+ * blocks.
  */
 final class StoredState implements AutoCloseable {
   /** A running node replaces its snapshot and forgets the blocks below it. */
@@ -44,7 +44,7 @@ final class StoredState implements AutoCloseable {
     StateDirectory directory = StateDirectory.look(path);
     if (!directory.hasRun()) {
       throw new SequencerException(
-          path + " is not the state directory of a sequencer that has run: no consensus/ in it");
+          path + " is not the state directory of a sequencer that has run: consensus/ is missing");
     }
     Genesis genesis =
         directory
@@ -89,6 +89,16 @@ final class StoredState implements AutoCloseable {
     return directory.isInUse()
         ? StorageView.openInUse(directory.consensus())
         : StorageView.open(directory.consensus());
+  }
+
+  /** Decodes the safety record, if there is one. Throws a SequencerException if it is damaged. */
+  static Optional<StoredRecords.Signed> signed(StorageView storage) {
+    Optional<Bytes> record = storage.state().safetyRecord();
+    try {
+      return record.isEmpty() ? Optional.empty() : Optional.of(StoredRecords.signed(record.get()));
+    } catch (DecodeException e) {
+      throw new SequencerException("the safety record cannot be read: " + e.getMessage(), e);
+    }
   }
 
   /** A chain from the first block on is all that a node needs. */
@@ -168,7 +178,7 @@ final class StoredState implements AutoCloseable {
           .orElseThrow(
               () ->
                   new SequencerException(
-                      "block " + height + " is missing in " + directory.consensus()));
+                      "block " + height + " is missing from " + directory.consensus()));
     } catch (UncheckedIOException e) {
       // Its message begins with the name of a class.
       String why = String.valueOf(e.getMessage()).replaceFirst("^[\\w.]+: ", "");

@@ -1,7 +1,6 @@
 /**
- * What an operator does with the state of a sequencer while it runs or after: looks at it, checks
- * it, copies it, takes a chain elsewhere. Each job is a class that one thread calls; the programs
- * in {@code cli} say what comes of it.
+ * Operations on the state of a running or stopped sequencer: inspect, check, back up, restore,
+ * export and import. Each is called from one thread; the programs in {@code cli} print the results.
  */
 @NullMarked
 package io.hotshot4j.examples.sequencer.state;

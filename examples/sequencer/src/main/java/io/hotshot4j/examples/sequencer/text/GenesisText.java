@@ -7,11 +7,11 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 
-/** A genesis as the JSON of a genesis file. */
+/** Formats a genesis as JSON. */
 public final class GenesisText {
   private GenesisText() {}
 
-  /** The text of a genesis. */
+  /** Returns the content of a genesis file. */
   public static String of(Genesis genesis) {
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     root.put("chainId", genesis.chainId());

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.verify;
 
-/** A document is not an answer of the API that brings a proof; the message says why. */
+/** Thrown when a document is not an API response that contains a proof. */
 public final class DocumentException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -15,11 +15,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A block as somebody says it is: {@code {leaf, header, commit_proof}}.
+ * An unverified block from a response: {@code {leaf, header, commit_proof}}.
  *
- * @param leaf its leaf
- * @param header said to be the header of the leaf
- * @param proof said to be why it is final
+ * @param header the claimed header of the leaf
+ * @param proof the claimed proof of finality
  */
 public record Evidence(Leaf leaf, BlockHeader header, Optional<CommitProof> proof) {
   static Evidence read(Fields fields) throws DocumentException {
@@ -45,7 +44,10 @@ public record Evidence(Leaf leaf, BlockHeader header, Optional<CommitProof> proo
             fields.hash("header_commitment"));
     if (!leaf.commitment().equals(fields.hash("commitment"))) {
       throw new DocumentException(
-          "'" + fields.where() + "' has another commitment than it says: " + leaf.commitment());
+          "'"
+              + fields.where()
+              + "' does not match its stated commitment; the actual commitment is "
+              + leaf.commitment());
     }
     return leaf;
   }

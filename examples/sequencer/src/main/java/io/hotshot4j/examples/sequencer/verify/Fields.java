@@ -7,7 +7,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The fields of a JSON object; each fault names the place and what is expected there. */
+/** Reads the fields of a JSON object. Each error states the field's path and the expected value. */
 record Fields(JsonNode node, String where) {
   private static final BigInteger MOST_UNSIGNED = BigInteger.TWO.pow(64).subtract(BigInteger.ONE);
 

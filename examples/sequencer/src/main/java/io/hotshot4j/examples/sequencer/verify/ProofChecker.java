@@ -13,13 +13,13 @@ import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.VidScheme;
 import java.util.Optional;
 
-/** Says what documents prove about one network. */
+/** Verifies proof documents for one network. */
 public final class ProofChecker {
   private final Genesis genesis;
   private final FinalityVerifier finality;
   private final PayloadVerifier payloads;
 
-  /** For the network of a genesis, with Ed25519 signatures. */
+  /** Creates a checker for a network that uses Ed25519 signatures. */
   public ProofChecker(Genesis genesis) {
     this.genesis = genesis;
     this.finality = new FinalityVerifier(genesis, Ed25519.quorumScheme());
@@ -30,21 +30,19 @@ public final class ProofChecker {
   }
 
   /**
-   * What a document proves.
+   * Verifies a document.
    *
-   * @param document the document
-   * @param ofBlock another one about the same block, which proves that it is final where the first
-   *     does not
+   * @param ofBlock a second document that proves the same block final, if the first does not
    */
   public Verdict check(ProofDocument document, Optional<ProofDocument> ofBlock) {
     return check(document, ofBlock, Optional.empty());
   }
 
   /**
-   * The same with the payload of the block, without which it is not proven where payloads are
-   * dispersed that transactions are in it.
+   * Verifies a document together with the block's payload. With a DA committee, the payload is
+   * needed to prove that transactions are in the block.
    *
-   * @param encoded bytes that are said to be that payload
+   * @param encoded the claimed payload
    */
   public Verdict check(
       ProofDocument document, Optional<ProofDocument> ofBlock, Optional<Bytes> encoded) {
@@ -52,7 +50,7 @@ public final class ProofChecker {
     if (!block.proven() && ofBlock.isPresent()) {
       Hash leaf = document.block().leaf().commitment();
       if (!ofBlock.get().block().leaf().commitment().equals(leaf)) {
-        return Verdict.no("the document of the block is about another block, not " + leaf);
+        return Verdict.no("the --block document is about another block, not " + leaf);
       }
       block = isFinal(ofBlock.get());
     }
@@ -60,7 +58,7 @@ public final class ProofChecker {
       return block;
     }
     if (!isHeaderOfLeaf(document.block())) {
-      return Verdict.no("the header of the block is not the one its leaf commits to");
+      return Verdict.no("the block's header does not match the commitment in its leaf");
     }
     if (encoded.isPresent()
         && payloads.payload(document.block().header(), encoded.get()).isEmpty()) {
@@ -91,23 +89,17 @@ public final class ProofChecker {
       return Verdict.no(
           count == 0
               ? "the proof does not show that namespace " + namespace + " is absent"
-              : "these are not the transactions of namespace " + namespace + ", or not all");
+              : "the transactions of namespace " + namespace + " are wrong or incomplete");
     }
     if (count > 0 && !payloadKnown) {
       return unseen(document, "these " + count + " transactions of namespace " + namespace);
     }
-    String height = " block " + document.block().height();
     return Verdict.yes(
-        (count == 0
-                ? height.strip() + " has no transaction of namespace " + namespace
-                : "these "
-                    + count
-                    + " are all transactions of namespace "
-                    + namespace
-                    + " in"
-                    + height)
-            + "; "
-            + block.text());
+        count == 0
+            ? "block %s has no transactions in namespace %s; %s"
+                .formatted(document.height(), namespace, block.text())
+            : "these %s are all the transactions of namespace %s in block %s; %s"
+                .formatted(count, namespace, document.height(), block.text()));
   }
 
   private static Verdict transaction(
@@ -115,49 +107,38 @@ public final class ProofChecker {
     Hash hash = document.transaction().hash();
     Hash commitment = document.block().header().payloadCommitment();
     if (!document.proof().verify(hash, commitment)) {
-      return Verdict.no("the proof does not show that the block holds transaction " + hash);
+      return Verdict.no("the proof does not show that the block contains transaction " + hash);
     }
     if (!payloadKnown) {
       return unseen(document, "transaction " + hash);
     }
     return Verdict.yes(
-        "transaction "
-            + hash
-            + " is in block "
-            + document.block().height()
-            + ", number "
-            + document.proof().position()
-            + " of namespace "
-            + Long.toUnsignedString(document.proof().namespace())
-            + "; "
-            + block.text());
+        "transaction %s is in block %s, at position %s of namespace %s; %s"
+            .formatted(
+                hash,
+                document.block().height(),
+                document.proof().position(),
+                Long.toUnsignedString(document.proof().namespace()),
+                block.text()));
   }
 
   /** What is absent from a payload is absent, too, if there is no such payload. */
   private static Verdict unseen(ProofDocument document, String what) {
     return Verdict.no(
-        "the header of block "
-            + document.height()
-            + " commits to "
-            + what
-            + ", and the block is final; but a committee keeps the payloads of this network, and"
-            + " those who voted need not have seen one that fits: get availability/payload/"
-            + document.height()
-            + " and name it with --payload");
+        ("the header of block %s commits to %s, and the block is final; but this"
+                + " network has a DA committee, so voters may not have seen a matching payload:"
+                + " download availability/payload/%s and pass it with --payload")
+            .formatted(document.height(), what, document.height()));
   }
 
   private Verdict common(ProofDocument.OfCommon document, Verdict block) {
     Hash commitment = document.block().header().vidCommitment();
     if (!VidScheme.of(genesis.committee()).verify(commitment, document.common())) {
-      return Verdict.no("this is not what the header's vid_commitment commits to");
+      return Verdict.no("the VID common data does not match the header's vid_commitment");
     }
     return Verdict.yes(
-        "this is what the shares of block "
-            + document.block().height()
-            + " have in common, of "
-            + document.common().payloadLength()
-            + " bytes in all; "
-            + block.text());
+        "this is the VID common data of block %s, whose payload has %s bytes; %s"
+            .formatted(document.block().height(), document.common().payloadLength(), block.text()));
   }
 
   private Verdict share(ProofDocument.OfShare document, Verdict block) {
@@ -165,21 +146,18 @@ public final class ProofChecker {
     VidScheme scheme = VidScheme.of(genesis.committee());
     if (!scheme.verify(commitment, document.common(), document.share())) {
       return Verdict.no(
-          "these are not the shares of member "
+          "the shares of member "
               + document.share().member()
-              + " that the header's vid_commitment commits to");
+              + " do not match the header's vid_commitment");
     }
     return Verdict.yes(
-        "this is what member "
-            + document.share().member()
-            + " has to hold of block "
-            + document.block().height()
-            + ", "
-            + scheme.shape().sharesOf(document.share().member())
-            + " of "
-            + scheme.shape()
-            + "; "
-            + block.text());
+        "these are the shares of member %s for block %s, %s of %s; %s"
+            .formatted(
+                document.share().member(),
+                document.block().height(),
+                scheme.shape().sharesOf(document.share().member()),
+                scheme.shape(),
+                block.text()));
   }
 
   private Verdict isFinal(ProofDocument document) {
@@ -187,17 +165,18 @@ public final class ProofChecker {
       return isFinal(document.block());
     }
     if (!isHeaderOfLeaf(older.below())) {
-      return Verdict.no("the header of the newer block is not the one its leaf commits to");
+      return Verdict.no("the newer block's header does not match the commitment in its leaf");
     }
     Block newer = new Block(older.below().leaf(), older.below().header());
     if (!older.proof().verify(older.block().leaf(), newer)) {
       return Verdict.no(
-          "the path does not show that the block lies below the one at height "
+          "the path does not show that the block is an ancestor of block "
               + older.below().height());
     }
     Verdict below = isFinal(older.below());
     return below.proven()
-        ? Verdict.yes(name(older.block()) + " is final: it lies below another; " + below.text())
+        ? Verdict.yes(
+            name(older.block()) + " is final: it is an ancestor of a final block; " + below.text())
         : below;
   }
 
@@ -212,27 +191,23 @@ public final class ProofChecker {
     QuorumCertificate certificate = proof.childQc();
     if (finality.isFinal(block.leaf(), proof)) {
       return Verdict.yes(
-          name(block)
-              + " is final: signed by "
-              + certificate.signers().size()
-              + " of "
-              + genesis.committee().size()
-              + " members with "
-              + genesis.committee().weightOf(certificate.signers())
-              + " of stake "
-              + genesis.committee().totalStake());
+          "%s is final: signed by %s of %s members with stake %s of %s"
+              .formatted(
+                  name(block),
+                  certificate.signers().size(),
+                  genesis.committee().size(),
+                  genesis.committee().weightOf(certificate.signers()),
+                  genesis.committee().totalStake()));
     }
     if (!proof.isAbout(block.leaf().commitment())) {
       return Verdict.no(
-          "the commit proof is about another block, at height "
-              + proof.subject().height()
-              + ": get block-state/:height/"
-              + block.height()
-              + " for some later height and name it with --block");
+          ("the commit proof is about another block, at height %s: download"
+                  + " block-state/:height/%s for a later height and pass it with --block")
+              .formatted(proof.subject().height(), block.height()));
     }
     return Verdict.no(
         proof.isLinked()
-            ? "the certificate is not signed by a quorum of the committee of this genesis"
+            ? "the certificate is not signed by a quorum of the members in this genesis"
             : "the leaves of the commit proof are not linked");
   }
 

@@ -17,7 +17,7 @@ import io.hotshot4j.vid.VidCommon;
 import io.hotshot4j.vid.VidShare;
 import java.util.List;
 
-/** An answer of the API that brings a proof, as it was downloaded: nothing in it is checked yet. */
+/** A downloaded API response that contains a proof. It has not been verified yet. */
 public sealed interface ProofDocument {
   /** The block it is about. */
   Evidence block();
@@ -74,11 +74,11 @@ public sealed interface ProofDocument {
     }
     if (fields.has("status") && fields.has("message")) {
       String said = fields.node().path("message").asText().replaceAll("[^\\x20-\\x7e]", "?");
-      throw new DocumentException("the node answered with an error: " + said);
+      throw new DocumentException("the node returned an error: " + said);
     }
     throw new DocumentException(
-        "it is no answer with a proof: those of availability/leaf, .../block/:height/namespace/:ns,"
-            + " .../transaction, .../vid/common, node/vid/share and block-state are");
+        "it is not a response with a proof; use availability/leaf, .../block/:height/namespace/:ns,"
+            + " .../transaction, .../vid/common, node/vid/share or block-state");
   }
 
   /**
@@ -111,11 +111,11 @@ public sealed interface ProofDocument {
     Evidence block = Evidence.read(fields.object("block"));
     if (!transaction.hash().equals(fields.hash("hash"))) {
       throw new DocumentException(
-          "'hash' is not that of 'transaction', which is " + transaction.hash());
+          "'hash' does not match the hash of 'transaction', which is " + transaction.hash());
     }
     if (!block.leaf().commitment().equals(fields.hash("block_hash"))
         || block.height() != fields.number("block_height", Long.MAX_VALUE)) {
-      throw new DocumentException("'block_hash' or 'block_height' is not that of 'block'");
+      throw new DocumentException("'block_hash' or 'block_height' does not match 'block'");
     }
     Fields proof = fields.object("proof");
     return new OfTransaction(

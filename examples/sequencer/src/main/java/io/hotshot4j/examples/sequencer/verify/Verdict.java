@@ -1,10 +1,9 @@
 package io.hotshot4j.examples.sequencer.verify;
 
 /**
- * What a document proves.
+ * The result of verifying a document.
  *
- * @param proven whether it proves what it says
- * @param text what is proven, or why nothing is
+ * @param text the proven statement, or the reason for the failure
  */
 public record Verdict(boolean proven, String text) {
   static Verdict no(String reason) {

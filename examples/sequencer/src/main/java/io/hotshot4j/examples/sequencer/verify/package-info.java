@@ -1,6 +1,6 @@
 /**
- * Checks downloaded answers of the API offline, against nothing but a genesis file. Everything here
- * is immutable and may be used by any thread.
+ * Verifies downloaded API responses offline, trusting only a genesis file. All classes are
+ * immutable and thread-safe.
  */
 @NullMarked
 package io.hotshot4j.examples.sequencer.verify;

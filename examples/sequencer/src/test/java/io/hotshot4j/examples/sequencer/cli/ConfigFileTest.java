@@ -103,8 +103,8 @@ class ConfigFileTest {
       value = {
         "prot = 8 | line 2 | 'prot' | cdn-url, chain-id",
         "config = a | line 2 | 'config' | cdn-url, chain-id",
-        "port = 8 | line 2 | port is set already | in line 1",
-        "PORT = 9 | line 2 | port is set already | in line 1",
+        "port = 8 | line 2 | port is already set | on line 1",
+        "PORT = 9 | line 2 | port is already set | on line 1",
         "retrieval | line 2 | 'retrieval' is not followed | = and a value",
         "chain-id = x | line 2 | 'x' | from 0",
         "log-level = loud | line 2 | 'loud' | error, warn, info, debug or trace",
@@ -117,7 +117,7 @@ class ConfigFileTest {
 
   @Test
   void aFileThatCannotBeReadIsNamed() throws IOException {
-    assertFault("there is no file " + file);
+    assertFault("file not found: " + file);
     write("# f\u00fcr\nport = 8\n", StandardCharsets.ISO_8859_1);
     assertFault(file.toString(), "line 1", "UTF-8");
     Files.write(file, new byte[(1 << 20) + 1]);

@@ -83,10 +83,10 @@ class StateProgramsTest {
     for (String part :
         List.of(
             "chain 0, genesis " + SampleChain.GENESIS.hash(),
-            "4, all of them keep payloads",
+            "4, all of them store payloads",
             Ed25519.insecureKeyPair(2).publicKey() + ", member 2",
             "1 to 20, the last one in view 20",
-            "asks the others")) {
+            "will rejoin before it signs")) {
       assertTrue(text.contains(part), text);
     }
     JsonNode json =
@@ -108,7 +108,7 @@ class StateProgramsTest {
     }
     Files.write(state.resolve("accepted.log"), Arrays.copyOf(log.array(), log.position()));
     String text = good("inspect", state);
-    assertTrue(text.contains("2 transactions are in none of the latest 20 blocks"), text);
+    assertTrue(text.contains("2 transactions are not in the latest 20 blocks"), text);
   }
 
   @Test
@@ -130,8 +130,8 @@ class StateProgramsTest {
     bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("payload 10")] ^= 1;
     Files.write(log, bytes);
     fails("consensus ends with batch 9, but batch 20 was durable", "check", state);
-    fails("there is no directory", "check", temporary.resolve("missing"));
-    fails("no consensus/ in it", "check", temporary);
+    fails("directory not found", "check", temporary.resolve("missing"));
+    fails("consensus/ is missing", "check", temporary);
   }
 
   @Test
@@ -140,7 +140,7 @@ class StateProgramsTest {
     Path log = state.resolve("consensus/log-0000000000000001");
     Files.write(log, new byte[] {1, 2, 3}, StandardOpenOption.APPEND);
     String text = good("check", state);
-    assertTrue(text.contains("the next start repairs what a crash left: cut 3 bytes"), text);
+    assertTrue(text.contains("the next start repairs this crash damage: cut 3 bytes"), text);
   }
 
   @Test
@@ -168,15 +168,15 @@ class StateProgramsTest {
     Path key = state.resolve("key.pem");
     KeyFiles.write(key, Ed25519.insecureKeyPair(2), Optional.empty());
     Path without = temporary.resolve("without");
-    assertTrue(good("backup", state, without).contains("the key is not in it"));
+    assertTrue(good("backup", state, without).contains("the backup does not include the key"));
     assertTrue(
         Bytes.wrap(Files.readAllBytes(without)).toHex().indexOf(Bytes.ofUtf8("PRIVATE").toHex())
             < 0);
-    fails("is there already", "backup", state, without);
+    fails("already exists", "backup", state, without);
     Path unmounted = temporary.resolve("disk");
     fails("there is no directory " + unmounted, "backup", state, unmounted.resolve("monday"));
     assertTrue(Files.notExists(unmounted));
-    assertTrue(good("restore", without, temporary.resolve("a")).contains("put the key of"));
+    assertTrue(good("restore", without, temporary.resolve("a")).contains("copy the key of"));
 
     Path with = temporary.resolve("with");
     good("backup", "--with-key", state, with);
@@ -185,15 +185,15 @@ class StateProgramsTest {
     assertEquals(-1, Files.mismatch(key, restored.resolve("key.pem")));
     good("check", restored);
     fails("is not empty", "restore", with, restored);
-    fails("is a backup, which takes 'sequencer restore'", "import", with, temporary.resolve("c"));
+    fails("is a backup; use 'sequencer restore'", "import", with, temporary.resolve("c"));
   }
 
   @Test
   void aBackupSaysWhichKeyToKeep() throws Exception {
-    assertTrue(good("backup", state, temporary.resolve("a")).contains("the file that --key names"));
+    assertTrue(good("backup", state, temporary.resolve("a")).contains("the file given with --key"));
     Path key = state.resolve("key.pem");
     KeyFiles.write(key, Ed25519.insecureKeyPair(2), Optional.empty());
-    assertTrue(good("backup", state, temporary.resolve("b")).contains("a copy of " + key));
+    assertTrue(good("backup", state, temporary.resolve("b")).contains("back up " + key));
   }
 
   /** Nothing is made of a backup that has suffered. */
@@ -205,7 +205,7 @@ class StateProgramsTest {
     bytes[bytes.length - 100] ^= 1;
     Files.write(backup, bytes);
     Path target = temporary.resolve("target");
-    fails("is damaged at block 20: a checksum is wrong", "restore", backup, target);
+    fails("is damaged at block 20: checksum mismatch", "restore", backup, target);
     assertTrue(Files.notExists(target));
   }
 
@@ -220,7 +220,7 @@ class StateProgramsTest {
       lines.at("blocks checked", done * 100, 1000);
     }
     assertEquals(
-        List.of("blocks checked: 500 of 1000, 100 a second, 5 s left"),
+        List.of("blocks checked: 500 of 1000, 100 per second, 5 s left"),
         told.toString().lines().toList());
   }
 }

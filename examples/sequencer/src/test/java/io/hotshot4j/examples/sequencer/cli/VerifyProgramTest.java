@@ -44,10 +44,11 @@ class VerifyProgramTest {
   @Test
   void saysWhatIsProven() {
     proven("availability/leaf/2", "block 2 (0x", "signed by 3 of 4 members");
-    proven("availability/transaction/2/1", "transaction 0x", "block 2, number 0 of namespace 2");
-    proven("availability/block/2/namespace/2", "these 2 are all transactions of namespace 2");
-    proven("availability/block/2/namespace/8", "block 2 has no transaction of namespace 8");
-    proven("block-state/4/1", "block 1 (0x", "lies below", "block 4 (0x");
+    proven(
+        "availability/transaction/2/1", "transaction 0x", "block 2, at position 0 of namespace 2");
+    proven("availability/block/2/namespace/2", "these 2 are all the transactions of namespace 2");
+    proven("availability/block/2/namespace/8", "block 2 has no transactions in namespace 8");
+    proven("block-state/4/1", "block 1 (0x", "is an ancestor of", "block 4 (0x");
   }
 
   @Test
@@ -60,7 +61,8 @@ class VerifyProgramTest {
   @Test
   void saysWhyNothingIsProven() throws Exception {
     String text = text("availability/block/2/namespace/2");
-    notProven(text.replaceFirst("\"payload\":\"Yg==\"", "\"payload\":\"Yw==\""), "not all");
+    notProven(
+        text.replaceFirst("\"payload\":\"Yg==\"", "\"payload\":\"Yw==\""), "wrong or incomplete");
     notProven(
         text("availability/block/2/namespace/8").replace("\"index\":2", "\"index\":1"), "absent");
     String leaf = text("availability/leaf/2");
@@ -85,7 +87,7 @@ class VerifyProgramTest {
     String block = write("block.json", answers.of("block-state/4/2"));
     Run run = run(bare.getBytes(), "--genesis", genesis, "--block", block);
     assertEquals(0, run.exitCode(), run.out() + run.err());
-    assertTrue(run.out().contains("lies below"), run.out());
+    assertTrue(run.out().contains("is an ancestor of"), run.out());
     String wrong = write("wrong.json", answers.of("block-state/4/1"));
     run = run(bare.getBytes(), "--genesis", genesis, "--block", wrong);
     assertEquals(1, run.exitCode());
@@ -103,7 +105,7 @@ class VerifyProgramTest {
       Run alone = run(document, "-g", network);
       assertEquals(1, alone.exitCode(), alone.out());
       assertTrue(alone.out().startsWith("NOT PROVEN: the header of block 2"), alone.out());
-      assertTrue(alone.out().contains("get availability/payload/2"), alone.out());
+      assertTrue(alone.out().contains("download availability/payload/2"), alone.out());
       for (String answer : List.of("payload/2", "block/2")) {
         String payload = write("payload.json", dispersed.of("availability/" + answer));
         Run run = run(document, "-g", network, "--payload", payload);
@@ -145,10 +147,11 @@ class VerifyProgramTest {
       assertEquals(2, run.exitCode(), garbage);
       assertOneLine(run, "standard input");
     }
-    assertOneLine(run(new byte[0], "--genesis", genesis), "standard input is empty", "no answer");
+    assertOneLine(
+        run(new byte[0], "--genesis", genesis), "standard input is empty", "expected a response");
     String error = "{\"status\": 404, \"code\": \"a\", \"message\": \"no block\\n9\"}";
     assertOneLine(
-        run(error.getBytes(), "--genesis", genesis), "the node answered with an error: no block?9");
+        run(error.getBytes(), "--genesis", genesis), "the node returned an error: no block?9");
     Run missing = run(new byte[0], "--genesis", genesis, directory.resolve("none").toString());
     assertEquals(2, missing.exitCode());
     assertOneLine(missing, "none");

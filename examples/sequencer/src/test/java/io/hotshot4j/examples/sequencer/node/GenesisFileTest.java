@@ -87,7 +87,7 @@ class GenesisFileTest {
         "{'members':[{'key':'ab'}],'initialState':'0x12'} | 'initialState' is '0x12', not 0x and"
             + " 64",
         "{'members':[{'key':'ab'}],'initialState':''} | 'initialState' is '', not 0x and 64",
-        "{'members':[{'key':'ab'}],'initialState':0} | 'initialState' is 0, not a text",
+        "{'members':[{'key':'ab'}],'initialState':0} | 'initialState' is 0, not a quoted string",
         "{'members':[{'key':'ab'}],'application':'0x123'} | 'application' is '0x123', not pairs",
         "{'members':[{'key':'ab'}],'hash':'0x12'} | hash",
         "{'members':[{'key':'ab'}],'members':[]} | JSON",

@@ -158,7 +158,7 @@ class HealthTest {
     ready();
   }
 
-  /** At 100 blocks a second, while the others decide 20. */
+  /** At 100 blocks per second, while the others decide 20. */
   @Test
   void saysHowLongItWillBeBehind() {
     node.certified = 10_000;
@@ -172,7 +172,7 @@ class HealthTest {
     assertEquals(3, told, "lines in the log");
     node.certified += 20;
     node.applied += 100;
-    waitsFor("at height 4105 of 10820, 100 blocks a second, 84 s left");
+    waitsFor("at height 4105 of 10820, 100 blocks per second, 84 s left");
     node.applied = node.certified;
     pass(20);
     ready();
@@ -184,7 +184,7 @@ class HealthTest {
     node.certified = 10_000;
     pass(30);
     Readiness now = look();
-    assertTrue(now.detail().contains("at height 5 of 10000, 0 blocks a second;"), now.detail());
+    assertTrue(now.detail().contains("at height 5 of 10000, 0 blocks per second;"), now.detail());
   }
 
   /** Always some blocks behind, but never for long. */
@@ -203,7 +203,7 @@ class HealthTest {
   @Test
   void aNodeThatHasJustStartedIsNotReadyBeforeItKnowsHowFarTheOthersAre() {
     health = new Health(TIMING, 4);
-    waitsFor("has just started");
+    waitsFor("just started");
     node.certified = 228;
     pass(1);
     waitsFor("at height 5 of 228");

@@ -89,7 +89,7 @@ class WaitingSequencerTest {
         logged.list.stream()
             .filter(event -> event.getLevel() == Level.WARN)
             .map(ILoggingEvent::getFormattedMessage)
-            .filter(message -> message.contains("submit again"))
+            .filter(message -> message.contains("can safely resubmit"))
             .toList();
     assertEquals(1, warnings.size(), logged.list.toString());
     assertTrue(warnings.get(0).startsWith("2 transactions"), warnings.get(0));

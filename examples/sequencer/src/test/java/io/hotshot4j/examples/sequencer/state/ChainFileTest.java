@@ -97,11 +97,12 @@ class ChainFileTest {
     byte[] file = SampleFile.of(BLOCKS.subList(0, 3));
     for (int length = 0; length < file.length; length += 3) {
       String why = unreadable(Arrays.copyOf(file, length));
-      assertTrue(why.matches("(?s).*(too short|cut off at (block [123]|its beginning)).*"), why);
+      assertTrue(why.matches("(?s).*(too short|truncated at (block [123]|its beginning)).*"), why);
     }
-    assertTrue(refusal(Arrays.copyOf(file, file.length + 1)).contains("goes on behind its last"));
+    assertTrue(refusal(Arrays.copyOf(file, file.length + 1)).contains("data after the last block"));
     Path half = temporary.resolve("half");
-    assertTrue(refusal(Arrays.copyOf(file, file.length - 1), half).contains("cut off at block 3"));
+    assertTrue(
+        refusal(Arrays.copyOf(file, file.length - 1), half).contains("truncated at block 3"));
     assertEquals(2, StateCheck.run(half, QUIET).last(), "those before are there");
     SampleFile.load(file, half);
     assertEquals(3, StateCheck.run(half, QUIET).blocks());
@@ -127,7 +128,7 @@ class ChainFileTest {
     for (int last : new int[] {11, 18}) {
       Path half = temporary.resolve("to" + last);
       String why = refusal(Arrays.copyOf(file, later(10, last).length), half);
-      assertTrue(why.contains("cut off at block " + (last + 1)), why);
+      assertTrue(why.contains("truncated at block " + (last + 1)), why);
       if (last > 15) {
         assertArrayEquals(
             later(10, last), exported(half, OptionalLong.empty(), OptionalLong.empty()));
@@ -188,9 +189,9 @@ class ChainFileTest {
     DecidedBlock tenth = BLOCKS.get(9);
     assertRefused("signed by a quorum", SampleFile.badlySigned(tenth));
     assertRefused("payload", new DecidedBlock(tenth.block(), Payload.EMPTY, tenth.proof()));
-    assertRefused("not the block below", other(10, "another"));
+    assertRefused("not the previous block", other(10, "another"));
     assertRefused("another block", new DecidedBlock(tenth.block(), tenth.payload(), proofOf(3)));
-    assertRefused("block 11 is in its place", BLOCKS.get(10));
+    assertRefused("found block 11 instead", BLOCKS.get(10));
   }
 
   private static CommitProof proofOf(int height) {
@@ -257,10 +258,10 @@ class ChainFileTest {
     byte[] claim = Arrays.copyOf(file, file.length + 5);
     claim[file.length] = 5;
     claim[file.length + 1] = 0x7f;
-    assertTrue(refusal(claim).contains("at most"), refusal(claim));
+    assertTrue(refusal(claim).contains("the limit is"), refusal(claim));
     claim[file.length + 1] = 0;
     claim[file.length + 2] = 0x7f;
-    assertTrue(refusal(claim).contains("cut off at block 1"), refusal(claim));
+    assertTrue(refusal(claim).contains("truncated at block 1"), refusal(claim));
     head.record(9, Bytes.EMPTY);
     assertTrue(refusal(head.bytes()).contains("type 9 is unknown"), refusal(head.bytes()));
   }
@@ -268,7 +269,7 @@ class ChainFileTest {
   @Test
   void anotherKindOfFileIsNamed() {
     String backup = refusal(new SampleFile("HS4JBAK1", SampleChain.GENESIS, 1, 0).bytes());
-    assertTrue(backup.contains("is a backup, which takes 'sequencer restore'"), backup);
+    assertTrue(backup.contains("is a backup; use 'sequencer restore'"), backup);
     String text = refusal(Bytes.ofUtf8("a text of somebody").toByteArray());
     assertTrue(text.contains("not an exported chain"), text);
   }

@@ -93,7 +93,7 @@ class PhantomTransactionTest {
     ProofChecker checker = new ProofChecker(genesis);
     Verdict verdict = checker.check(document, Optional.empty());
     assertFalse(verdict.proven(), verdict.text());
-    assertTrue(verdict.text().contains("need not have seen one that fits"), verdict.text());
+    assertTrue(verdict.text().contains("may not have seen a matching payload"), verdict.text());
     for (Payload payload : List.of(CLAIMED.payload(), SENT, Payload.EMPTY)) {
       verdict = checker.check(document, Optional.empty(), Optional.of(payload.encoded()));
       assertFalse(verdict.proven(), verdict.text());
