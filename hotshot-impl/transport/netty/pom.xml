@@ -67,6 +67,8 @@
                       <shadedPattern>io.hotshot4j.transport.netty.internal.shaded</shadedPattern>
                     </relocation>
                   </relocations>
+                  <!-- Leaves out the compiled module descriptor; the next plugin adds another. -->
+                  <transformers combine.self="override"/>
                 </configuration>
               </execution>
             </executions>
