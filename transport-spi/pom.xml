@@ -10,5 +10,5 @@
 
   <artifactId>transport-spi</artifactId>
   <name>transport-spi</name>
-  <description>Contract: move opaque frames between peers.</description>
+  <description>The interface for transports, which carry opaque frames between peers.</description>
 </project>

@@ -3,7 +3,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Somebody else's project: no parent, no module of ours. examples/guest/run builds it. -->
+  <!-- An independent project, outside the main build and without its parent POM. examples/guest/run builds it. -->
   <groupId>org.example</groupId>
   <artifactId>guest</artifactId>
   <version>1</version>
@@ -36,7 +36,7 @@
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot4j</artifactId>
       <exclusions>
-        <!-- Guava brings JSpecify, and would hide it if the library did not. -->
+        <!-- Guava depends on JSpecify, which would mask a missing JSpecify dependency in the library. -->
         <exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion>
       </exclusions>
     </dependency>

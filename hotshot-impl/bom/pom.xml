@@ -2,13 +2,13 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- No parent: importing this must not bring the versions of anything but our own modules. -->
+  <!-- No parent: importing this must manage only the versions of our own modules. -->
   <groupId>io.hotshot4j</groupId>
   <artifactId>hotshot-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>hotshot-bom</name>
-  <description>The versions of all published modules, to be imported.</description>
+  <description>A bill of materials with the versions of all published modules.</description>
   <!-- The project has no public address yet. Put it here, and twice below, before the first release. -->
   <url>https://hotshot4j.example</url>
   <licenses>
@@ -125,7 +125,7 @@
 
   <build>
     <pluginManagement>
-      <!-- The versions of the parent; a test compares them. -->
+      <!-- The same versions as in the parent POM; a test compares them. -->
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>

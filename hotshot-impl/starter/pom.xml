@@ -10,7 +10,7 @@
 
   <artifactId>hotshot4j</artifactId>
   <name>hotshot4j</name>
-  <description>No code: the runtime with its default crypto, storage and in-JVM transport in one dependency.</description>
+  <description>A single dependency for the runtime with its default crypto, storage and in-JVM transport. It contains no code.</description>
 
   <dependencies>
     <dependency>
@@ -33,7 +33,7 @@
 
   <profiles>
     <profile>
-      <!-- All that a program needs on its class path, in one folder. -->
+      <!-- Copies the runtime class path into one folder. The CDN transport adds its own jars. -->
       <id>publish</id>
       <activation><property><name>publish</name></property></activation>
       <build>
@@ -56,7 +56,7 @@
       </build>
     </profile>
     <profile>
-      <!-- One page instead of javadoc, which fails without a class. Maven Central asks for the jar anyway. -->
+      <!-- javadoc fails without classes, but Maven Central requires a javadoc jar; it gets one page. -->
       <id>central</id>
       <activation><property><name>publish</name><value>central</value></property></activation>
       <properties>

@@ -1,4 +1,4 @@
-/** A host with a protobuf and a Netty of its own. */
+/** An application that uses its own versions of protobuf and Netty. */
 module guest {
   requires com.google.protobuf;
   requires io.hotshot4j;

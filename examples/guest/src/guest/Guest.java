@@ -28,7 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Uses its own protobuf and Netty, and runs four members that talk through a relay. */
+/** Uses its own protobuf and Netty, and runs four members that communicate through a CDN server. */
 public final class Guest {
   private static final int MEMBERS = 4;
 

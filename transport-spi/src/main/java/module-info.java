@@ -1,4 +1,4 @@
-/** Contract: move opaque frames between peers. */
+/** The interface for transports, which carry opaque frames between peers. */
 module io.hotshot4j.transport {
   requires static transitive org.jspecify;
 

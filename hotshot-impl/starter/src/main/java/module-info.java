@@ -1,4 +1,4 @@
-/** No code: the runtime with its default crypto, storage and in-JVM transport. */
+/** Groups the runtime with its default crypto, storage and in-JVM transport. It has no code. */
 module io.hotshot4j {
   requires transitive io.hotshot4j.crypto;
   requires transitive io.hotshot4j.runtime;

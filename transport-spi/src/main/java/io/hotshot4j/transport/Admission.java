@@ -1,11 +1,11 @@
 package io.hotshot4j.transport;
 
-/** What the engine made of an inbound frame. */
+/** What the engine did with an inbound frame. */
 public enum Admission {
-  /** Taken. */
+  /** The frame was accepted. */
   ACCEPTED,
-  /** Dropped for want of room: stop reading from this peer for a moment if that is possible. */
+  /** Dropped for lack of capacity. If possible, briefly stop reading from this peer. */
   OVERLOADED,
-  /** Dropped, and the peer has misbehaved: disconnect or mute it. */
+  /** Dropped because the peer misbehaved. Disconnect the peer or ignore its frames. */
   BANNED
 }

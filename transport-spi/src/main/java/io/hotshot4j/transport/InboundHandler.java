@@ -2,27 +2,26 @@ package io.hotshot4j.transport;
 
 import java.nio.ByteBuffer;
 
-/** The engine's side of a transport. */
+/** The callbacks through which a transport delivers to the engine. */
 public interface InboundHandler {
   /**
-   * A frame arrived. Called by transport threads; calls for one peer are serial, calls for
-   * different peers may overlap. Returns without blocking and never throws.
+   * Handles a received frame. Transport threads call this serially for each peer; calls for
+   * different peers may overlap. It never blocks or throws.
    *
-   * @param from the peer the transport takes for the sender: authenticated by the transport itself
-   *     on a mesh, named by the relay on a CDN. It serves admission, accounting and replies, never
-   *     trust.
-   * @param frame a heap buffer that is the handler's to keep and nobody's to write
+   * @param from the sender, as authenticated by the transport on a mesh or as reported by the CDN
+   *     server. It is used for admission, accounting and replies, never as proof of authorship.
+   * @param frame a heap buffer that the handler may keep and that nobody may modify
    */
   Admission onFrame(PeerId from, ByteBuffer frame);
 
   /**
-   * What the transport believes about a peer's reachability; trusted for nothing but speed. Called
-   * once for each peer already there when the transport starts, then at each change. Called by
-   * transport threads; calls for one peer are serial, and may overlap with any other call. Returns
-   * without blocking and never throws.
+   * Reports whether a peer appears reachable; the engine uses this only for performance. Called
+   * once for each peer that is present when the transport starts, then on every change. Transport
+   * threads call this serially for each peer, possibly concurrently with any other callback. It
+   * never blocks or throws.
    *
    * @param peer the peer
-   * @param present whether frames to it have a chance to arrive
+   * @param present whether frames sent to the peer are likely to arrive
    */
   void onPeer(PeerId peer, boolean present);
 }

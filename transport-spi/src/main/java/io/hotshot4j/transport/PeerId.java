@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * Opaque identity of a peer: between 1 and 64 bytes, for engine nodes the bytes of their public
- * key. Ordered by unsigned lexicographic comparison.
+ * The opaque identity of a peer: 1 to 64 bytes. For an engine node, these are the bytes of its
+ * public key. Ids are ordered by unsigned lexicographic comparison.
  */
 public final class PeerId implements Comparable<PeerId> {
-  /** Most bytes a peer id may have. */
+  /** The maximum length of a peer id, in bytes. */
   public static final int MAX_LENGTH = 64;
 
   private final byte[] bytes;
@@ -18,19 +18,19 @@ public final class PeerId implements Comparable<PeerId> {
   }
 
   /**
-   * The peer with these bytes, which are copied.
+   * Returns the peer id for these bytes, which are copied.
    *
-   * @throws IllegalArgumentException if there are none or more than {@link #MAX_LENGTH}
+   * @throws IllegalArgumentException if the array is empty or longer than {@link #MAX_LENGTH}
    */
   public static PeerId of(byte[] bytes) {
     if (bytes.length < 1 || bytes.length > MAX_LENGTH) {
       throw new IllegalArgumentException(
-          "a peer id has 1 to " + MAX_LENGTH + " bytes, not " + bytes.length);
+          "a peer id must have 1 to " + MAX_LENGTH + " bytes, not " + bytes.length);
     }
     return new PeerId(bytes.clone());
   }
 
-  /** A copy of the bytes. */
+  /** Returns a copy of the bytes. */
   public byte[] toByteArray() {
     return bytes.clone();
   }
@@ -50,7 +50,7 @@ public final class PeerId implements Comparable<PeerId> {
     return Arrays.hashCode(bytes);
   }
 
-  /** The first four bytes in hex, enough to tell peers apart in a log. */
+  /** Returns the first 4 bytes in hex, which is enough to tell peers apart in a log. */
   @Override
   public String toString() {
     return HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));

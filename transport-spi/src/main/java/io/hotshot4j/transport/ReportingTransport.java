@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A transport that knows why its peers are out of reach. What it says is for the people who run the
- * node and decides nothing.
+ * A transport that can explain why it is disconnected. Its reports are meant for operators and do
+ * not affect consensus.
  */
 public interface ReportingTransport extends Transport {
   /**
-   * Tells one listener from now on what keeps this transport from its network, in words; empty if
-   * nothing does. Called once with what is known already, then at each change, one call at a time.
-   * The listener returns without blocking and does not throw; a later one takes its place.
+   * Sets the listener, replacing any earlier one. It receives a description of what prevents this
+   * transport from reaching the network, or an empty value if nothing does. It is called once with
+   * the current state, then on every change, one call at a time. It must not block or throw.
    */
   void reportTo(Consumer<Optional<String>> listener);
 }

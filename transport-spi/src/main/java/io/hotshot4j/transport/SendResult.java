@@ -1,13 +1,13 @@
 package io.hotshot4j.transport;
 
-/** What became of a frame at the sender's door. None of them promises delivery. */
+/** The local outcome of sending a frame. No result guarantees delivery. */
 public enum SendResult {
-  /** Handed to the network. */
+  /** The frame was handed to the network. */
   SENT,
-  /** Dropped: the queue towards the receiver is full. The protocol repeats what matters. */
+  /** Dropped because the send queue is full. The protocol retransmits what it needs. */
   BACK_PRESSURED,
-  /** Dropped: no connection over which the receiver could be reached. */
+  /** Dropped because no connection leads to the receiver. */
   UNREACHABLE,
-  /** Dropped: the transport is closed or was never started. */
+  /** Dropped because the transport is closed or has not been started. */
   CLOSED
 }

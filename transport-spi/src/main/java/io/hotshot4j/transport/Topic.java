@@ -1,17 +1,16 @@
 package io.hotshot4j.transport;
 
 /**
- * A broadcast group. Every subscriber of a topic, the sender excepted, gets what is broadcast to
- * it.
+ * A broadcast group. A broadcast goes to every subscriber of the topic except the sender.
  *
- * @param name 1 to 64 characters out of {@code a-z 0-9 . -}
+ * @param name 1 to 64 characters from {@code a-z 0-9 . -}
  */
 public record Topic(String name) {
-  /** Checks the name. */
+  /** Validates the name. */
   public Topic {
     if (!name.matches("[a-z0-9.-]{1,64}")) {
       throw new IllegalArgumentException(
-          "a topic name has 1 to 64 characters out of a-z 0-9 . -, not '" + name + "'");
+          "a topic name must have 1 to 64 characters from a-z 0-9 . -, not '" + name + "'");
     }
   }
 }

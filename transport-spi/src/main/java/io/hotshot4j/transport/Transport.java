@@ -5,46 +5,47 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Moves opaque frames between peers. May lose, duplicate, delay and reorder; must not alter.
+ * Carries opaque frames between peers. It may lose, duplicate, delay and reorder frames, but must
+ * not alter them.
  *
  * <p>Threads: {@link #start} is called once, by one thread. {@link #send} and {@link #broadcast}
- * may be called by several threads at once, never block and never throw for the network's sake.
+ * may be called concurrently; they never block and never throw because of a network failure.
  */
 public interface Transport extends AutoCloseable {
   /**
-   * Subscribes to the topics and begins to deliver. The stage completes when frames can be received
-   * and fails with a {@link TransportException} otherwise. A second call fails.
+   * Subscribes to the topics and starts delivery. The stage completes when frames can be received,
+   * or fails with a {@link TransportException}. A second call fails.
    */
   CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler);
 
   /**
-   * Sends a frame to one peer. A frame to oneself is {@link SendResult#UNREACHABLE}.
+   * Sends a frame to one peer. Sending to the local peer returns {@link SendResult#UNREACHABLE}.
    *
-   * @throws IllegalArgumentException if the frame is longer than {@link #maxFrameLength()} or not a
-   *     heap buffer
+   * @throws IllegalArgumentException if the frame is longer than {@link #maxFrameLength()} or is
+   *     not a heap buffer
    */
   SendResult send(PeerId to, ByteBuffer frame);
 
   /**
-   * Sends a frame to every subscriber of the topic but oneself, best effort.
+   * Sends a frame to every other subscriber of the topic, on a best-effort basis.
    *
-   * @throws IllegalArgumentException as {@link #send}
+   * @throws IllegalArgumentException in the same cases as {@link #send}
    */
   SendResult broadcast(Topic topic, ByteBuffer frame);
 
-  /** Longest frame in bytes; at least 1 MiB. */
+  /** Returns the maximum frame length in bytes, which is at least 1 MiB. */
   int maxFrameLength();
 
   /**
-   * Bytes that were taken and wait to be sent, to whomever. Who has frames that can wait holds them
-   * back while this is high, so that urgent ones do not queue behind them. An estimate, from any
-   * thread; 0 from a transport that does not count.
+   * Returns an estimate of the bytes queued for all peers, or 0 if the transport does not count
+   * them. While it is high, callers hold back frames that can wait, so that urgent frames do not
+   * queue behind them. Any thread may call this.
    */
   default long unsentBytes() {
     return 0;
   }
 
-  /** Stops delivery and every thread of this transport; returns after the last callback has. */
+  /** Stops delivery and all threads of this transport, and waits for running callbacks. */
   @Override
   void close();
 }

@@ -1,15 +1,15 @@
 package io.hotshot4j.transport;
 
-/** A transport could not start; the message says why and what to do about it. */
+/** Thrown when a transport cannot start. The message gives the cause and the remedy. */
 public class TransportException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** With a message for the operator. */
+  /** Creates an exception with a message for the operator. */
   public TransportException(String message) {
     super(message);
   }
 
-  /** With a message for the operator and the cause. */
+  /** Creates an exception with a message for the operator and a cause. */
   public TransportException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -11,7 +11,7 @@ import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class PeerIdTest {
-  @Property
+  @Property(seed = "1")
   void bytesInBytesOut(@ForAll @Size(min = 1, max = 64) byte[] bytes) {
     PeerId peer = PeerId.of(bytes);
     assertArrayEquals(bytes, peer.toByteArray());
@@ -19,7 +19,7 @@ class PeerIdTest {
     assertEquals(peer.hashCode(), PeerId.of(bytes.clone()).hashCode());
   }
 
-  @Property
+  @Property(seed = "1")
   void orderIsUnsigned(
       @ForAll @Size(min = 1, max = 64) byte[] left, @ForAll @Size(min = 1, max = 64) byte[] right) {
     int order = PeerId.of(left).compareTo(PeerId.of(right));
@@ -42,7 +42,7 @@ class PeerIdTest {
     assertThrows(IllegalArgumentException.class, () -> PeerId.of(new byte[0]));
     IllegalArgumentException refused =
         assertThrows(IllegalArgumentException.class, () -> PeerId.of(new byte[65]));
-    assertEquals("a peer id has 1 to 64 bytes, not 65", refused.getMessage());
+    assertEquals("a peer id must have 1 to 64 bytes, not 65", refused.getMessage());
     assertEquals("01", PeerId.of(new byte[] {1}).toString());
     assertEquals("01020304", PeerId.of(new byte[] {1, 2, 3, 4, 5}).toString());
   }

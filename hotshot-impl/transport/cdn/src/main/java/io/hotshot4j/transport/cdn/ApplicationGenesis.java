@@ -4,18 +4,19 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import java.util.List;
 
-/** Makes the application's part of the genesis when a server founds a network. */
+/** Builds the application's part of the genesis when a server bootstraps a network. */
 @FunctionalInterface
 public interface ApplicationGenesis {
-  /** Nothing. */
+  /** Leaves the application's part empty. */
   ApplicationGenesis NONE = (committee, memberData) -> Bytes.EMPTY;
 
   /**
-   * Called once, on the server's thread; what it throws is a defect.
+   * Returns the application's part. Called once, on a server thread; it must not throw.
    *
-   * @param committee the founding members
-   * @param memberData what each has brought, in the same order; hostile bytes, at most {@link
-   *     CdnClientOptions#MAX_MEMBER_DATA} of one member and none of older releases
+   * @param committee the initial members
+   * @param memberData the data that each member sent, in committee order. It is untrusted, at most
+   *     {@link CdnClientOptions#MAX_MEMBER_DATA} bytes per member, and empty for members that run
+   *     an older release.
    */
   Bytes of(Committee committee, List<Bytes> memberData);
 }

@@ -4,16 +4,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a CDN server listens.
+ * The address of a CDN server.
  *
- * @param host a name, an IPv4 address or an IPv6 address without brackets
+ * @param host a host name, an IPv4 address, or an IPv6 address without brackets
  * @param port 1 to 65535
  */
 public record CdnAddress(String host, int port) {
   private static final Pattern URL =
       Pattern.compile("(?i:tcp)://(?:\\[([0-9a-fA-F:.%a-z]+)]|([^\\[\\]:/@?#\\s]+)):(\\d{1,5})/?");
 
-  /** Checks the range of the port. */
+  /** Validates the host and the port. */
   public CdnAddress {
     if (host.isBlank()) {
       throw new IllegalArgumentException("a CDN address needs a host");
@@ -24,9 +24,9 @@ public record CdnAddress(String host, int port) {
   }
 
   /**
-   * Parses {@code tcp://host:port}; an IPv6 address stands in brackets.
+   * Parses {@code tcp://host:port}. An IPv6 address must be in brackets.
    *
-   * @throws IllegalArgumentException if it is not that
+   * @throws IllegalArgumentException if the URL has any other form
    */
   public static CdnAddress parse(String url) {
     Matcher matcher = URL.matcher(url.strip());
@@ -38,7 +38,7 @@ public record CdnAddress(String host, int port) {
     return new CdnAddress(host, Integer.parseInt(matcher.group(3)));
   }
 
-  /** {@code tcp://host:port}. */
+  /** Returns {@code tcp://host:port}. */
   @Override
   public String toString() {
     return "tcp://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;

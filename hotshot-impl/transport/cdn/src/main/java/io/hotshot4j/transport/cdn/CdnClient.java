@@ -9,7 +9,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A node's side of the CDN: gets the network's configuration, then moves frames. */
+/** A node's connection to a CDN server. It gets the network configuration, then carries frames. */
 public final class CdnClient implements AutoCloseable {
   private final CompletableFuture<NetworkConfig> network = new CompletableFuture<>();
   private final RelayClient relay;
@@ -20,30 +20,32 @@ public final class CdnClient implements AutoCloseable {
   }
 
   /**
-   * Begins to connect in the background and goes on trying, after 100 ms at first and 2 s at most,
-   * until the server is there. Reconnects in the same way.
+   * Creates a client that connects in the background and retries until the server answers, with a
+   * backoff of 100 ms to 2 s. It reconnects in the same way.
    */
   public static CdnClient create(CdnClientOptions options, CdnClientListener listener) {
     return new CdnClient(options, listener);
   }
 
   /**
-   * Completes at the start signal. Fails with a {@link CdnRefusedException} if the server refuses
-   * this node for good, and with a {@link TransportException} if the client is closed before.
+   * Returns a stage that completes on the start signal. It fails with a {@link CdnRefusedException}
+   * if the server permanently rejects this node, or a {@link TransportException} if the client is
+   * closed first.
    */
   public CompletionStage<NetworkConfig> network() {
     return network.minimalCompletionStage();
   }
 
   /**
-   * The transport, to be started once {@link #network} has completed. It survives reconnects: in
-   * between every peer is absent and every frame unreachable. Closing it closes the client.
+   * Returns the transport; start it once {@link #network} has completed. It survives reconnects:
+   * while disconnected, it reports all peers as absent and all sends as unreachable. Closing it
+   * closes this client.
    */
   public Transport transport() {
     return relay.transport();
   }
 
-  /** Disconnects; returns after the last callback and when the client's thread has ended. */
+  /** Disconnects, and waits for the last callback to return and the client thread to stop. */
   @Override
   public void close() {
     relay.close();

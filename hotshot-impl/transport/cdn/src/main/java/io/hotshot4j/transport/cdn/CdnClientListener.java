@@ -1,19 +1,19 @@
 package io.hotshot4j.transport.cdn;
 
 /**
- * Hears how a client is doing; called on the client's thread, one call at a time. Returns soon and
- * does not throw.
+ * Receives a client's connection events, one at a time on the client's thread. Methods must return
+ * quickly and must not throw.
  */
 public interface CdnClientListener {
-  /** Registered with the server. */
+  /** Called when the client has registered with the server. */
   default void onConnected(CdnAddress server) {}
 
-  /** The connection is gone; the client goes on trying unless it was refused for good. */
+  /** Called when the connection is lost. The client retries unless it is permanently rejected. */
   default void onDisconnected(String reason) {}
 
-  /** So many of the expected members are connected; at each change until the start signal. */
+  /** Reports how many expected members are connected, on each change until the start signal. */
   default void onProgress(int connected, int expected) {}
 
-  /** Something an operator may want to know, for example why connecting fails. */
+  /** Reports information for the operator, such as why connecting fails. */
   default void onNotice(String text) {}
 }

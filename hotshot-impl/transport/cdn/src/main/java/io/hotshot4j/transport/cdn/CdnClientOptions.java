@@ -8,20 +8,19 @@ import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.util.Optional;
 
 /**
- * Whom a client connects to and as whom.
+ * The settings of a {@link CdnClient}.
  *
- * @param address of the server
- * @param signer proves the node's key to the server; called on the client's thread, also while the
- *     engine signs
- * @param chainId of the network to join, 0 or more
- * @param genesis of that network, if the node knows it
- * @param hasRun whether the node holds state of that genesis; a node that was only configured with
- *     it waits for the other members like for a founding. Without a genesis: whether the node only
- *     follows a network that others begin
- * @param timeouts for handshakes and silence
- * @param queues most that waits to be sent
- * @param memberData for the {@link ApplicationGenesis} of a network that is founded with this node;
- *     at most {@link #MAX_MEMBER_DATA} bytes, and lost on servers of the first release
+ * @param address the server's address
+ * @param signer authenticates the node to the server; called on the client's thread, possibly while
+ *     the engine is also signing
+ * @param chainId the chain id of the network to join, 0 or greater
+ * @param genesis the network's genesis, if the node knows it
+ * @param hasRun with a genesis, whether the node has stored state for it; if not, the node waits
+ *     for the other members, as in a new network. Without a genesis, whether it only observes.
+ * @param timeouts the handshake, heartbeat and idle timeouts
+ * @param queues the sizes of the send queues
+ * @param memberData input to the {@link ApplicationGenesis} if this node helps bootstrap a network;
+ *     at most {@link #MAX_MEMBER_DATA} bytes. Servers of the first release ignore it.
  */
 public record CdnClientOptions(
     CdnAddress address,
@@ -32,28 +31,26 @@ public record CdnClientOptions(
     CdnTimeouts timeouts,
     CdnQueues queues,
     Bytes memberData) {
-  /** Most bytes that a member may bring for the application's genesis. */
+  /** The maximum length of {@code memberData}, in bytes. */
   public static final int MAX_MEMBER_DATA = Wire.MAX_MEMBER_DATA;
 
-  /** Checks that chain id and genesis agree. */
+  /** Validates the member data and the chain id, which must match the genesis. */
   public CdnClientOptions {
     if (memberData.length() > MAX_MEMBER_DATA) {
       throw new IllegalArgumentException(
-          "a member's data has at most " + MAX_MEMBER_DATA + " bytes, not " + memberData.length());
+          "member data may have at most " + MAX_MEMBER_DATA + " bytes, not " + memberData.length());
     }
     if (chainId < 0) {
       throw new IllegalArgumentException("chain id " + chainId + " is negative");
     }
     if (genesis.isPresent() && genesis.get().chainId() != chainId) {
       throw new IllegalArgumentException(
-          "the genesis has chain id "
-              + genesis.get().chainId()
-              + ", but this node was told "
-              + chainId);
+          "the genesis has chain id %s, but this node is configured with chain id %s"
+              .formatted(genesis.get().chainId(), chainId));
     }
   }
 
-  /** Without data for the application's genesis. */
+  /** Creates options without member data. */
   public CdnClientOptions(
       CdnAddress address,
       Signer signer,
@@ -65,7 +62,7 @@ public record CdnClientOptions(
     this(address, signer, chainId, genesis, hasRun, timeouts, queues, Bytes.EMPTY);
   }
 
-  /** Without a genesis; default timeouts, queues of 16 MiB and 32 MiB. */
+  /** Returns options with no genesis, default timeouts, and queues of 16 MiB and 32 MiB. */
   public static CdnClientOptions of(CdnAddress address, Signer signer, long chainId) {
     return new CdnClientOptions(
         address,
@@ -77,41 +74,40 @@ public record CdnClientOptions(
         new CdnQueues(16 << 20, 32 << 20));
   }
 
-  /** The same for a node that has run in a network and stored its genesis. */
+  /** Returns a copy for a node that has already run in the network with this genesis. */
   public CdnClientOptions withStoredGenesis(Genesis stored) {
     return new CdnClientOptions(
         address, signer, chainId, Optional.of(stored), true, timeouts, queues, memberData);
   }
 
-  /** The same for a node that was given a genesis and has no state of it yet. */
+  /** Returns a copy for a node that was configured with this genesis and has no state yet. */
   public CdnClientOptions withConfiguredGenesis(Genesis configured) {
     return new CdnClientOptions(
         address, signer, chainId, Optional.of(configured), false, timeouts, queues, memberData);
   }
 
   /**
-   * The same for a node that keeps no state and knows no genesis: it is no member of a network that
-   * is founded. After a restart of everything it would otherwise found another one if it came
-   * first.
+   * Returns a copy for a stateless node that has no genesis and must never become a member. Without
+   * this, such a node could bootstrap a second network if it connected first after a full restart.
    */
   public CdnClientOptions asObserver() {
     return new CdnClientOptions(
         address, signer, chainId, Optional.empty(), true, timeouts, queues, memberData);
   }
 
-  /** The same with other timeouts. */
+  /** Returns a copy with these timeouts. */
   public CdnClientOptions withTimeouts(CdnTimeouts other) {
     return new CdnClientOptions(
         address, signer, chainId, genesis, hasRun, other, queues, memberData);
   }
 
-  /** The same with other queues. */
+  /** Returns a copy with these queue sizes. */
   public CdnClientOptions withQueues(CdnQueues other) {
     return new CdnClientOptions(
         address, signer, chainId, genesis, hasRun, timeouts, other, memberData);
   }
 
-  /** The same with data for the application's genesis. */
+  /** Returns a copy with this input to the application's part of the genesis. */
   public CdnClientOptions withMemberData(Bytes data) {
     return new CdnClientOptions(address, signer, chainId, genesis, hasRun, timeouts, queues, data);
   }

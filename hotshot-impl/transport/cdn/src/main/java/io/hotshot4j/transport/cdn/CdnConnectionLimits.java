@@ -3,38 +3,33 @@ package io.hotshot4j.transport.cdn;
 import io.hotshot4j.transport.netty.internal.Admissions;
 
 /**
- * How many connections a server has. A client needs two. When handshakes are at their bound, a
- * newcomer displaces the one that has been under way longest, so that a flood of connections that
- * say nothing keeps nobody out. Members always find a place: other keys get none of the last two
- * for each member.
+ * Limits on a server's connections. Each client needs 2. At the handshake limit, a new connection
+ * replaces the oldest handshake, so a flood of silent connections cannot lock clients out. Two
+ * connections per member are reserved for members.
  *
- * @param total at a time; more than {@code handshakes} and two for each member
- * @param perAddress at a time from one IPv4 address or one IPv6 network of 64 bits, 2 or more
- * @param handshakes connections that are not registered yet, 8 or more; an eighth of them from one
- *     address
+ * @param total the maximum number of connections; more than {@code handshakes} plus 2 per member
+ * @param perAddress the maximum from one IPv4 address or IPv6 /64 network; at least 2
+ * @param handshakes the maximum number of connections that have not registered yet; at least 8. One
+ *     address may use an eighth of them.
  */
 public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
   private static final int DEFAULT_PER_ADDRESS = 1_024;
   private static final int DEFAULT_HANDSHAKES = 512;
   private static final int DEFAULT_OTHERS = 4_096;
 
-  /** Checks the ranges. */
+  /** Validates the ranges. */
   public CdnConnectionLimits {
     if (perAddress < 2 || handshakes < 8 || total <= handshakes) {
       throw new IllegalArgumentException(
-          "a server has 2 connections or more of one address, 8 handshakes or more at a time and"
-              + " more connections than handshakes, not "
-              + perAddress
-              + ", "
-              + handshakes
-              + " and "
-              + total);
+          "connection limits need perAddress >= 2, handshakes >= 8 and total > handshakes; got %s, %s and %s"
+              .formatted(perAddress, handshakes, total));
     }
   }
 
   /**
-   * 1,024 of an address, 512 handshakes, and 4,096 beyond these and the members' own. Networks of
-   * more than 256 members have room for all of them at one address, and for two handshakes of each.
+   * Returns the defaults: 1,024 connections per address, 512 handshakes, and a total of 4,096 plus
+   * the handshakes plus 2 per member. Above 256 members, the limits grow so that all members can
+   * connect from one address, each with 2 handshakes at once.
    */
   public static CdnConnectionLimits defaults(int nodes) {
     int handshakes = Math.max(DEFAULT_HANDSHAKES, 2 * nodes);
@@ -49,12 +44,8 @@ public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
   void checkFor(int nodes) {
     if (total <= handshakes + 2 * nodes) {
       throw new IllegalArgumentException(
-          total
-              + " connections are not more than "
-              + handshakes
-              + " handshakes and two connections for each of "
-              + nodes
-              + " members");
+          "the limit of %s connections must exceed %s handshakes plus 2 for each of %s members"
+              .formatted(total, handshakes, nodes));
     }
   }
 }

@@ -3,13 +3,13 @@ package io.hotshot4j.transport.cdn;
 import io.hotshot4j.transport.cdn.internal.protocol.LinkSettings;
 
 /**
- * Most bytes that wait to be sent on one connection.
+ * The maximum number of bytes queued for sending on each of a client's two connections.
  *
- * @param controlBytes for small frames, 64 KiB to 1 GiB
- * @param bulkBytes for frames of more than 16 KiB, 8 MiB to 1 GiB
+ * @param controlBytes for frames of up to 16 KiB; 64 KiB to 1 GiB
+ * @param bulkBytes for larger frames; 8 MiB to 1 GiB
  */
 public record CdnQueues(int controlBytes, int bulkBytes) {
-  /** Checks the ranges. */
+  /** Validates the ranges. */
   public CdnQueues {
     check("control queue", controlBytes, 64 << 10);
     check("bulk queue", bulkBytes, 8 << 20);

@@ -8,9 +8,9 @@ import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Hands its configuration to every node that connects, gives the start signal and relays their
- * frames. Who becomes a member and when the network starts is told in {@code
- * doc/spec/cdn-protocol.md}.
+ * Sends the network configuration and the start signal to the nodes that connect, and relays their
+ * frames. {@code doc/spec/cdn-protocol.md} specifies which nodes become members and when the
+ * network starts.
  */
 public final class CdnServer implements AutoCloseable {
   private static final long FRAME_BYTES = 384L << 20;
@@ -23,22 +23,22 @@ public final class CdnServer implements AutoCloseable {
   }
 
   /**
-   * Listens; returns when clients can connect.
+   * Starts a server and returns once clients can connect.
    *
-   * @param verifier of the network's signature scheme
-   * @throws IOException if the port cannot be had; the message says which and why
+   * @param verifier the verifier for the network's signature scheme
+   * @throws IOException if the port cannot be bound; the message names the port and the cause
    */
   public static CdnServer start(CdnServerOptions options, Verifier verifier) throws IOException {
     long frameBytes = FRAME_BYTES + options.nodes() * FRAME_BYTES_PER_MEMBER;
     return new CdnServer(RelayServer.start(options.settings(), verifier, frameBytes));
   }
 
-  /** The port it listens on. */
+  /** Returns the port that the server listens on. */
   public int port() {
     return relay.port();
   }
 
-  /** How it is doing now. */
+  /** Returns the current status. */
   public CdnServerStatus status() {
     ServerStatus now = relay.status();
     return new CdnServerStatus(
@@ -55,12 +55,12 @@ public final class CdnServer implements AutoCloseable {
         now.slowClients());
   }
 
-  /** Completes at the start signal, with the genesis of the network. */
+  /** Returns a stage that completes with the network's genesis on the start signal. */
   public CompletionStage<Genesis> started() {
     return relay.started();
   }
 
-  /** Says goodbye to the clients; returns when the port is free and every thread has ended. */
+  /** Notifies the clients, then waits until the port is released and all threads have stopped. */
   @Override
   public void close() {
     relay.close();

@@ -11,21 +11,21 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What a CDN server is and hands out.
+ * The settings of a {@link CdnServer}.
  *
- * @param port to listen on; 0 for any free one
- * @param nodes members of the network
- * @param startDelay least time from the server's start to founding a network
- * @param timing handed to every node
- * @param maxTransactions most transactions in a block of a network founded here
- * @param availability how a network founded here keeps payloads available
- * @param genesis fixes the network; without it one is founded or adopted
- * @param timeouts for handshakes and silence
- * @param queues most that waits for one client
- * @param connections bounds on them
- * @param threads event loops; one serves a machine's worth of small networks
- * @param application makes the application's genesis of a network founded here
- * @param address to listen on; all local ones if absent
+ * @param port the port to listen on, or 0 for any free port
+ * @param nodes the number of members
+ * @param startDelay the minimum time from server start until it bootstraps a network
+ * @param timing the timing parameters sent to every node
+ * @param maxTransactions the transaction limit per block, if this server creates the genesis
+ * @param availability the data availability mode, if this server creates the genesis
+ * @param genesis the only network to serve; if empty, the server creates or adopts a genesis
+ * @param timeouts the handshake, heartbeat and idle timeouts
+ * @param queues the sizes of the send queues for each client
+ * @param connections the connection limits
+ * @param threads the number of event loops; 1 is enough for small networks
+ * @param application builds the application's part, if this server creates the genesis
+ * @param address the address to listen on; if empty, all local addresses
  */
 public record CdnServerOptions(
     int port,
@@ -41,10 +41,10 @@ public record CdnServerOptions(
     int threads,
     ApplicationGenesis application,
     Optional<InetAddress> address) {
-  /** Time to founding unless chosen otherwise. */
+  /** The default start delay. */
   public static final Duration DEFAULT_START_DELAY = Duration.ofSeconds(10);
 
-  /** Checks the ranges. */
+  /** Validates the ranges, and that the options agree on the number of members. */
   public CdnServerOptions {
     if (port < 0 || port > 65_535) {
       throw new IllegalArgumentException("port " + port + " is not between 0 and 65535");
@@ -59,29 +59,25 @@ public record CdnServerOptions(
     }
     if (maxTransactions < 1) {
       throw new IllegalArgumentException(
-          "max transactions is " + maxTransactions + ", not 1 or more");
+          "max transactions must be at least 1, not " + maxTransactions);
     }
     if (availability.committeeSize() > nodes) {
       throw new IllegalArgumentException(
-          "a data availability committee of "
-              + availability.committeeSize()
-              + " members, but the number of nodes is "
-              + nodes);
+          "the DA committee has %s members, but the number of nodes is %s"
+              .formatted(availability.committeeSize(), nodes));
     }
     if (genesis.isPresent() && genesis.get().committee().size() != nodes) {
       throw new IllegalArgumentException(
-          "the genesis has "
-              + genesis.get().committee().size()
-              + " members, but the number of nodes is "
-              + nodes);
+          "the genesis has %s members, but the number of nodes is %s"
+              .formatted(genesis.get().committee().size(), nodes));
     }
     connections.checkFor(nodes);
     if (threads < 1 || threads > 64) {
-      throw new IllegalArgumentException("a server has 1 to 64 threads, not " + threads);
+      throw new IllegalArgumentException("threads must be between 1 and 64, not " + threads);
     }
   }
 
-  /** Nothing of the application's in the genesis. */
+  /** Creates options with no application data in the genesis, listening on all addresses. */
   public CdnServerOptions(
       int port,
       int nodes,
@@ -110,7 +106,7 @@ public record CdnServerOptions(
         Optional.empty());
   }
 
-  /** On all local addresses. */
+  /** Creates options that listen on all local addresses. */
   public CdnServerOptions(
       int port,
       int nodes,
@@ -140,7 +136,7 @@ public record CdnServerOptions(
         Optional.empty());
   }
 
-  /** Start delay 10 s, default timing and limits, no fixed genesis, one thread. */
+  /** Returns the defaults: a 10 s start delay, no fixed genesis and 1 thread. */
   public static CdnServerOptions of(int port, int nodes) {
     return new CdnServerOptions(
         port,
@@ -156,57 +152,57 @@ public record CdnServerOptions(
         1);
   }
 
-  /** The same with another start delay. */
+  /** Returns a copy with this start delay. */
   public CdnServerOptions withStartDelay(Duration delay) {
     return with(copy -> copy.startDelay = delay);
   }
 
-  /** The same with another timing to hand out. */
+  /** Returns a copy that sends these timing parameters to the nodes. */
   public CdnServerOptions withTiming(Timing other) {
     return with(copy -> copy.timing = other);
   }
 
-  /** The same with another bound on the transactions of a block. */
+  /** Returns a copy with this transaction limit per block. */
   public CdnServerOptions withMaxTransactions(int count) {
     return with(copy -> copy.maxTransactions = count);
   }
 
-  /** The same with another way to keep payloads available. */
+  /** Returns a copy with this data availability mode. */
   public CdnServerOptions withAvailability(Availability other) {
     return with(copy -> copy.availability = other);
   }
 
-  /** The same for one network only, which has as many members as there are nodes. */
+  /** Returns a copy that serves only this genesis, which must have {@code nodes} members. */
   public CdnServerOptions withGenesis(Genesis fixed) {
     return with(copy -> copy.genesis = Optional.of(fixed));
   }
 
-  /** The same with other timeouts. */
+  /** Returns a copy with these timeouts. */
   public CdnServerOptions withTimeouts(CdnTimeouts other) {
     return with(copy -> copy.timeouts = other);
   }
 
-  /** The same with other queues. */
+  /** Returns a copy with these queue sizes. */
   public CdnServerOptions withQueues(CdnQueues other) {
     return with(copy -> copy.queues = other);
   }
 
-  /** The same with other bounds on connections. */
+  /** Returns a copy with these connection limits. */
   public CdnServerOptions withConnections(CdnConnectionLimits other) {
     return with(copy -> copy.connections = other);
   }
 
-  /** The same with another number of event loops. */
+  /** Returns a copy with this number of event loops. */
   public CdnServerOptions withThreads(int count) {
     return with(copy -> copy.threads = count);
   }
 
-  /** The same with something of the application's in the genesis of a network founded here. */
+  /** Returns a copy that uses this function to build the application's part of a new genesis. */
   public CdnServerOptions withApplicationGenesis(ApplicationGenesis other) {
     return with(copy -> copy.application = other);
   }
 
-  /** The same on one address of this machine. */
+  /** Returns a copy that listens only on this local address. */
   public CdnServerOptions withAddress(InetAddress one) {
     return with(copy -> copy.address = Optional.of(one));
   }

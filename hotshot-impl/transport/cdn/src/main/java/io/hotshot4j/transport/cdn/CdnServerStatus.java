@@ -4,19 +4,19 @@ import io.hotshot4j.api.types.Genesis;
 import java.util.Optional;
 
 /**
- * A CDN server at one moment.
+ * The status of a CDN server at one point in time.
  *
- * @param connections open at this moment, handshakes included
- * @param connected members connected; before the genesis is known, keys up to the number expected
- * @param expected members of the network
- * @param observers other keys connected
- * @param started whether the start signal was given
- * @param genesis of the network, once known
- * @param relayedFrames frames taken from clients
- * @param relayedBytes their bytes
- * @param droppedFrames deliveries that did not happen for want of room or of a connection
- * @param refusedConnections connections closed with a reason
- * @param slowClients connections cut off because the client did not keep up
+ * @param connections open connections, including those in the handshake
+ * @param connected connected members; until the genesis is known, candidates (at most n)
+ * @param expected n, the number of members in the network
+ * @param observers other connected nodes
+ * @param started whether the start signal has been sent
+ * @param genesis the network's genesis, once known
+ * @param relayedFrames frames received from clients for relaying
+ * @param relayedBytes the total size of those frames
+ * @param droppedFrames deliveries dropped because of a full queue or a missing connection
+ * @param refusedConnections connections that the server closed with a reason
+ * @param slowClients connections closed because the client did not keep up
  */
 public record CdnServerStatus(
     int connections,

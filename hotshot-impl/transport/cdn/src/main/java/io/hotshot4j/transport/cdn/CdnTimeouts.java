@@ -3,28 +3,28 @@ package io.hotshot4j.transport.cdn;
 import java.time.Duration;
 
 /**
- * How long one end of a connection waits for the other.
+ * The timeouts at one end of a connection.
  *
- * @param handshake most time from connecting to being identified
- * @param heartbeat time between pings
- * @param idle silence after which the other end counts as gone; more than two heartbeats
+ * @param handshake the maximum time from connecting until the handshake completes
+ * @param heartbeat the interval between pings
+ * @param idle how long the peer may be silent before it is disconnected; more than 2 heartbeats
  */
 public record CdnTimeouts(Duration handshake, Duration heartbeat, Duration idle) {
   private static final CdnTimeouts DEFAULTS =
       new CdnTimeouts(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(5));
 
-  /** Checks the ranges. */
+  /** Validates the ranges. */
   public CdnTimeouts {
     check("handshake timeout", handshake);
     check("heartbeat", heartbeat);
     check("idle timeout", idle);
     if (idle.compareTo(heartbeat.multipliedBy(2)) <= 0) {
       throw new IllegalArgumentException(
-          "idle timeout " + idle + " is not more than two heartbeats of " + heartbeat);
+          "idle timeout " + idle + " must be more than twice the heartbeat of " + heartbeat);
     }
   }
 
-  /** Handshake 5 s, heartbeat 1 s, idle 5 s. */
+  /** Returns the defaults: handshake 5 s, heartbeat 1 s, idle 5 s. */
   public static CdnTimeouts defaults() {
     return DEFAULTS;
   }

@@ -1,15 +1,14 @@
 /**
- * The CDN: a relay that founds a network and moves its frames, and the client that makes it a
- * {@link io.hotshot4j.transport.Transport}.
+ * The CDN server, a relay that bootstraps a network and forwards its frames, and the client that
+ * provides a {@link io.hotshot4j.transport.Transport} over it.
  *
- * <p>The relay is trusted for nothing after the founding: it can delay and drop, never forge.
+ * <p>After bootstrap the server is untrusted: it can delay and drop messages, but not forge them.
  *
- * <p>Threads: a server has as many daemon threads as its options say, a client has one; their names
- * begin with {@code hotshot-cdn-} and they end with {@code close}. Listeners and stages are called
- * by those threads and must not block. What belongs to a connection is touched by its event loop
- * only; what the connections of a server share is in {@code Hub}, under its lock.
+ * <p>Threads: a server has the configured number of daemon threads, and a client has one. Their
+ * names start with {@code hotshot-cdn-}, and they stop on {@code close}. Listeners and dependent
+ * stages run on these threads and must not block.
  *
- * <p>The protocol is in {@code doc/spec/cdn-protocol.md}.
+ * <p>The protocol is specified in {@code doc/spec/cdn-protocol.md}.
  */
 @NullMarked
 package io.hotshot4j.transport.cdn;

@@ -31,8 +31,8 @@ class HostileServerTest extends CdnTestBase {
 
   @ParameterizedTest
   @CsvSource({
-    "48545450, bytes where 1 to 4096 are allowed",
-    "00001001, 4097 bytes where 1 to 4096",
+    "48545450, bytes; the allowed range is 1 to 4096",
+    "00001001, 4097 bytes; the allowed range is 1 to 4096",
     "00000001ff, type 255 is not expected",
     "0000000106, type 6 is not expected",
     "00000002010a, bad frame",
@@ -43,10 +43,10 @@ class HostileServerTest extends CdnTestBase {
 
   @ParameterizedTest
   @CsvSource({
-    "00410101, bytes where 1 to",
+    "00410101, bytes; the allowed range is 1 to",
     "00000001ff, unknown frame type 255",
     "0000000106, bad frame",
-    "0000000510ffffffff, malformed head",
+    "0000000510ffffffff, malformed header",
     "000000060bff00000000, unknown close reason 255",
   })
   void afterTheHandshake(String bytes, String complaint) throws IOException {
@@ -61,7 +61,7 @@ class HostileServerTest extends CdnTestBase {
         String none = CHALLENGE.replace("0100000001", "0100000000");
         socket.getOutputStream().write(Bytes.ofHex(none).toByteArray());
         String refusal = node.refusal();
-        assertTrue(refusal.contains("protocol version 0, this node 1"), refusal);
+        assertTrue(refusal.contains("protocol version 0, but this node uses 1"), refusal);
       }
     }
   }

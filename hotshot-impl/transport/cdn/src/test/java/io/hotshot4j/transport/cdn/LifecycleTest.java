@@ -63,7 +63,7 @@ class LifecycleTest extends CdnTestBase {
     Transport transport = node.client.transport();
     Throwable second = Await.failure(transport.start(Set.of(), node.inbox));
     assertInstanceOf(TransportException.class, second);
-    assertEquals("the transport was started before", second.getMessage());
+    assertEquals("the transport was already started", second.getMessage());
     transport.close();
     transport.close();
     node.client.close();
@@ -154,6 +154,6 @@ class LifecycleTest extends CdnTestBase {
       topics.add(new io.hotshot4j.transport.Topic("t" + i));
     }
     Throwable failure = Await.failure(node.client.transport().start(topics, node.inbox));
-    assertEquals("at most 16 topics, not 17", failure.getMessage());
+    assertEquals("at most 16 topics are allowed, not 17", failure.getMessage());
   }
 }

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What happens to connections that die, hang, fill up or are made twice. */
@@ -50,6 +51,7 @@ class LinkTest extends CdnTestBase {
 
   /** A process that hangs, or whose machine is gone: nobody closes its connection. */
   @Test
+  @Tag("slow") // Waits for real timeouts.
   void n14_whoDoesNotAnswerLosesTheKeyAndComesBackAfterTheOther() {
     CdnServer server = server(2, options -> options.withTimeouts(PATIENT));
     StallableProxy proxy = closing(new StallableProxy(server.port()));
@@ -78,6 +80,7 @@ class LinkTest extends CdnTestBase {
   }
 
   @Test
+  @Tag("slow") // Waits for real timeouts.
   void n09_halfOpenConnectionIsFoundByBothEnds() {
     CdnServer server = server(2);
     Node near = node(0, server);

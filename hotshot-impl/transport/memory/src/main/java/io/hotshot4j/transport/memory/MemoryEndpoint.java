@@ -42,7 +42,7 @@ final class MemoryEndpoint implements Transport {
   private synchronized void startOnce(Delivery started) {
     if (closed || startCalled) {
       throw new TransportException(
-          "the transport of peer " + self + (closed ? " is closed" : " was started before"));
+          "the transport of peer " + self + (closed ? " is closed" : " was already started"));
     }
     startCalled = true;
     delivery = started;
@@ -83,14 +83,11 @@ final class MemoryEndpoint implements Transport {
 
   private static void check(ByteBuffer frame) {
     if (!frame.hasArray()) {
-      throw new IllegalArgumentException("a frame is a heap buffer that is not read-only");
+      throw new IllegalArgumentException("a frame must be a heap buffer that is not read-only");
     }
     if (frame.remaining() > MemoryNetwork.MAX_FRAME_BYTES) {
       throw new IllegalArgumentException(
-          "a frame has at most "
-              + MemoryNetwork.MAX_FRAME_BYTES
-              + " bytes, not "
-              + frame.remaining());
+          "a frame may have at most " + maxFrameLength() + " bytes, not " + frame.remaining());
     }
   }
 

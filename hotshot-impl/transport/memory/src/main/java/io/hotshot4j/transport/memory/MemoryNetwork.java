@@ -9,31 +9,31 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the endpoints made from it with each other. Frames are neither copied nor lost, except
- * that a full inbound queue ({@link #MAX_QUEUED_FRAMES}, {@link #MAX_QUEUED_BYTES}) takes no more.
+ * Connects endpoints within one JVM. Frames are not copied, and are dropped only when an inbound
+ * queue is full ({@link #MAX_QUEUED_FRAMES}, {@link #MAX_QUEUED_BYTES}).
  */
 public final class MemoryNetwork {
-  /** Longest frame in bytes: a block of 4 MiB and its envelope. */
+  /** The maximum frame length in bytes: a 4 MiB block plus its envelope. */
   public static final int MAX_FRAME_BYTES = (4 << 20) + (64 << 10);
 
-  /** Most frames that wait for one endpoint. */
+  /** The maximum number of frames queued for one endpoint. */
   public static final int MAX_QUEUED_FRAMES = 4_096;
 
-  /** Most bytes that wait for one endpoint. */
+  /** The maximum number of bytes queued for one endpoint. */
   public static final long MAX_QUEUED_BYTES = 64L << 20;
 
   private final Map<PeerId, MemoryEndpoint> running = new ConcurrentSkipListMap<>();
 
   private MemoryNetwork() {}
 
-  /** A network without endpoints. */
+  /** Creates an empty network. */
   public static MemoryNetwork create() {
     return new MemoryNetwork();
   }
 
   /**
-   * The transport of a peer, not started yet. One endpoint of a peer can run at a time; after it is
-   * closed another one may take its place.
+   * Returns a new, unstarted transport for the peer. Only one endpoint per peer can run at a time;
+   * once it is closed, another may be started.
    */
   public Transport endpoint(PeerId self) {
     return new MemoryEndpoint(this, self);

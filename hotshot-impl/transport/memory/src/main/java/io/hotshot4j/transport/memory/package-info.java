@@ -1,9 +1,9 @@
 /**
- * A network inside one JVM: nodes in one process, tests, measurements without sockets.
+ * A network inside one JVM, for nodes that share a process, tests and socket-free benchmarks.
  *
- * <p>Threads: each endpoint has one delivery thread of its own (a daemon named {@code
- * hotshot-memory-} and the peer), which makes every callback of that endpoint and ends with {@code
- * close}. Sending runs on the caller's thread and never blocks.
+ * <p>Threads: each endpoint has one daemon thread, named {@code hotshot-memory-} followed by the
+ * peer id. It runs all callbacks of that endpoint and stops on {@code close}. Sending runs on the
+ * caller's thread and never blocks.
  */
 @NullMarked
 package io.hotshot4j.transport.memory;

@@ -42,7 +42,7 @@ class MemoryLifecycleTest {
     try (Transport a = network.endpoint(peer("a"))) {
       assertEquals(SendResult.CLOSED, a.send(peer("b"), frame("early")));
       start(a, new Inbox());
-      assertStartFails(a, "was started before");
+      assertStartFails(a, "was already started");
       try (Transport twin = network.endpoint(peer("a"))) {
         assertStartFails(twin, "is already running");
       }

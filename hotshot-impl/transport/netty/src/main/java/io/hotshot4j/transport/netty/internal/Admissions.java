@@ -44,15 +44,15 @@ public final class Admissions {
     synchronized (this) {
       if (guests.size() >= limits.total()) {
         turnedAway = guest;
-        why = "the server has its " + limits.total() + " connections";
+        why = "the limit of " + limits.total() + " connections has been reached";
       } else if (byAddress.getOrDefault(address, 0) >= limits.perAddress()) {
         turnedAway = guest;
-        why = "the server has its " + limits.perAddress() + " connections of one address";
+        why = "the limit of " + limits.perAddress() + " connections per address has been reached";
       } else {
         Optional<Guest> displaced = displacedBy(address);
         if (displaced.isPresent()) {
           turnedAway = displaced.get();
-          why = "later connections have taken the place of this handshake";
+          why = "too many handshakes in progress; this one was the oldest";
           forget(turnedAway);
         }
         guests.put(guest, address);

@@ -51,7 +51,7 @@ public final class Dialer {
     try {
       addresses = List.of(resolver.resolve(host));
     } catch (UnknownHostException e) {
-      failed.accept("the name " + host + " is not known here");
+      failed.accept("cannot resolve the host name " + host);
       return;
     }
     dial(addresses, 0, "", handlers, failed);

@@ -96,7 +96,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   public void letGo() {
     ChannelHandlerContext mine = context;
     if (mine != null) {
-      mine.executor().execute(() -> refuse(mine, BUSY, "too many frames have not arrived whole"));
+      mine.executor().execute(() -> refuse(mine, BUSY, "incomplete frames use too much memory"));
     }
   }
 
@@ -131,7 +131,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
       }
     }
     if (missing > 0 && nanoClock.getAsLong() - begun > FRAME_NANOS) {
-      refuse(context, TIMEOUT, "a frame that takes longer than 60 s to arrive");
+      refuse(context, TIMEOUT, "a frame took longer than 60 s to arrive");
     }
     return true;
   }
@@ -165,11 +165,8 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     }
     int longest = limit.getAsInt();
     if (length < 1 || length > longest) {
-      String claimed = Integer.toUnsignedString(length);
-      refuse(
-          context,
-          MALFORMED,
-          "a frame of " + claimed + " bytes where 1 to " + longest + " are allowed");
+      String why = "invalid frame length of %s bytes; the allowed range is 1 to %s";
+      refuse(context, MALFORMED, why.formatted(Integer.toUnsignedString(length), longest));
       return false;
     }
     room = nextRoom;
@@ -239,7 +236,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     if (room.isWaitedFor()) {
       return false;
     }
-    refuse(context, BUSY, "there is no room for more frames");
+    refuse(context, BUSY, "no memory is available for more frames");
     return true;
   }
 

@@ -5,6 +5,6 @@ public final class NoRoomException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   NoRoomException() {
-    super("there is no room for more frames", null, false, false);
+    super("no memory is available for more frames", null, false, false);
   }
 }

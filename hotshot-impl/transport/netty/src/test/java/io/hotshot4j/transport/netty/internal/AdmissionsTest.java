@@ -51,7 +51,7 @@ class AdmissionsTest {
     Visitor eldest = arrive("10.0.0.1");
     Visitor second = arrive("10.0.0.1");
     Visitor third = arrive("10.0.0.1");
-    turnedAway(eldest, "later connections");
+    turnedAway(eldest, "was the oldest");
     assertNull(second.told);
     assertNull(third.told);
     assertNull(stranger.told, "another address is not concerned");
@@ -67,7 +67,7 @@ class AdmissionsTest {
     }
     assertNull(eldest.told);
     assertNull(arrive("10.0.99.1").told);
-    turnedAway(eldest, "later connections");
+    turnedAway(eldest, "was the oldest");
     assertNull(next.told);
   }
 
@@ -87,8 +87,8 @@ class AdmissionsTest {
       assertNull(registered("10.0.0.1").told);
       assertNull(registered("2001:db8::" + i).told);
     }
-    turnedAway(arrive("10.0.0.1"), "10 connections of one address");
-    turnedAway(arrive("2001:db8::ffff:1"), "10 connections of one address");
+    turnedAway(arrive("10.0.0.1"), "10 connections per address");
+    turnedAway(arrive("2001:db8::ffff:1"), "10 connections per address");
     assertNull(arrive("2001:db8:0:1::1").told, "the next network");
     assertNull(arrive("10.0.0.2").told);
   }
@@ -119,7 +119,7 @@ class AdmissionsTest {
     assertFalse(admissions.refused(third), "two of an address may read why");
     assertEquals(2, admissions.present());
     assertNull(arrive("10.0.0.1").told);
-    turnedAway(first, "later connections");
+    turnedAway(first, "was the oldest");
     assertTrue(admissions.refused(second), "it has its place already");
   }
 }

@@ -93,10 +93,8 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
 
   private void endHandshake() {
     if (!accepted) {
-      long millis = options.link().handshake().toMillis();
-      close(
-          new Refusal(
-              CloseReason.TIMEOUT, "the server did not identify us within " + millis + " ms"));
+
+      close(Refusal.handshakeTimeout(options.link()));
     }
   }
 
@@ -136,13 +134,8 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
 
   private void answer(Messages.Challenge challenge) {
     if (challenge.version() < Wire.LEAST_VERSION) {
-      close(
-          new Refusal(
-              CloseReason.VERSION,
-              "the server speaks protocol version "
-                  + challenge.version()
-                  + ", this node "
-                  + Wire.VERSION));
+      String text = "the server uses protocol version %s, but this node uses %s";
+      close(new Refusal(CloseReason.VERSION, text.formatted(challenge.version(), Wire.VERSION)));
       return;
     }
     ClientHandshake.answer(options, challenge, lane, session)

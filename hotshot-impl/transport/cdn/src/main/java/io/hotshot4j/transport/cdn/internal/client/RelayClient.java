@@ -265,21 +265,11 @@ public final class RelayClient implements AutoCloseable {
   private void onStart(ClientLink link, Messages.Start start) {
     Genesis offered = start.genesis();
     if (offered.chainId() != options.chainId()) {
-      link.close(
-          new Refusal(
-              CloseReason.CHAIN_ID,
-              "this node has chain id "
-                  + options.chainId()
-                  + ", but the network's chain id is "
-                  + offered.chainId()));
+      link.close(Refusal.chainId(options.chainId(), offered.chainId()));
     } else if (genesis.isPresent() && !genesis.get().hash().equals(offered.hash())) {
+      String text = "this node belongs to the network %s, but the CDN server serves %s";
       link.close(
-          new Refusal(
-              CloseReason.GENESIS,
-              "this node belongs to the network "
-                  + genesis.get().hash()
-                  + ", but the CDN server serves "
-                  + offered.hash()));
+          new Refusal(CloseReason.GENESIS, text.formatted(genesis.get().hash(), offered.hash())));
     } else if (!started) {
       started = true;
       genesis = Optional.of(offered);
@@ -318,10 +308,5 @@ public final class RelayClient implements AutoCloseable {
     } else {
       retry(reason.text(), reason.reason() == CloseReason.REPLACED ? replacedBackoff : backoff);
     }
-  }
-
-  @Override
-  public String toString() {
-    return "client of the relay at " + options.host() + ":" + options.port();
   }
 }

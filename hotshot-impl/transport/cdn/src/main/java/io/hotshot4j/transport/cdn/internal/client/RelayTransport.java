@@ -70,13 +70,13 @@ final class RelayTransport implements ReportingTransport {
     if (wanted.size() > Messages.MAX_TOPICS) {
       return CompletableFuture.failedFuture(
           new TransportException(
-              "at most " + Messages.MAX_TOPICS + " topics, not " + wanted.size()));
+              "at most " + Messages.MAX_TOPICS + " topics are allowed, not " + wanted.size()));
     }
     synchronized (this) {
       if (closed || handler != null) {
         return CompletableFuture.failedFuture(
             new TransportException(
-                closed ? "the transport is closed" : "the transport was started before"));
+                closed ? "the transport is closed" : "the transport was already started"));
       }
       topics = wanted.stream().sorted((a, b) -> a.name().compareTo(b.name())).toList();
       handler = inbound;
@@ -107,11 +107,11 @@ final class RelayTransport implements ReportingTransport {
 
   private void check(ByteBuffer frame) {
     if (!frame.hasArray()) {
-      throw new IllegalArgumentException("a frame is a heap buffer that is not read-only");
+      throw new IllegalArgumentException("a frame must be a heap buffer that is not read-only");
     }
     if (frame.remaining() > maxPayload) {
       throw new IllegalArgumentException(
-          "a frame has at most " + maxPayload + " bytes, not " + frame.remaining());
+          "a frame may have at most " + maxPayload + " bytes, not " + frame.remaining());
     }
   }
 

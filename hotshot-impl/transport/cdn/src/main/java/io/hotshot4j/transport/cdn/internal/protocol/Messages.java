@@ -188,7 +188,7 @@ public final class Messages {
       CanonicalReader reader = new CanonicalReader(body);
       int version = reader.u8();
       if (version != CONFIG_VERSION) {
-        throw new DecodeException("configuration of version " + version);
+        throw new DecodeException("unsupported configuration version " + version);
       }
       try {
         boolean founding = flag(reader, "founding");
@@ -204,7 +204,7 @@ public final class Messages {
         reader.end();
         return start;
       } catch (IllegalArgumentException e) {
-        throw new DecodeException("configuration: " + e.getMessage());
+        throw new DecodeException("invalid configuration: " + e.getMessage());
       }
     }
   }

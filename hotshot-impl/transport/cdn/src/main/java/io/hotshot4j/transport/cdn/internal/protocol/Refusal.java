@@ -13,6 +13,16 @@ public record Refusal(CloseReason reason, String text) {
     return new Refusal(CloseReason.PROTOCOL, text);
   }
 
+  public static Refusal handshakeTimeout(LinkSettings link) {
+    String text = "the handshake did not complete within " + link.handshake().toMillis() + " ms";
+    return new Refusal(CloseReason.TIMEOUT, text);
+  }
+
+  public static Refusal chainId(long node, long network) {
+    String text = "this node has chain id " + node + ", but the network's chain id is " + network;
+    return new Refusal(CloseReason.CHAIN_ID, text);
+  }
+
   public static Refusal of(RefusedException cause) {
     CloseReason reason =
         switch (cause.kind()) {

@@ -35,7 +35,8 @@ public record RelayHeader(
     int payloadAt = targetAt + targetLength;
     int payloadLength = frame.writerIndex() - payloadAt;
     if (payloadLength > maxPayload) {
-      throw new DecodeException("payload of " + payloadLength + " bytes");
+      throw new DecodeException(
+          "a payload of " + payloadLength + " bytes exceeds the limit of " + maxPayload);
     }
     return new RelayHeader(
         senderAt, senderLength, targetAt, targetLength, payloadAt, payloadLength);
@@ -44,7 +45,7 @@ public record RelayHeader(
   private static int part(ByteBuf frame, int at) throws DecodeException {
     int length = at < frame.writerIndex() ? frame.getUnsignedByte(at) : 0;
     if (length < 1 || length > PeerId.MAX_LENGTH || at + 1 + length > frame.writerIndex()) {
-      throw new DecodeException("malformed head of a relayed frame");
+      throw new DecodeException("malformed header in a relayed frame");
     }
     return length;
   }

@@ -37,10 +37,6 @@ final class Founding {
   private @Nullable Genesis genesis;
   private boolean started;
 
-  Founding(int nodes, int maxTransactions, Availability availability, Optional<Genesis> fixed) {
-    this(nodes, maxTransactions, availability, fixed, (committee, data) -> Bytes.EMPTY);
-  }
-
   Founding(
       int nodes,
       int maxTransactions,
@@ -102,45 +98,32 @@ final class Founding {
     if (members == nodes) {
       return Optional.empty();
     }
-    return refuse(
-        CloseReason.GENESIS,
-        "the genesis in this node's state has "
-            + members
-            + " members, but the CDN server was started for "
-            + nodes
-            + " nodes: start the server for "
-            + members);
+    return wrongGenesis(
+        "this node's genesis has %s members, but the CDN server was started for %s nodes:"
+            + " restart the server for %s nodes",
+        members, nodes, members);
   }
 
   private static Optional<Refusal> objectionTo(Registrant registrant, Genesis known) {
     Optional<Genesis> brought = registrant.presented();
     if (brought.isPresent() && !brought.get().hash().equals(known.hash())) {
-      return refuse(
-          CloseReason.GENESIS,
-          "the genesis in this node's state is "
-              + brought.get().hash()
-              + ", but the CDN server serves the network "
-              + known.hash()
-              + ": connect to the other network's server; if nodes without state have founded a"
-              + " network on this one, stop them and restart it");
+      return wrongGenesis(
+          "this node's genesis is %s, but the CDN server serves the network %s: connect to the"
+              + " server of this node's network; or, if nodes without state have bootstrapped a"
+              + " new network on this server, stop them and restart the server",
+          brought.get().hash(), known.hash());
     }
     return chainObjection(registrant, known.chainId());
   }
 
   private static Optional<Refusal> chainObjection(Registrant registrant, long chainId) {
-    if (registrant.chainId() == chainId) {
-      return Optional.empty();
-    }
-    return refuse(
-        CloseReason.CHAIN_ID,
-        "this node has chain id "
-            + registrant.chainId()
-            + ", but the network's chain id is "
-            + chainId);
+    return registrant.chainId() == chainId
+        ? Optional.empty()
+        : Optional.of(Refusal.chainId(registrant.chainId(), chainId));
   }
 
-  private static Optional<Refusal> refuse(CloseReason reason, String text) {
-    return Optional.of(new Refusal(reason, text));
+  private static Optional<Refusal> wrongGenesis(String format, Object... arguments) {
+    return Optional.of(new Refusal(CloseReason.GENESIS, format.formatted(arguments)));
   }
 
   /**

@@ -51,9 +51,8 @@ final class FrameMemory {
     this.memberPool = new BoundedPool(memberBytes, threads);
     this.otherPool = new BoundedPool(otherBytes, threads);
     this.memberRoom = FrameRoom.of(memberPool, LARGEST_PART, PATIENCE_NANOS, TimeShare.unlimited());
-    this.otherRoom =
-        FrameRoom.of(
-            otherPool, LARGEST_PART, 0, new TimeShare(OTHERS_TIME * threads, System.nanoTime()));
+    TimeShare othersTime = new TimeShare(OTHERS_TIME * threads, System.nanoTime());
+    this.otherRoom = FrameRoom.of(otherPool, LARGEST_PART, 0, othersTime);
     this.mostQueued = mostQueued;
   }
 
@@ -62,7 +61,7 @@ final class FrameMemory {
     return directBytes >= LEAST_DIRECT_BYTES
         ? Optional.empty()
         : Optional.of(
-            "this JVM has %d MiB of direct memory, and full blocks need %d or more: set -XX:MaxDirectMemorySize"
+            "this JVM has %d MiB of direct memory, but full blocks need %d MiB: raise -XX:MaxDirectMemorySize"
                 .formatted(directBytes >> 20, LEAST_DIRECT_BYTES >> 20));
   }
 
@@ -126,6 +125,6 @@ final class FrameMemory {
         .filter(client -> client.queuedBytes() > fullest / 2)
         .sorted(Comparator.comparingLong(Session::queuedBytes).reversed())
         .limit(most)
-        .forEach(client -> client.control().cutOff("the frames of all clients hold too much"));
+        .forEach(client -> client.control().cutOff("the server is low on frame memory"));
   }
 }

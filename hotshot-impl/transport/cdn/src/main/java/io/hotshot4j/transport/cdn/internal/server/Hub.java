@@ -188,18 +188,14 @@ final class Hub {
     Registrant registrant = session.registrant();
     if (running.contest() && (founding.isMember(registrant.key()) || strangers.allowsLine())) {
       LOG.warn(
-          "{} runs at {}: a second process with its key, at {}, has to wait",
+          "{} is already connected from {}; rejecting a second process with the same key at {}",
           describe(registrant),
           running.control().address(),
           session.control().address());
     }
     running.control().question(SIGN_OF_LIFE);
-    session
-        .control()
-        .refuse(
-            new Refusal(
-                CloseReason.BUSY,
-                "this key is in use by another process, at " + running.control().address()));
+    String text = "this key is in use by another process, at " + running.control().address();
+    session.control().refuse(new Refusal(CloseReason.BUSY, text));
   }
 
   /** The last places are the members': other keys cost nothing to make. */
@@ -210,7 +206,7 @@ final class Hub {
             || sessions.containsKey(registrant.key())
             || sessions.size() - founding.connected() < most
         ? Optional.empty()
-        : Optional.of(new Refusal(CloseReason.BUSY, "the server has its " + most + " observers"));
+        : Optional.of(new Refusal(CloseReason.BUSY, "observer limit of " + most + " reached"));
   }
 
   /** Until the network is known, what strangers present as its genesis is kept, and may be long. */
@@ -228,8 +224,7 @@ final class Hub {
     return kept + weight(registrant.presented().get()) <= MOST_PRESENTED_BYTES
         ? Optional.empty()
         : Optional.of(
-            new Refusal(
-                CloseReason.BUSY, "other nodes that are no members have presented a genesis"));
+            new Refusal(CloseReason.BUSY, "too much genesis data from non-members; retry later"));
   }
 
   private static long weight(Genesis genesis) {
@@ -240,7 +235,7 @@ final class Hub {
     LOG.info("adopted the genesis {} presented by member {}", genesis.hash(), member.key());
     if (genesis.maxTransactions() != options.maxTransactions()) {
       LOG.warn(
-          "the adopted genesis allows {} transactions in a block; max-transactions {} is not used",
+          "the adopted genesis allows {} transactions per block; ignoring max-transactions {}",
           genesis.maxTransactions(),
           options.maxTransactions());
     }
@@ -264,9 +259,7 @@ final class Hub {
     String role =
         founding.genesis().isEmpty()
             ? "node "
-            : founding.genesis().get().committee().indexOf(registrant.key()).isPresent()
-                ? "member "
-                : "observer ";
+            : founding.isMember(registrant.key()) ? "member " : "observer ";
     return role + registrant.key();
   }
 

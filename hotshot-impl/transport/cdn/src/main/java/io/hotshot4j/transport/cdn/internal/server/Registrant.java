@@ -24,12 +24,6 @@ record Registrant(
     boolean hasRun,
     Optional<Genesis> presented,
     Bytes data) {
-  /** Who brings nothing. */
-  Registrant(
-      PublicKey key, long chainId, Hash instance, boolean hasRun, Optional<Genesis> presented) {
-    this(key, chainId, instance, hasRun, presented, Bytes.EMPTY);
-  }
-
   /** Whether it only wants to follow a network that others begin. */
   boolean onlyObserves() {
     return hasRun && presented.isEmpty();

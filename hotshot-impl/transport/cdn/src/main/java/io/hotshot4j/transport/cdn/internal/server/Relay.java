@@ -48,7 +48,7 @@ final class Relay {
   private RelayHeader checked(Session sender, ByteBuf frame) throws DecodeException {
     RelayHeader header = RelayHeader.of(frame, hub.maxPayload());
     if (!header.isFrom(sender.key(), frame)) {
-      throw new DecodeException("a frame in the name of another peer, " + header.sender(frame));
+      throw new DecodeException("a frame claims to be from another peer, " + header.sender(frame));
     }
     return header;
   }
@@ -63,7 +63,7 @@ final class Relay {
     if (outlet.write(frame, sender, hub.options().nodes())) {
       toFlush.add(outlet);
     } else if (outlet.isStuck()) {
-      connection.cutOff("its queue stays full");
+      connection.cutOff("the client is not reading, and its queue is full");
     }
   }
 

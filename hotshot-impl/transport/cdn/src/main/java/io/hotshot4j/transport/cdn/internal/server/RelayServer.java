@@ -113,12 +113,10 @@ public final class RelayServer implements AutoCloseable {
     return new IOException(
         "cannot listen on port "
             + options.port()
-            + options.address().map(address -> " of " + address.getHostAddress()).orElse("")
+            + options.address().map(address -> " at " + address.getHostAddress()).orElse("")
             + ": "
             + said
-            + (taken
-                ? ", by another server there or by an outgoing connection of this machine"
-                : ""),
+            + (taken ? " (by another server, or by an outgoing connection from this machine)" : ""),
         cause);
   }
 

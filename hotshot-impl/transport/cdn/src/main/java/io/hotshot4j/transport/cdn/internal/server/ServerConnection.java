@@ -98,7 +98,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     } else {
       state = State.CLOSING;
       hub.counters().refusedConnections.increment();
-      LOG.debug("turning away {}: {}", this, refusal.text());
+      LOG.debug("rejecting {}: {}", this, refusal.text());
       leave();
       decoder.discard();
       channel.writeAndFlush(closing(refusal)).addListener(ChannelFutureListener.CLOSE);
@@ -112,8 +112,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
 
   private void endHandshake() {
     if (state == State.HELLO || state == State.REGISTER) {
-      long millis = hub.options().link().handshake().toMillis();
-      refuse(new Refusal(CloseReason.TIMEOUT, "no complete handshake within " + millis + " ms"));
+      refuse(Refusal.handshakeTimeout(hub.options().link()));
     }
   }
 
@@ -163,19 +162,15 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
 
   private void authenticate(Messages.Hello claim) {
     if (claim.version() < Wire.LEAST_VERSION || claim.version() > Wire.VERSION) {
-      refuse(
-          new Refusal(
-              CloseReason.VERSION,
-              "protocol version " + claim.version() + ", this server speaks " + Wire.VERSION));
+      String text = "protocol version %s is not supported; this server uses %s";
+      refuse(new Refusal(CloseReason.VERSION, text.formatted(claim.version(), Wire.VERSION)));
       return;
     }
     var verifier = hub.verifier();
     if (!verifier.isValidKey(claim.key())
         || !verifier.verify(claim.key(), claim.statement(nonce), claim.signature())) {
-      refuse(
-          new Refusal(
-              CloseReason.AUTHENTICATION,
-              "the signature over the challenge is not that of the key " + claim.key()));
+      String text = "the handshake signature is not valid for key " + claim.key();
+      refuse(new Refusal(CloseReason.AUTHENTICATION, text));
       return;
     }
     hello = claim;
@@ -196,7 +191,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   private void attach(Messages.Hello claim) {
     Session owner = hub.attach(claim.key(), claim.session(), this);
     if (owner == null) {
-      refuse(Refusal.protocol("no control connection of this key and session"));
+      refuse(Refusal.protocol("no control connection exists for this key and session"));
       return;
     }
     decoder.trust(hub::longestFrame);
@@ -209,7 +204,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   /** Older servers ignore what a ping says, so this needs no other version. */
   private void noteData(ByteBuf frame) throws DecodeException {
     if (frame.readableBytes() > Wire.MAX_MEMBER_DATA + Wire.LENGTH_BYTES + 1) {
-      throw new DecodeException("a member's data has at most " + Wire.MAX_MEMBER_DATA + " bytes");
+      throw new DecodeException("member data may have at most " + Wire.MAX_MEMBER_DATA + " bytes");
     }
     Bytes data = Wire.body(frame);
     memberData = data.isEmpty() ? memberData : data;
@@ -328,7 +323,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   /** The client does not keep up. */
   void cutOff(String why) {
     hub.counters().slowClients.increment();
-    LOG.warn("cutting off {}: {}", this, why);
+    LOG.warn("disconnecting {}: {}", this, why);
     close();
   }
 

@@ -22,6 +22,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client with servers of other releases. */
@@ -87,6 +88,7 @@ class OtherServersTest {
 
   /** Servers of the first release end the older connection of a key. */
   @Test
+  @Tag("slow") // Waits for real timeouts.
   void n14_clientThatWasReplacedComesBack() throws IOException, DecodeException {
     try (Socket control = accept(1)) {
       send(

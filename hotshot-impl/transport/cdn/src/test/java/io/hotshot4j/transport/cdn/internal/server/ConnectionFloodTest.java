@@ -75,7 +75,7 @@ class ConnectionFloodTest {
     for (int i = 0; i < 3; i++) {
       peer(small, i);
     }
-    refused(small, "has its 100 connections");
+    refused(small, "limit of 100 connections");
     assertEquals(100, small.status().connections());
   }
 
@@ -85,7 +85,7 @@ class ConnectionFloodTest {
     for (int i = 0; i < 3; i++) {
       peer(small, i).register();
     }
-    refused(small, "has its 3 connections of one address");
+    refused(small, "limit of 3 connections per address");
     open.remove(0).close();
     Await.until("a free place", () -> small.status().connections() == 2);
     peer(small, 5).register();
@@ -112,7 +112,7 @@ class ConnectionFloodTest {
     for (Socket socket : flood.subList(0, 990)) {
       socket.setSoTimeout(20_000);
       Bytes said = Bytes.wrap(socket.getInputStream().readAllBytes());
-      kept += said.utf8().contains("place of this handshake") ? 0 : 1;
+      kept += said.utf8().contains("this one was the oldest") ? 0 : 1;
     }
     assertEquals(0, kept);
     assertTrue(server.status().refusedConnections() >= 990);
@@ -126,7 +126,7 @@ class ConnectionFloodTest {
     peer(server, 100).register();
     RawPeer second = peer(server, 101);
     AssertionError refused = assertThrows(AssertionError.class, second::register);
-    assertTrue(String.valueOf(refused.getMessage()).contains("its 1 observers"));
+    assertTrue(String.valueOf(refused.getMessage()).contains("observer limit of 1 "));
     peer(server, 0).register();
     peer(server, 1).register();
     // The same observer again takes its own place.

@@ -20,12 +20,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A server in a JVM with 64 MiB of direct memory: whatever strangers do with it, full blocks go
  * from member to member.
  */
+@Tag("slow")
 class DirectMemoryTest {
   private static final byte[] TOPIC = "all".getBytes(StandardCharsets.US_ASCII);
   private static final int STRANGERS = 80;

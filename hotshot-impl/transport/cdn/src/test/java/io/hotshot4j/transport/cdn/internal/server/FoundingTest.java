@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Sha256;
+import io.hotshot4j.transport.cdn.ApplicationGenesis;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
 import java.util.ArrayList;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.Test;
 class FoundingTest {
   private static final long CHAIN = 7;
 
-  private final Founding founding = new Founding(3, 500, Availability.ALL, Optional.empty());
+  private final Founding founding =
+      new Founding(3, 500, Availability.ALL, Optional.empty(), ApplicationGenesis.NONE::of);
 
   private static PublicKey key(int id) {
     return new PublicKey(Bytes.copyOf(new byte[] {(byte) id}));
@@ -44,15 +46,17 @@ class FoundingTest {
   }
 
   private static Registrant fresh(int id) {
-    return new Registrant(key(id), CHAIN, instance(id), false, Optional.empty());
+    return new Registrant(key(id), CHAIN, instance(id), false, Optional.empty(), Bytes.EMPTY);
   }
 
   private static Registrant restarted(int id, Genesis genesis) {
-    return new Registrant(key(id), genesis.chainId(), instance(id), true, Optional.of(genesis));
+    return new Registrant(
+        key(id), genesis.chainId(), instance(id), true, Optional.of(genesis), Bytes.EMPTY);
   }
 
   private static Registrant configured(int id, Genesis genesis) {
-    return new Registrant(key(id), genesis.chainId(), instance(id), false, Optional.of(genesis));
+    return new Registrant(
+        key(id), genesis.chainId(), instance(id), false, Optional.of(genesis), Bytes.EMPTY);
   }
 
   private void join(Registrant... all) {
@@ -71,7 +75,7 @@ class FoundingTest {
   @Test
   void aFoundedNetworkKeepsPayloadsAvailableAsTheServerWasTold() {
     Availability two = Availability.committee(2);
-    Founding dispersed = new Founding(3, 500, two, Optional.empty());
+    Founding dispersed = new Founding(3, 500, two, Optional.empty(), ApplicationGenesis.NONE::of);
     for (int id = 1; id <= 3; id++) {
       dispersed.join(fresh(id));
     }
@@ -110,7 +114,8 @@ class FoundingTest {
   /** After a restart of everything it may be there first. */
   @Test
   void whoOnlyObservesFoundsNothingAndFollowsWhatItsMembersBring() {
-    Registrant observer = new Registrant(key(9), CHAIN, instance(9), true, Optional.empty());
+    Registrant observer =
+        new Registrant(key(9), CHAIN, instance(9), true, Optional.empty(), Bytes.EMPTY);
     join(observer, fresh(1), fresh(2));
     assertFalse(founding.start(true));
     assertEquals(2, founding.connected());
@@ -134,7 +139,8 @@ class FoundingTest {
     join(fresh(1), fresh(2), fresh(3));
     assertTrue(founding.start(true));
     founding.leave(key(1));
-    Registrant wiped = new Registrant(key(1), CHAIN, instance(77), false, Optional.empty());
+    Registrant wiped =
+        new Registrant(key(1), CHAIN, instance(77), false, Optional.empty(), Bytes.EMPTY);
     join(wiped);
     assertFalse(founding.isFounder(wiped));
     founding.leave(key(1));
@@ -145,7 +151,7 @@ class FoundingTest {
   @Test
   void firstKeyPresentDecidesTheChain() {
     join(fresh(1));
-    Registrant other = new Registrant(key(2), 8, instance(2), false, Optional.empty());
+    Registrant other = new Registrant(key(2), 8, instance(2), false, Optional.empty(), Bytes.EMPTY);
     assertEquals("this node has chain id 8, but the network's chain id is 7", objection(other));
     founding.leave(key(1));
     assertEquals("none", objection(other));
@@ -155,7 +161,7 @@ class FoundingTest {
   void knownGenesisDecidesTheChain() {
     join(fresh(1), fresh(2), fresh(3));
     founding.start(true);
-    Registrant other = new Registrant(key(4), 8, instance(4), false, Optional.empty());
+    Registrant other = new Registrant(key(4), 8, instance(4), false, Optional.empty(), Bytes.EMPTY);
     assertTrue(objection(other).contains("chain id 8"));
   }
 
@@ -208,7 +214,8 @@ class FoundingTest {
 
   @Test
   void adoptionSendsAwayWhoDoesNotFit() {
-    Registrant strangerToTheChain = new Registrant(key(8), 8, instance(8), false, Optional.empty());
+    Registrant strangerToTheChain =
+        new Registrant(key(8), 8, instance(8), false, Optional.empty(), Bytes.EMPTY);
     join(strangerToTheChain);
     Registrant member = restarted(1, genesisOf(1, 2, 3));
     assertEquals("none", objection(member), "a proven genesis outweighs who came first");
@@ -220,7 +227,8 @@ class FoundingTest {
   @Test
   void fixedGenesisIsFoundedWhenAllItsMembersAreThere() {
     Genesis fixed = genesisOf(1, 2, 3);
-    Founding production = new Founding(3, 500, Availability.ALL, Optional.of(fixed));
+    Founding production =
+        new Founding(3, 500, Availability.ALL, Optional.of(fixed), ApplicationGenesis.NONE::of);
     for (int id : List.of(1, 9, 2)) {
       assertEquals(Optional.empty(), production.objection(fresh(id)));
       production.join(fresh(id));
@@ -239,7 +247,8 @@ class FoundingTest {
   @Test
   void fixedGenesisInWhichAMemberHasRunIsNotFoundedAgain() {
     Genesis fixed = genesisOf(1, 2, 3);
-    Founding production = new Founding(3, 500, Availability.ALL, Optional.of(fixed));
+    Founding production =
+        new Founding(3, 500, Availability.ALL, Optional.of(fixed), ApplicationGenesis.NONE::of);
     production.join(restarted(9, fixed));
     assertFalse(production.start(true), "an observer's word is not enough");
     production.join(fresh(1));

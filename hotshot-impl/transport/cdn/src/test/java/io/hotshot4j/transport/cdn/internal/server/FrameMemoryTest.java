@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.TestServer;
@@ -65,7 +66,12 @@ class FrameMemoryTest {
     int id = sessions.size();
     Registrant registrant =
         new Registrant(
-            Ed25519.insecureKeyPair(id).publicKey(), 0, Hash.ZERO, false, Optional.empty());
+            Ed25519.insecureKeyPair(id).publicKey(),
+            0,
+            Hash.ZERO,
+            false,
+            Optional.empty(),
+            Bytes.EMPTY);
     Session session = new Session(id, registrant, connection());
     ServerConnection bulk = connection();
     session.bulk(bulk);

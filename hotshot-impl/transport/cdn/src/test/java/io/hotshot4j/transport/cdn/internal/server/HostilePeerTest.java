@@ -119,7 +119,10 @@ class HostilePeerTest {
             new Messages.Hello(
                     version, 0, right.key(), Lane.CONTROL, 0, right.nonce(), right.signature())
                 .encoded());
-        expect(CloseReason.VERSION, "version " + version + ", this server speaks 1", peer);
+        expect(
+            CloseReason.VERSION,
+            "version " + version + " is not supported; this server uses 1",
+            peer);
       }
     }
   }
@@ -153,7 +156,7 @@ class HostilePeerTest {
       last.authenticate(Lane.CONTROL, 0);
       last.send(
           Wire.REGISTER, new Messages.Register(Hash.ZERO, true, Optional.of(genesis)).encoded());
-      expect(CloseReason.BUSY, "have presented a genesis", last);
+      expect(CloseReason.BUSY, "genesis data from non-members", last);
       member.register(Optional.of(genesis));
     } finally {
       for (RawPeer stranger : strangers) {
@@ -223,7 +226,7 @@ class HostilePeerTest {
     }
     try (RawPeer browser = new RawPeer(server.port(), 1)) {
       browser.sendRaw("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-      expect(CloseReason.PROTOCOL, "bytes where 1 to 4096", browser);
+      expect(CloseReason.PROTOCOL, "bytes; the allowed range is 1 to 4096", browser);
     }
   }
 
@@ -246,7 +249,7 @@ class HostilePeerTest {
     try (RawPeer peer = new RawPeer(server.port(), 1)) {
       peer.register();
       peer.send(Wire.DIRECT, Bytes.ofHex("ff01"));
-      expect(CloseReason.PROTOCOL, "malformed head", peer);
+      expect(CloseReason.PROTOCOL, "malformed header", peer);
     }
   }
 
@@ -275,7 +278,7 @@ class HostilePeerTest {
       victim.register().subscribe();
       peer.register();
       peer.relay(Wire.DIRECT, victim.peer(), victim.peer().toByteArray(), 10);
-      expect(CloseReason.PROTOCOL, "in the name of another peer", peer);
+      expect(CloseReason.PROTOCOL, "claims to be from another peer", peer);
     }
   }
 
@@ -315,7 +318,7 @@ class HostilePeerTest {
                 }
               });
       dribble.start();
-      expect(CloseReason.TIMEOUT, "no complete handshake within 600 ms", peer);
+      expect(CloseReason.TIMEOUT, "handshake did not complete within 600 ms", peer);
       peer.socket.close();
       dribble.join();
     } finally {
