@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>hotshot-bench</artifactId>
-  <description>End-to-end benchmark of the engine. Not published.</description>
+  <description>End-to-end benchmarks and microbenchmarks of the engine. Not published.</description>
 
   <properties>
     <jmh.version>1.37</jmh.version>
@@ -121,8 +121,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- For Aeron's client. -->
-          <argLine>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</argLine>
+          <!--
+            The guards hash hundreds of megabytes, and only the optimizing compiler uses the processor's SHA
+            instructions. It must not remove the allocations that the guards count. The opened packages are for Aeron.
+          -->
+          <argLine>${test.jvm} -XX:TieredStopAtLevel=4 -XX:-DoEscapeAnalysis -XX:-EliminateAutoBox -XX:-OptimizeStringConcat --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</argLine>
           <environmentVariables>
             <!-- The tests start dozens of JVMs for seconds each: the optimizing compiler would take most of that. -->
             <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS>
@@ -164,6 +167,21 @@
                 <artifactItem><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>2.1.1</version></artifactItem>
                 <artifactItem><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>6.0</version></artifactItem>
                 <artifactItem><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>8.8.1</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- For the flame script. -->
+            <id>converter</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/tools</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <artifactItems>
+                <artifactItem><groupId>tools.profiler</groupId><artifactId>jfr-converter</artifactId><version>4.5</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

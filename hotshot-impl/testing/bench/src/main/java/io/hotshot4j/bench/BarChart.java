@@ -1,7 +1,9 @@
 package io.hotshot4j.bench;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Horizontal bars in groups, as an SVG picture; the first group stands out. */
 final class BarChart {
@@ -17,11 +19,9 @@ final class BarChart {
 
   private record Bar(String label, double value) {}
 
-  private record Group(String name, List<Bar> bars) {}
-
   private final String title;
   private final String footnote;
-  private final List<Group> groups = new ArrayList<>();
+  private final Map<String, List<Bar>> groups = new LinkedHashMap<>();
 
   BarChart(String title, String footnote) {
     this.title = title;
@@ -30,41 +30,29 @@ final class BarChart {
 
   /** Adds a bar to a group, which is made if it is new; what is not a number is left out. */
   void add(String group, String label, double value) {
-    Group found =
-        groups.stream()
-            .filter(each -> each.name.equals(group))
-            .findFirst()
-            .orElseGet(
-                () -> {
-                  Group made = new Group(group, new ArrayList<>());
-                  groups.add(made);
-                  return made;
-                });
+    List<Bar> bars = groups.computeIfAbsent(group, name -> new ArrayList<>());
     if (!Double.isNaN(value)) {
-      found.bars.add(new Bar(label, value));
+      bars.add(new Bar(label, value));
     }
   }
 
   String svg() {
     double most =
-        groups.stream()
-            .flatMap(group -> group.bars.stream())
-            .mapToDouble(Bar::value)
-            .max()
-            .orElse(1);
+        groups.values().stream().flatMap(List::stream).mapToDouble(Bar::value).max().orElse(1);
     Svg svg = new Svg();
     svg.add("<text x=\"10\" y=\"20\" font-size=\"14\">%s</text>", Svg.escaped(title));
     int y = TOP;
-    for (Group group : groups) {
-      boolean first = group.equals(groups.get(0));
+    for (Map.Entry<String, List<Bar>> group : groups.entrySet()) {
+      List<Bar> bars = group.getValue();
+      boolean first = y == TOP;
       svg.add(
           "<text x=\"%d\" y=\"%d\" text-anchor=\"end\"%s>%s</text>",
           LEFT - 8,
-          y + Math.max(1, group.bars.size()) * STEP / 2 + 4,
+          y + Math.max(1, bars.size()) * STEP / 2 + 4,
           first ? " font-weight=\"bold\"" : "",
-          Svg.escaped(group.name));
-      for (int i = 0; i < group.bars.size(); i++) {
-        Bar bar = group.bars.get(i);
+          Svg.escaped(group.getKey()));
+      for (int i = 0; i < bars.size(); i++) {
+        Bar bar = bars.get(i);
         List<String> colours = first ? FIRST_COLOURS : OTHER_COLOURS;
         double length = LONGEST * bar.value / most;
         svg.add(
@@ -75,7 +63,7 @@ final class BarChart {
             LEFT + length + 5, y + 13, MarkdownTable.number(bar.value), Svg.escaped(bar.label));
         y += STEP;
       }
-      y += group.bars.isEmpty() ? STEP + GAP : GAP;
+      y += bars.isEmpty() ? STEP + GAP : GAP;
     }
     svg.add(
         "<text x=\"10\" y=\"%d\" font-size=\"11\" fill=\"#555\">%s</text>",

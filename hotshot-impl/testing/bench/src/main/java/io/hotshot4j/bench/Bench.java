@@ -3,39 +3,30 @@ package io.hotshot4j.bench;
 import io.hotshot4j.bench.load.Workspace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code hotshot-impl/testing/bench/run}: one warm-up, then one or more measured windows. */
 @Command(
     name = "run",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
-      "Measures decided transactions end to end, the load included, on this machine.",
-      "TLS is off. Environment: with --processes HOTSHOT_BENCH_JVM_OPTIONS sets the flags",
-      "of the JVMs of replicas and CDN, HOTSHOT_BENCH_PEER_JVM_OPTIONS those of a peer's;",
-      "BENCH_HEAP is the largest heap of this JVM (2g), which holds everything otherwise."
+      "Measures end-to-end throughput and latency on this machine, with TLS off.",
+      "Environment: HOTSHOT_BENCH_JVM_OPTIONS sets the JVM flags of the replicas and the CDN"
+          + " server with --processes, and HOTSHOT_BENCH_PEER_JVM_OPTIONS those of the replicas with"
+          + " --peer. BENCH_HEAP (default 2g) is the maximum heap of this JVM, which otherwise runs"
+          + " all replicas."
     })
-final class Bench implements Callable<Integer> {
-  @Mixin private final Settings settings = new Settings();
-
-  private Bench() {}
+final class Bench extends Program {
+  @Mixin final Settings settings = new Settings();
 
   /** See {@code --help}. */
   public static void main(String[] arguments) {
-    System.exit(commandLine().execute(arguments));
-  }
-
-  static CommandLine commandLine() {
-    return new CommandLine(new Bench());
+    new Bench().run(arguments);
   }
 
   @Override
   public Integer call() throws Exception {
-    settings.check();
+    settings.check(this);
     List<Figures> windows = new ArrayList<>();
     try (Workspace workspace = new Workspace();
         Measurement measurement = new Measurement(settings, workspace)) {
@@ -47,7 +38,8 @@ final class Bench implements Callable<Integer> {
       }
       long missing = measurement.generator().drain();
       if (missing > 0) {
-        Measurement.progress(missing + " transactions were not decided within 10 s after the load");
+        Measurement.progress(
+            missing + " transactions were not decided within 10 s of the load ending");
       }
     }
     if (settings.repeat > 1) {

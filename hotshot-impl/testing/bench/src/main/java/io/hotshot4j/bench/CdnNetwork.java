@@ -25,26 +25,6 @@ final class CdnNetwork {
   static CdnClient connect(int port, KeyPair key) {
     return CdnClient.create(
         CdnClientOptions.of(CdnAddress.parse("tcp://127.0.0.1:" + port), Ed25519.signer(key), 0),
-        new CdnClientListener() {
-          @Override
-          public void onConnected(CdnAddress address) {}
-
-          @Override
-          public void onDisconnected(String reason) {}
-
-          @Override
-          public void onProgress(int connected, int expected) {}
-
-          @Override
-          public void onNotice(String notice) {}
-        });
-  }
-
-  static void close(AutoCloseable part) {
-    if (part instanceof CdnClient client) {
-      client.close();
-    } else if (part instanceof CdnServer server) {
-      server.close();
-    }
+        new CdnClientListener() {});
   }
 }

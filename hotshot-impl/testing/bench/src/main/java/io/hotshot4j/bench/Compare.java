@@ -1,5 +1,9 @@
 package io.hotshot4j.bench;
 
+import static io.hotshot4j.bench.MarkdownTable.median;
+import static io.hotshot4j.bench.MarkdownTable.number;
+import static io.hotshot4j.bench.MarkdownTable.spread;
+
 import io.hotshot4j.bench.Settings.StorageKind;
 import io.hotshot4j.bench.peer.Peer;
 import java.io.IOException;
@@ -9,147 +13,117 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code hotshot-impl/testing/bench/compare}: hotshot and its peers in one run, one table. */
 @Command(
     name = "compare",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
-    description = {
-      "Measures hotshot and peers interleaved, round after round, and prints a Markdown table.",
-      "Every replica is a process; hotshot talks over the CDN. The peers bear crashes only."
-    })
-final class Compare implements Callable<Integer> {
+    description =
+        "Measures hotshot and other replicated logs in interleaved rounds and prints a Markdown"
+            + " table. Each replica is a process, and hotshot uses the CDN transport. The other"
+            + " systems tolerate only crash faults.")
+final class Compare extends Series {
   private static final String HOTSHOT = "hotshot";
 
   @Option(
       names = "--systems",
       paramLabel = "S",
       split = ",",
-      defaultValue = "hotshot,aeron,jraft,ratis",
-      description = "Of hotshot, aeron, jraft, ratis (${DEFAULT-VALUE}).")
-  List<String> systems = List.of();
+      description = "Systems to measure: hotshot, aeron, jraft, ratis.")
+  List<String> systems = List.of(HOTSHOT, "aeron", "jraft", "ratis");
 
   @Option(
       names = "--storage",
       paramLabel = "KIND",
       split = ",",
-      defaultValue = "memory,durable",
-      description = "Of memory, durable (${DEFAULT-VALUE}).")
-  List<StorageKind> storages = List.of();
+      description = "Storage modes to measure: memory, durable.")
+  List<StorageKind> storages = List.of(StorageKind.values());
 
   @Option(
       names = "--payload",
       paramLabel = "BYTES",
       split = ",",
-      defaultValue = "1024",
-      description = "One size or several (${DEFAULT-VALUE}).")
-  List<Integer> payloads = List.of();
+      description = "Bytes per transaction, excluding its 8-byte id.")
+  List<Integer> payloads = List.of(1024);
 
   @Option(
       names = "--window",
       paramLabel = "W",
       split = ",",
-      defaultValue = "1024",
-      description = "Transactions in flight, one number or several (${DEFAULT-VALUE}).")
-  List<Integer> windows = List.of();
+      description = "Transactions in flight.")
+  List<Integer> inFlight = List.of(1024);
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      defaultValue = "4",
-      description = "Replicas of hotshot; its peers have 3 (${DEFAULT-VALUE}).")
-  int nodes;
+      description = "Number of hotshot replicas. The other systems have 3.")
+  int nodes = 4;
 
   @Option(
       names = "--plot",
       paramLabel = "FILE",
-      description = "Also draws the transactions per second, as SVG.")
+      description = "Also write an SVG throughput chart.")
   @Nullable Path plot;
-
-  @Mixin private final Rounds rounds = new Rounds();
 
   private record Case(String system, StorageKind storage, int payload, int window) {}
 
-  private Compare() {}
-
   /** See {@code --help}. */
   public static void main(String[] arguments) {
-    System.exit(commandLine().execute(arguments));
-  }
-
-  static CommandLine commandLine() {
-    return new CommandLine(new Compare());
+    new Compare().run(arguments);
   }
 
   @Override
   public Integer call() throws InterruptedException, IOException {
-    rounds.check(commandLine());
-    Series series = new Series();
     List<Case> cases = cases();
-    cases.forEach(each -> series.add(each.toString(), options(each)));
-    Map<String, List<Figures>> measured = series.measure(rounds);
+    cases.forEach(each -> add(each.toString(), options(each)));
+    Map<String, List<Figures>> measured = measure();
     System.out.print(table(cases, measured));
-    System.out.println("\n" + rounds);
+    System.out.printf(
+        "%nRounds: %d, each a fresh start. Warm-up: %d s. Windows per round: %d, of %d s each.%n",
+        repeat, warmup, windows, seconds);
     if (plot != null) {
       Files.writeString(plot, chart(cases, measured).svg());
     }
-    return series.report();
+    return report();
   }
 
   /** Same storage, payload and window beside each other. */
   private List<Case> cases() {
     List<String> known = new ArrayList<>(List.of(HOTSHOT));
     Arrays.stream(Peer.values()).forEach(peer -> known.add(peer.name()));
+    require(known.containsAll(systems), "--systems accepts only " + known + ", but is " + systems);
     List<Case> cases = new ArrayList<>();
     for (int payload : payloads) {
-      for (int window : windows) {
+      for (int window : inFlight) {
         for (StorageKind storage : storages) {
-          for (String system : systems) {
-            if (!known.contains(system)) {
-              throw new CommandLine.ParameterException(
-                  commandLine(), "--systems has " + system + ", not one of " + known);
-            }
-            cases.add(new Case(system, storage, payload, window));
-          }
+          systems.forEach(system -> cases.add(new Case(system, storage, payload, window)));
         }
       }
     }
     return cases;
   }
 
-  private List<String> options(Case each) {
-    List<String> options =
-        new ArrayList<>(
-            List.of(
-                "--storage", each.storage.name(),
-                "--payload", Integer.toString(each.payload),
-                "--window", Integer.toString(each.window)));
-    options.addAll(rounds.options());
-    options.addAll(
-        each.system.equals(HOTSHOT)
-            ? List.of("--processes", "--nodes", Integer.toString(nodes))
-            : List.of("--peer", each.system));
-    return options;
+  private String options(Case each) {
+    String system =
+        each.system.equals(HOTSHOT) ? "--processes --nodes " + nodes : "--peer " + each.system;
+    return system
+        + " --storage %s --payload %s --window %s"
+            .formatted(each.storage, each.payload, each.window);
   }
 
   private BarChart chart(List<Case> cases, Map<String, List<Figures>> measured) {
     BarChart chart =
         new BarChart(
-            "Decided transactions per second, everything on one machine",
-            "Medians. The peers of hotshot bear crashes only: three replicas, no signatures.");
+            "Decided transactions per second, all processes on one machine",
+            "Medians. The other systems tolerate only crash faults: 3 replicas, no signatures.");
     for (Case each : cases) {
       String group = each.system;
       if (payloads.size() > 1) {
         group += ", " + each.payload + " bytes";
       }
-      if (windows.size() > 1) {
+      if (inFlight.size() > 1) {
         group += ", " + each.window + " in flight";
       }
       List<Figures> figures = measured.getOrDefault(each.toString(), List.of());
@@ -159,63 +133,41 @@ final class Compare implements Callable<Integer> {
   }
 
   private static String table(List<Case> cases, Map<String, List<Figures>> measured) {
-    MarkdownTable table =
-        new MarkdownTable(
-            "system",
-            "n",
-            "bears",
-            "payload",
-            "storage",
-            "in flight",
-            "tx/s",
-            "hotshot is",
-            "MB/s",
-            "p50 ms",
-            "p99 ms",
-            "p99.9 ms",
-            "CPU s/10k replicas",
-            "CDN",
-            "generator",
-            "RSS MB",
-            "GC ms",
-            "errors",
-            "other CPU s");
+    MarkdownTable table = new MarkdownTable();
     for (Case each : cases) {
       List<Figures> figures = measured.getOrDefault(each.toString(), List.of());
       Case base = new Case(HOTSHOT, each.storage, each.payload, each.window);
       List<Figures> hotshot = measured.get(base.toString());
-      table.row(
-          List.of(
-              each.system,
-              MarkdownTable.number(MarkdownTable.of(figures, "nodes").median()),
-              each.system.equals(HOTSHOT) ? "Byzantine" : "crashes",
-              Integer.toString(each.payload),
-              each.storage.name(),
-              Integer.toString(each.window),
-              MarkdownTable.spread(figures, "txPerSecond"),
-              ratio(hotshot, figures),
-              MarkdownTable.median(figures, "megabytesPerSecond"),
-              MarkdownTable.spread(figures, "latencyP50Millis"),
-              MarkdownTable.spread(figures, "latencyP99Millis"),
-              MarkdownTable.median(figures, "latencyP999Millis"),
-              MarkdownTable.spread(figures, "cpuSecondsPer10k"),
-              MarkdownTable.median(figures, "cdnCpuSecondsPer10k"),
-              MarkdownTable.median(figures, "generatorCpuSecondsPer10k"),
-              MarkdownTable.spread(figures, "rssMegabytes"),
-              MarkdownTable.median(figures, "gcMillis"),
-              MarkdownTable.number(MarkdownTable.of(figures, "errors").max()),
-              MarkdownTable.spread(figures, "otherCpuSeconds")));
+      table
+          .row()
+          .cell("system", each.system)
+          .cell("n", median(figures, "nodes"))
+          .cell("fault model", each.system.equals(HOTSHOT) ? "Byzantine" : "crash")
+          .cell("payload", each.payload)
+          .cell("storage", each.storage)
+          .cell("in flight", each.window)
+          .cell("tx/s", spread(figures, "txPerSecond"))
+          .cell("hotshot / system", ratio(hotshot, figures))
+          .cell("MB/s", median(figures, "megabytesPerSecond"))
+          .cell("p50 ms", spread(figures, "latencyP50Millis"))
+          .cell("p99 ms", spread(figures, "latencyP99Millis"))
+          .cell("p99.9 ms", median(figures, "latencyP999Millis"))
+          .cell("replica CPU s/10k", spread(figures, "cpuSecondsPer10k"))
+          .cell("CDN CPU s/10k", median(figures, "cdnCpuSecondsPer10k"))
+          .cell("generator CPU s/10k", median(figures, "generatorCpuSecondsPer10k"))
+          .cell("RSS MB", spread(figures, "rssMegabytes"))
+          .cell("GC ms", median(figures, "gcMillis"))
+          .cell("errors", number(MarkdownTable.of(figures, "errors").max()))
+          .cell("other CPU s", spread(figures, "otherCpuSeconds"));
     }
     return table.toString();
   }
 
   /** How many times as many transactions a second hotshot decides, medians of both. */
   static String ratio(@Nullable List<Figures> hotshot, List<Figures> other) {
+    double rate = MarkdownTable.of(other, "txPerSecond").median();
     return hotshot == null
         ? "–"
-        : MarkdownTable.number(
-                MarkdownTable.of(hotshot, "txPerSecond").median()
-                    / MarkdownTable.of(other, "txPerSecond").median())
-            + "x";
+        : number(MarkdownTable.of(hotshot, "txPerSecond").median() / rate) + "x";
   }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.bench;
 
 import io.hotshot4j.bench.load.LoadTransaction;
+import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.bench.load.Target;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -176,7 +177,7 @@ final class Generator implements AutoCloseable {
   }
 
   /** One target's share. */
-  private final class Lane implements Target.Results {
+  private final class Lane implements Outcomes {
     final int node;
     final Target target;
     final SingleWriterRecorder latencies = new SingleWriterRecorder(3);
@@ -226,10 +227,12 @@ final class Generator implements AutoCloseable {
     }
 
     @Override
-    public void full(long id) {
-      full.increment();
-      forget(id);
-      refused.incrementAndGet();
+    public void full(long[] ids) {
+      full.add(ids.length);
+      for (long id : ids) {
+        forget(id);
+      }
+      refused.addAndGet(ids.length);
     }
 
     @Override

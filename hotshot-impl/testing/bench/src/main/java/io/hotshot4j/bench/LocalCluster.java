@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class LocalCluster implements Cluster {
   private final List<ReplicaUnderTest> replicas = new ArrayList<>();
   private final List<Target> targets = new ArrayList<>();
-  private final List<AutoCloseable> network = new ArrayList<>();
+  private final List<Runnable> closers = new ArrayList<>();
 
   LocalCluster(Settings settings, Workspace workspace)
       throws IOException, InterruptedException, ExecutionException {
@@ -57,9 +57,9 @@ final class LocalCluster implements Cluster {
       for (CdnClient client : clients) {
         genesis = client.network().toCompletableFuture().get().genesis();
         transports.add(client.transport());
-        network.add(client);
+        closers.add(client::close);
       }
-      network.add(server);
+      closers.add(server::close);
     }
     for (int i = 0; i < settings.nodes(); i++) {
       LocalTarget target = new LocalTarget(settings.payload);
@@ -115,9 +115,7 @@ final class LocalCluster implements Cluster {
   @Override
   public void close() {
     replicas.forEach(ReplicaUnderTest::close);
-    for (AutoCloseable part : network) {
-      CdnNetwork.close(part);
-    }
+    closers.forEach(Runnable::run);
   }
 
   private static double threadSeconds(String prefix) {
@@ -143,14 +141,14 @@ final class LocalCluster implements Cluster {
               return thread;
             });
     @Nullable ReplicaUnderTest replica;
-    private volatile @Nullable Results results;
+    private volatile @Nullable Outcomes results;
 
     LocalTarget(int payload) {
       this.payload = payload;
     }
 
     @Override
-    public void listen(Results listener) {
+    public void listen(Outcomes listener) {
       results = listener;
     }
 
@@ -161,7 +159,7 @@ final class LocalCluster implements Cluster {
 
     @Override
     public void full(long[] ids) {
-      report(listener -> Results.each(ids, listener::full));
+      report(listener -> listener.full(ids));
     }
 
     @Override
@@ -169,8 +167,8 @@ final class LocalCluster implements Cluster {
       report(listener -> listener.failed(id));
     }
 
-    private void report(Consumer<Results> outcome) {
-      Results listener = results;
+    private void report(Consumer<Outcomes> outcome) {
+      Outcomes listener = results;
       if (listener != null) {
         lane.execute(() -> outcome.accept(listener));
       }

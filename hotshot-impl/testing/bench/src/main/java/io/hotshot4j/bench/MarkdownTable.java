@@ -1,20 +1,27 @@
 package io.hotshot4j.bench;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.Set;
 
 /** A table in Markdown; numbers with as many digits as they are worth. */
 final class MarkdownTable {
-  private final StringBuilder text = new StringBuilder();
+  private final List<Map<String, String>> rows = new ArrayList<>();
 
-  MarkdownTable(String... columns) {
-    row(List.of(columns));
-    text.append("|---".repeat(columns.length)).append("|\n");
+  /** Starts a row. All rows must have the same headings. */
+  MarkdownTable row() {
+    rows.add(new LinkedHashMap<>());
+    return this;
   }
 
-  void row(List<String> cells) {
-    text.append(cells.stream().collect(Collectors.joining(" | ", "| ", " |\n")));
+  /** Appends a cell to the current row. */
+  MarkdownTable cell(String heading, Object text) {
+    rows.get(rows.size() - 1).put(heading, text.toString());
+    return this;
   }
 
   /** Median, and least and most if they were measured more than once. */
@@ -48,6 +55,14 @@ final class MarkdownTable {
 
   @Override
   public String toString() {
+    Set<String> headings = rows.get(0).keySet();
+    StringBuilder text = new StringBuilder(line(headings));
+    text.append("|---".repeat(headings.size())).append("|\n");
+    rows.forEach(row -> text.append(line(row.values())));
     return text.toString();
+  }
+
+  private static String line(Collection<String> cells) {
+    return "| " + String.join(" | ", cells) + " |\n";
   }
 }

@@ -1,8 +1,7 @@
 package io.hotshot4j.bench;
 
 import io.hotshot4j.bench.load.Child;
-import io.hotshot4j.bench.load.Cluster;
-import io.hotshot4j.bench.load.Counters;
+import io.hotshot4j.bench.load.ChildCluster;
 import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.bench.load.SocketTarget;
 import io.hotshot4j.bench.load.Target;
@@ -12,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A process for the CDN and one for each replica; this one makes the load. */
-final class ProcessCluster implements Cluster {
+final class ProcessCluster extends ChildCluster {
   /**
    * A young generation that holds what is in flight, so that nothing is copied twice; a heap that
    * is touched at the start, so that resident memory that grows later is something else. Six JVMs
@@ -25,8 +24,6 @@ final class ProcessCluster implements Cluster {
           + " -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=160000"
           + " -XX:MaxInlineLevel=5 -XX:FreqInlineSize=120 -XX:InlineSmallCode=800";
 
-  private final List<Child> replicas = new ArrayList<>();
-  private final List<SocketTarget> targets = new ArrayList<>();
   private final int loaded;
   private final Child cdn;
   private double cpuOfTheDead;
@@ -50,7 +47,7 @@ final class ProcessCluster implements Cluster {
       }
       for (int i = 0; i < settings.nodes(); i++) {
         int loadPort = replicas.get(i).readPort();
-        targets.add(new SocketTarget("replica " + i, loadPort, settings.payload));
+        connections.add(new SocketTarget("replica " + i, loadPort, settings.payload));
       }
     } catch (IOException | RuntimeException e) {
       close();
@@ -73,25 +70,19 @@ final class ProcessCluster implements Cluster {
     while (replicas.size() > loaded) {
       Child last = replicas.remove(replicas.size() - 1);
       cpuOfTheDead += OperatingSystem.cpuSeconds(last.pid());
-      targets.remove(targets.size() - 1).close();
+      connections.remove(connections.size() - 1).close();
       last.kill();
     }
   }
 
   @Override
   public List<Target> targets() {
-    return List.copyOf(targets.subList(0, loaded));
+    return List.copyOf(connections.subList(0, loaded));
   }
 
   @Override
   public double replicaCpuSeconds() {
-    return cpuOfTheDead
-        + replicas.stream().mapToDouble(child -> OperatingSystem.cpuSeconds(child.pid())).sum();
-  }
-
-  @Override
-  public double generatorCpuSeconds() {
-    return OperatingSystem.cpuSeconds(ProcessHandle.current().pid());
+    return cpuOfTheDead + super.replicaCpuSeconds();
   }
 
   @Override
@@ -100,19 +91,8 @@ final class ProcessCluster implements Cluster {
   }
 
   @Override
-  public List<Double> rssMegabytes() {
-    return replicas.stream().map(child -> OperatingSystem.rssMegabytes(child.pid())).toList();
-  }
-
-  @Override
-  public List<Counters> counters() {
-    return targets.stream().map(SocketTarget::counters).toList();
-  }
-
-  @Override
   public void close() {
-    targets.forEach(SocketTarget::close);
-    replicas.forEach(Child::close);
+    super.close();
     cdn.close();
   }
 }

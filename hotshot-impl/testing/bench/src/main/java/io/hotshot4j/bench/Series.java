@@ -7,39 +7,58 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine.Option;
 
 /**
- * Several configurations measured in turn, round after round, so that whatever the machine does
- * meanwhile meets all of them. Each measurement is a {@code run} of its own: a fresh generator,
- * fresh replicas, its own warm-up. One thread.
+ * A program that measures several configurations interleaved, so that disturbances of the machine
+ * affect all of them. Each measurement is a separate {@code run} with its own generator, replicas
+ * and warm-up. Not thread-safe.
  */
-final class Series {
-  private final Map<String, List<String>> configurations = new LinkedHashMap<>();
+abstract class Series extends Program {
+  @Option(
+      names = "--repeat",
+      paramLabel = "K",
+      description = "Number of rounds. Each round restarts and measures every configuration.")
+  int repeat = 5;
+
+  @Option(
+      names = "--windows",
+      paramLabel = "K",
+      description = "Windows to measure after each warm-up.")
+  int windows = 1;
+
+  @Option(names = "--seconds", paramLabel = "S", description = "Length of a measurement window.")
+  int seconds = 15;
+
+  @Option(names = "--warmup", paramLabel = "S", description = "Length of the warm-up.")
+  int warmup = 60;
+
+  private final Map<String, String> configurations = new LinkedHashMap<>();
   private final List<String> failures = new ArrayList<>();
 
-  /** Adds a configuration: its name and the options of {@code run}. */
-  Series add(String name, List<String> options) {
-    configurations.put(name, List.copyOf(options));
-    return this;
+  /** Adds a configuration: its name and the options of {@code run}, separated by spaces. */
+  final void add(String name, String options) {
+    configurations.put(name, options);
   }
 
   /**
    * Measures each configuration in each round; the figures by configuration. One that breaks down
    * costs a figure and leaves the others theirs.
    */
-  Map<String, List<Figures>> measure(Rounds rounds) throws InterruptedException {
+  final Map<String, List<Figures>> measure() throws InterruptedException {
+    requireAtLeast("--repeat", repeat, 1);
+    requireAtLeast("--windows", windows, 1);
     Map<String, List<Figures>> measured = new LinkedHashMap<>();
-    for (int round = 1; round <= rounds.repeat; round++) {
-      for (Map.Entry<String, List<String>> configuration : configurations.entrySet()) {
-        Measurement.progress(
-            "round " + round + "/" + rounds.repeat + ": " + configuration.getKey());
+    for (int round = 1; round <= repeat; round++) {
+      for (Map.Entry<String, String> configuration : configurations.entrySet()) {
+        Measurement.progress("round " + round + "/" + repeat + ": " + configuration.getKey());
         List<Figures> figures =
             measured.computeIfAbsent(configuration.getKey(), name -> new ArrayList<>());
         try {
-          figures.addAll(run(configuration.getValue(), rounds.windows));
+          figures.addAll(measure(configuration.getValue()));
         } catch (IOException e) {
           String what = configuration.getKey() + " in round " + round + ": " + e.getMessage();
-          Measurement.progress("no figure for " + what);
+          Measurement.progress("no result for " + what);
           failures.add(what);
         }
       }
@@ -48,17 +67,16 @@ final class Series {
   }
 
   /** Says below the table which figures are missing; the exit code. */
-  int report() {
-    failures.forEach(what -> System.out.println("\nNo figure: " + what));
+  final int report() {
+    failures.forEach(what -> System.out.println("\nNo result: " + what));
     return failures.isEmpty() ? 0 : 1;
   }
 
-  private static List<Figures> run(List<String> options, int windows)
-      throws IOException, InterruptedException {
-    List<String> arguments = new ArrayList<>(options);
-    arguments.addAll(List.of("--repeat", Integer.toString(windows), "--json"));
-    try (Child child =
-        Child.start("run", Bench.class.getName(), arguments, ownJvmOptions(), List.of())) {
+  private List<Figures> measure(String options) throws IOException, InterruptedException {
+    String timing = " --seconds " + seconds + " --warmup " + warmup + " --repeat " + windows;
+    List<String> arguments = List.of((options + timing + " --json").split(" ", -1));
+    List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments();
+    try (Child child = Child.start("run", Bench.class.getName(), arguments, flags, List.of())) {
       List<Figures> figures = new ArrayList<>();
       while (figures.size() < windows) {
         figures.add(Figures.parse(child.readLine()));
@@ -66,9 +84,5 @@ final class Series {
       child.await();
       return figures;
     }
-  }
-
-  private static List<String> ownJvmOptions() {
-    return ManagementFactory.getRuntimeMXBean().getInputArguments();
   }
 }

@@ -7,12 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** What to measure, from the command line. */
 final class Settings {
@@ -28,181 +23,147 @@ final class Settings {
     durable
   }
 
-  @Spec(Spec.Target.MIXEE)
-  @SuppressWarnings("NullAway.Init") // set by the command line parser
-  CommandSpec spec;
-
   @Option(
       names = "--peer",
       paramLabel = "SYSTEM",
-      description = {
-        "Measure another system instead: ${COMPLETION-CANDIDATES}.",
-        "They bear crashes only, no Byzantine replica. Always separate processes."
-      })
+      description =
+          "Measure another system instead: ${COMPLETION-CANDIDATES}. These tolerate only"
+              + " crash faults and always run as separate processes.")
   @Nullable Peer peer;
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "Replicas, 1 to 64 (4; with --peer 3, which bears as many faults).")
+      description = "Number of replicas, 1 to 64. Default: 4, or 3 with --peer.")
   @Nullable Integer nodes;
 
   @Option(
       names = "--processes",
-      description = "One process per replica, one for the CDN, one for the load.")
+      description = "Run each replica and the CDN server in its own process.")
   boolean processes;
 
   @Option(
       names = "--dead",
       paramLabel = "N",
-      defaultValue = "0",
-      description = {
-        "Replicas to kill after the warm-up, fewer than a third (${DEFAULT-VALUE}); they take no",
-        "load before."
-      })
+      description = "Replicas to kill after the warm-up, fewer than a third. They never get load.")
   int dead;
 
   @Option(
       names = "--transport",
       paramLabel = "KIND",
-      description = "${COMPLETION-CANDIDATES}; cdn with --processes, memory otherwise.")
+      description = "cdn or memory. Default: cdn with --processes, otherwise memory.")
   @Nullable TransportKind transport;
 
   @Option(
       names = "--da-committee",
       paramLabel = "K",
-      description = {
-        "Payloads go to the K members of most stake, and shares of them to the others (every",
-        "replica keeps every payload)."
-      })
+      description =
+          "Send payloads to the K members with the most stake, and shares to the others."
+              + " By default every replica stores every payload.")
   @Nullable Integer daCommittee;
 
   @Option(
       names = "--without-vid",
-      description = "With --da-committee: shares are empty. Not safe, for comparison alone.")
+      description = "With --da-committee, send empty shares. Unsafe; for comparison only.")
   boolean withoutVid;
 
   @Option(
       names = "--spin-wait",
       paramLabel = "MS",
-      defaultValue = "0",
-      description = {
-        "How long a replica's thread stays awake for the next message, 0 to 10 (${DEFAULT-VALUE}).",
-        "That time counts as CPU time."
-      })
+      description = "How long a replica spins for the next message, 0 to 10. Counts as CPU time.")
   int spinWait;
 
   @Option(
       names = "--storage",
       paramLabel = "KIND",
-      defaultValue = "memory",
-      description =
-          "${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}); memory means unsynced for a peer.")
+      description = "memory or durable. With --peer, memory means files that are not synced.")
   StorageKind storage = StorageKind.memory;
 
   @Option(
       names = "--payload",
       paramLabel = "BYTES",
-      defaultValue = "1024",
-      description =
-          "Bytes of a transaction besides its 8-byte id, 0 to 1000000 (${DEFAULT-VALUE}).")
-  int payload;
+      description = "Bytes per transaction, excluding its 8-byte id, 0 to 1000000.")
+  int payload = 1024;
 
-  @Option(
-      names = "--seconds",
-      paramLabel = "S",
-      defaultValue = "15",
-      description = "Length of the measured window (${DEFAULT-VALUE}).")
-  int seconds;
+  @Option(names = "--seconds", paramLabel = "S", description = "Length of a measurement window.")
+  int seconds = 15;
 
   @Option(
       names = "--warmup",
       paramLabel = "S",
-      defaultValue = "60",
-      description =
-          "Load before the window, not counted (${DEFAULT-VALUE}); figures after less are not warm.")
-  int warmup;
+      description = "Length of the warm-up. A shorter one than the default leaves the JVMs cold.")
+  int warmup = 60;
 
   @Option(
       names = "--warmup-window",
       paramLabel = "W",
-      defaultValue = "1024",
-      description = {
-        "Transactions in flight while warming up if fewer are measured (${DEFAULT-VALUE}):",
-        "a JVM compiles what runs often, which little load never is."
-      })
-  int warmupWindow;
+      description =
+          "Minimum transactions in flight during a closed-loop warm-up, so that the JIT"
+              + " compiler sees enough load.")
+  int warmupWindow = 1024;
 
   @Option(
       names = "--window",
       paramLabel = "W",
-      description = "Closed loop: transactions in flight altogether (1024 unless --rate is given).")
+      description =
+          "Closed loop: total transactions in flight. Default: 1024, unless --rate is set.")
   @Nullable Integer window;
 
   @Option(
       names = "--rate",
       paramLabel = "R",
       description =
-          "Open loop: transactions per second altogether; latency counts from the planned moment.")
+          "Open loop: total transactions per second. Latency is measured from the"
+              + " scheduled submission time.")
   @Nullable Integer rate;
 
   @Option(
       names = "--repeat",
       paramLabel = "K",
-      defaultValue = "1",
-      description =
-          "Measured windows after one warm-up; a last line has the medians (${DEFAULT-VALUE}).")
-  int repeat;
+      description = "Windows to measure after one warm-up. Their medians are printed last.")
+  int repeat = 1;
 
-  @Option(names = "--json", description = "One JSON object per window on standard output.")
+  @Option(names = "--json", description = "Print one JSON object per window to standard output.")
   boolean json;
 
   /** The settings that some arguments of {@code run} give. */
   static Settings of(List<String> arguments) {
-    Arguments parsed = new Arguments();
-    new CommandLine(parsed).parseArgs(arguments.toArray(String[]::new));
-    parsed.settings.check();
-    return parsed.settings;
-  }
-
-  @Command
-  private static final class Arguments {
-    @Mixin final Settings settings = new Settings();
+    Bench bench = CommandLine.populateCommand(new Bench(), arguments.toArray(String[]::new));
+    bench.settings.check(bench);
+    return bench.settings;
   }
 
   /** Fails with what is allowed if a value is out of range. */
-  void check() {
-    require(nodes() >= 1 && nodes() <= 64, "--nodes is " + nodes() + ", not 1 to 64");
-    require(payload >= 0 && payload <= 1_000_000, "--payload is " + payload + ", not 0 to 1000000");
-    require(seconds >= 1, "--seconds is " + seconds + ", not 1 or more");
-    require(warmup >= 0, "--warmup is " + warmup + ", not 0 or more");
-    require(warmupWindow >= 1, "--warmup-window is " + warmupWindow + ", not 1 or more");
-    require(repeat >= 1, "--repeat is " + repeat + ", not 1 or more");
-    require(window == null || rate == null, "--window and --rate exclude each other");
-    require(window == null || window >= 1, "--window is " + window + ", not 1 or more");
-    require(rate == null || rate >= 1, "--rate is " + rate + ", not 1 or more");
-    require(
-        peer != null || !processes || transport() == TransportKind.cdn,
-        "separate processes need --transport cdn");
-    require(
-        peer == null || transport == null, "--peer brings its own transport: --transport must go");
-    require(
-        peer == null || payload <= 65_536,
-        "--payload is " + payload + ", with --peer at most 65536");
-    require(
-        daCommittee == null || peer == null && daCommittee >= 1 && daCommittee <= nodes(),
-        "--da-committee is " + daCommittee + ", not 1 to " + nodes() + ", and excludes --peer");
-    require(!withoutVid || daCommittee != null, "--without-vid needs --da-committee");
-    long longest = NodeBuilder.LONGEST_SPIN_WAIT.toMillis();
-    require(
-        spinWait >= 0 && spinWait <= longest,
-        "--spin-wait is " + spinWait + ", not 0 to " + longest);
-    require(spinWait == 0 || peer == null, "--spin-wait excludes --peer");
-    int tolerated = (nodes() - 1) / 3;
-    require(
-        dead >= 0 && dead <= tolerated,
-        "--dead is " + dead + ", not 0 to " + tolerated + ": without a quorum nothing is decided");
-    require(dead == 0 || processes && peer == null, "--dead needs --processes and excludes --peer");
+  void check(Program program) {
+    program.requireRange("--nodes", nodes(), 1, 64);
+    program.requireRange("--payload", payload, 0, 1_000_000);
+    program.requireAtLeast("--seconds", seconds, 1);
+    program.requireAtLeast("--warmup", warmup, 0);
+    program.requireAtLeast("--warmup-window", warmupWindow, 1);
+    program.requireAtLeast("--repeat", repeat, 1);
+    program.require(window == null || rate == null, "--window cannot be used with --rate");
+    if (rate == null) {
+      program.requireAtLeast("--window", window(), 1);
+    } else {
+      program.requireAtLeast("--rate", rate, 1);
+    }
+    if (peer == null) {
+      program.require(
+          !processes || transport() == TransportKind.cdn, "--processes requires --transport cdn");
+    } else {
+      program.require(transport == null, "--transport cannot be used with --peer");
+      program.require(daCommittee == null, "--da-committee cannot be used with --peer");
+      program.require(spinWait == 0, "--spin-wait cannot be used with --peer");
+      program.require(dead == 0, "--dead cannot be used with --peer");
+      program.requireRange("--payload with --peer", payload, 0, 65_536);
+    }
+    if (daCommittee != null) {
+      program.requireRange("--da-committee", daCommittee, 1, nodes());
+    }
+    program.require(!withoutVid || daCommittee != null, "--without-vid requires --da-committee");
+    program.requireRange("--spin-wait", spinWait, 0, NodeBuilder.LONGEST_SPIN_WAIT.toMillis());
+    program.requireRange("--dead (a quorum must survive)", dead, 0, (nodes() - 1) / 3);
+    program.require(dead == 0 || processes, "--dead requires --processes");
   }
 
   /** How many replicas. */
@@ -264,11 +225,5 @@ final class Settings {
       return 0;
     }
     return window == null ? 1024 : window;
-  }
-
-  private void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new ParameterException(spec.commandLine(), otherwise);
-    }
   }
 }

@@ -6,127 +6,83 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code hotshot-impl/testing/bench/soak}: long load, too much load, and what is left of it. */
 @Command(
     name = "soak",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
-    description = {
-      "Finds what --window decides, offers 80 %% of it for a while, then as much of three times of it",
-      "as the replicas take from the wire, and 80 %% again; prints samples and verdicts as Markdown.",
-      "Ends with 1 if a verdict is no."
-    })
-final class Soak implements Callable<Integer> {
+    description =
+        "Measures the saturated throughput, then offers 80%% of it for MINUTES, overloads the"
+            + " replicas with up to 3 times that throughput, and returns to 80%%. Prints the samples"
+            + " and checks as Markdown. Exits with 1 if a check fails.")
+final class Soak extends Program {
   private static final double STEADY = 0.8;
   private static final int OVERLOAD = 3;
   private static final int SATURATION_SECONDS = 30;
   private static final int SHORT_PHASE_SAMPLES = 6;
   private static final int SAMPLES = 30;
 
-  @Parameters(paramLabel = "MINUTES", description = "How long at 80 %% of saturation.")
+  @Parameters(
+      paramLabel = "MINUTES",
+      description = "Length of the steady phase at 80%% load.",
+      showDefaultValue = Visibility.NEVER)
   int minutes;
 
-  @Option(
-      names = "--nodes",
-      paramLabel = "N",
-      defaultValue = "4",
-      description = "Replicas, each a process (${DEFAULT-VALUE}).")
-  int nodes;
+  @Option(names = "--nodes", paramLabel = "N", description = "Number of replica processes.")
+  int nodes = 4;
 
-  @Option(
-      names = "--storage",
-      paramLabel = "KIND",
-      defaultValue = "durable",
-      description = "${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
+  @Option(names = "--storage", paramLabel = "KIND", description = "memory or durable.")
   StorageKind storage = StorageKind.durable;
 
   @Option(
       names = "--payload",
       paramLabel = "BYTES",
-      defaultValue = "1024",
-      description = "Bytes of a transaction (${DEFAULT-VALUE}).")
-  int payload;
+      description = "Bytes per transaction, excluding its 8-byte id.")
+  int payload = 1024;
 
   @Option(
       names = "--window",
       paramLabel = "W",
-      defaultValue = "4096",
-      description = "Transactions in flight while saturation is looked for (${DEFAULT-VALUE}).")
-  int window;
+      description = "Transactions in flight while measuring the saturated throughput.")
+  int window = 4096;
 
-  @Option(
-      names = "--warmup",
-      paramLabel = "S",
-      defaultValue = "90",
-      description = "Load before anything is measured (${DEFAULT-VALUE}).")
-  int warmup;
+  @Option(names = "--warmup", paramLabel = "S", description = "Length of the warm-up.")
+  int warmup = 90;
 
   @Option(
       names = "--short-phase",
       paramLabel = "S",
-      defaultValue = "60",
-      description = "Seconds of overload and of recovery, 6 or more (${DEFAULT-VALUE}).")
-  int shortPhase;
+      description = "Length of the overload phase and of the recovery phase, at least 6.")
+  int shortPhase = 60;
 
   @Option(
       names = "--plot",
       paramLabel = "FILE",
-      description =
-          "Write throughput, latency and memory over time as an SVG picture to this file.")
+      description = "Write an SVG chart of throughput, latency and memory over time.")
   @Nullable Path plot;
-
-  private Soak() {}
 
   /** See {@code --help}. */
   public static void main(String[] arguments) {
-    System.exit(commandLine().execute(arguments));
-  }
-
-  static CommandLine commandLine() {
-    return new CommandLine(new Soak());
+    new Soak().run(arguments);
   }
 
   @Override
   public Integer call() throws Exception {
-    if (minutes < 1 || shortPhase < SHORT_PHASE_SAMPLES) {
-      throw new CommandLine.ParameterException(
-          commandLine(),
-          "MINUTES is "
-              + minutes
-              + ", --short-phase "
-              + shortPhase
-              + "; not at least 1 and "
-              + SHORT_PHASE_SAMPLES);
-    }
-    SoakReport report = soak(settings());
+    requireAtLeast("MINUTES", minutes, 1);
+    requireAtLeast("--short-phase", shortPhase, SHORT_PHASE_SAMPLES);
+    String options =
+        "--processes --nodes %s --storage %s --payload %s --window %s --warmup %s"
+            .formatted(nodes, storage, payload, window, warmup);
+    SoakReport report = soak(Settings.of(List.of(options.split(" ", -1))));
     System.out.print(report.markdown());
     if (plot != null) {
       Files.writeString(plot, report.chart().svg());
     }
     return report.verdicts().stream().allMatch(SoakReport.Verdict::holds) ? 0 : 1;
-  }
-
-  private Settings settings() {
-    return Settings.of(
-        List.of(
-            "--processes",
-            "--nodes",
-            Integer.toString(nodes),
-            "--storage",
-            storage.name(),
-            "--payload",
-            Integer.toString(payload),
-            "--window",
-            Integer.toString(window),
-            "--warmup",
-            Integer.toString(warmup)));
   }
 
   private SoakReport soak(Settings settings) throws Exception {

@@ -1,5 +1,7 @@
 package io.hotshot4j.bench;
 
+import static io.hotshot4j.bench.MarkdownTable.number;
+
 import java.util.List;
 
 /**
@@ -28,21 +30,21 @@ record SoakReport(
 
   List<Verdict> verdicts() {
     return List.of(
-        grows("memory is flat", RSS, " MB", FLAT_MEMORY),
-        grows("latency is flat (p50)", P50, " ms", FLAT_LATENCY),
-        grows("latency is flat (p99)", P99, " ms", FLAT_LATENCY),
-        all(steady, "everything offered is decided"),
-        none(steady, "no error and nothing refused at 80 %", true),
+        grows("memory is stable", RSS, " MB", FLAT_MEMORY),
+        grows("latency is stable (p50)", P50, " ms", FLAT_LATENCY),
+        grows("latency is stable (p99)", P99, " ms", FLAT_LATENCY),
+        all(steady, "offered load is decided"),
+        none(steady, "no errors or rejections at 80% load", true),
         kept(
             overload,
-            "overloaded, throughput holds within 10 %",
+            "overload: throughput stays within 10%",
             HELD_THROUGHPUT * saturation.number(RATE)),
         full(),
-        none(overload, "overloaded, no other error", false),
+        none(overload, "overload: no other errors", false),
         boundedLatency(),
         recovered(),
-        all(recovery, "after the overload everything offered is decided"),
-        none(recovery, "after the overload, no error", false));
+        all(recovery, "recovery: offered load is decided"),
+        none(recovery, "recovery: no errors", false));
   }
 
   /** The last quarter of the long phase against the second: the first one still warms up. */
@@ -52,9 +54,7 @@ record SoakReport(
         median(steady.subList(Math.min(quarter, steady.size() - 1), steady.size()), quarter, name);
     double late = median(steady.subList(steady.size() - quarter, steady.size()), quarter, name);
     return new Verdict(
-        asked,
-        MarkdownTable.number(early) + " then " + MarkdownTable.number(late) + unit,
-        late <= limit * early);
+        asked, number(early) + " then " + number(late) + unit, late <= limit * early);
   }
 
   private static double median(List<Figures> figures, int count, String name) {
@@ -71,10 +71,7 @@ record SoakReport(
   }
 
   private static Verdict atLeast(String asked, double rate, double least) {
-    return new Verdict(
-        asked,
-        MarkdownTable.number(rate) + "/s, at least " + MarkdownTable.number(least),
-        rate >= least);
+    return new Verdict(asked, number(rate) + "/s, minimum " + number(least), rate >= least);
   }
 
   private static Verdict none(List<Figures> phase, String asked, boolean fullToo) {
@@ -82,7 +79,7 @@ record SoakReport(
     double full = sum(phase, "full");
     return new Verdict(
         asked,
-        MarkdownTable.number(errors) + " errors, " + MarkdownTable.number(full) + " refused",
+        number(errors) + " errors, " + number(full) + " rejected",
         errors == 0 && (!fullToo || full == 0));
   }
 
@@ -90,8 +87,8 @@ record SoakReport(
     double full = sum(overload, "full");
     double offered = MarkdownTable.of(overload, "offeredPerSecond").median();
     return new Verdict(
-        "overloaded, submitters are told that it is full",
-        MarkdownTable.number(full) + " times, " + MarkdownTable.number(offered) + "/s offered",
+        "overload: a full pool rejects submissions",
+        number(full) + " rejected, " + number(offered) + "/s offered",
         full > 0);
   }
 
@@ -100,8 +97,8 @@ record SoakReport(
     double early = overload.get(Math.min(1, overload.size() - 1)).number(P99);
     double late = overload.get(overload.size() - 1).number(P99);
     return new Verdict(
-        "overloaded, latency of what is accepted stays bounded (p99)",
-        MarkdownTable.number(early) + " then " + MarkdownTable.number(late) + " ms",
+        "overload: latency of accepted transactions is bounded (p99)",
+        number(early) + " then " + number(late) + " ms",
         late <= BOUNDED_LATENCY * early);
   }
 
@@ -111,8 +108,8 @@ record SoakReport(
     double before = MarkdownTable.of(steady, P99).median();
     double after = Math.max(later.get(0).number(P99), MarkdownTable.of(later, P99).median());
     return new Verdict(
-        "recovers at once (p99 from the second sample after the overload on)",
-        MarkdownTable.number(after) + " ms, before " + MarkdownTable.number(before),
+        "recovery: latency is back to normal from the second sample (p99)",
+        number(after) + " ms, steady phase " + number(before) + " ms",
         after <= BOUNDED_LATENCY * before);
   }
 
@@ -122,56 +119,44 @@ record SoakReport(
 
   /** The phases over time. */
   SoakChart chart() {
-    SoakChart chart = new SoakChart("Transactions of a soak, latency and memory");
+    SoakChart chart = new SoakChart("Soak test: throughput, latency and memory");
     chart.add("saturation", List.of(saturation));
-    chart.add("80 %", steady);
-    chart.add("3x asked", overload);
-    chart.add("80 % again", recovery);
+    chart.add("80%", steady);
+    chart.add("3x offered", overload);
+    chart.add("80% again", recovery);
     return chart;
   }
 
   String markdown() {
-    MarkdownTable samples =
-        new MarkdownTable(
-            "phase",
-            "s",
-            "offered/s",
-            "decided/s",
-            "p50 ms",
-            "p99 ms",
-            "p99.9 ms",
-            "RSS MB",
-            "GC ms",
-            "full",
-            "errors",
-            "other CPU s");
+    MarkdownTable samples = new MarkdownTable();
     rows(samples, "saturation", List.of(saturation));
-    rows(samples, "80 %", steady);
+    rows(samples, "80%", steady);
     rows(samples, "3x", overload);
-    rows(samples, "80 % again", recovery);
-    MarkdownTable verdicts = new MarkdownTable("asked", "found", "holds");
+    rows(samples, "80% again", recovery);
+    MarkdownTable verdicts = new MarkdownTable();
     for (Verdict verdict : verdicts()) {
-      verdicts.row(List.of(verdict.asked(), verdict.found(), verdict.holds() ? "yes" : "no"));
+      verdicts.row().cell("check", verdict.asked()).cell("result", verdict.found());
+      verdicts.cell("passed", verdict.holds() ? "yes" : "no");
     }
     return samples + "\n" + verdicts;
   }
 
   private static void rows(MarkdownTable table, String phase, List<Figures> figures) {
     for (Figures sample : figures) {
-      table.row(
-          List.of(
-              phase,
-              MarkdownTable.number(sample.number("seconds")),
-              MarkdownTable.number(sample.number("offeredPerSecond")),
-              MarkdownTable.number(sample.number(RATE)),
-              MarkdownTable.number(sample.number(P50)),
-              MarkdownTable.number(sample.number(P99)),
-              MarkdownTable.number(sample.number("latencyP999Millis")),
-              MarkdownTable.number(sample.number(RSS)),
-              MarkdownTable.number(sample.number("gcMillis")),
-              MarkdownTable.number(sample.number("full")),
-              MarkdownTable.number(sample.number("errors")),
-              MarkdownTable.number(sample.number("otherCpuSeconds"))));
+      table
+          .row()
+          .cell("phase", phase)
+          .cell("s", number(sample.number("seconds")))
+          .cell("offered/s", number(sample.number("offeredPerSecond")))
+          .cell("decided/s", number(sample.number(RATE)))
+          .cell("p50 ms", number(sample.number(P50)))
+          .cell("p99 ms", number(sample.number(P99)))
+          .cell("p99.9 ms", number(sample.number("latencyP999Millis")))
+          .cell("RSS MB", number(sample.number(RSS)))
+          .cell("GC ms", number(sample.number("gcMillis")))
+          .cell("full", number(sample.number("full")))
+          .cell("errors", number(sample.number("errors")))
+          .cell("other CPU s", number(sample.number("otherCpuSeconds")));
     }
   }
 }

@@ -16,78 +16,58 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code hotshot-impl/testing/bench/vid}: what dispersing, verifying and recovering a payload cost.
  */
 @Command(
     name = "vid",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
-      "Measures verifiable information dispersal on one thread, members of equal stake.",
-      "  disperse  payload bytes a second: code, hashes and Merkle tree of all shares",
-      "  verify    share bytes a second: one member's share with what is common to all",
-      "  recover   payload bytes a second, from parity alone: verify, decode, disperse again, compare",
-      "A second is one of the thread's CPU time. Each figure is the median of the calls in its window,",
-      "after a window that is not counted."
+      "Measures verifiable information dispersal on one thread, with equal stakes.",
+      "  disperse  payload MB/s: encode and hash all shares, build the Merkle tree",
+      "  verify    share MB/s: verify one member's share against the common data",
+      "  recover   payload MB/s: verify parity shares, decode, disperse again, compare",
+      "Rates are per second of thread CPU time. Each is the median of the calls in one"
+          + " window, after a warm-up window."
     })
-final class VidCost implements Callable<Integer> {
+final class VidCost extends Program {
   private static final int MEBIBYTE = 1 << 20;
   private static final long LEAST_BATCH_NANOSECONDS = 2_000_000;
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by the command line parser
-  private CommandSpec spec;
 
   @Option(
       names = "--members",
       paramLabel = "N",
       split = ",",
-      defaultValue = "4,10,100,1000",
-      description = "Numbers of members, each 1 to 4096 (${DEFAULT-VALUE}).")
-  private List<Integer> members = List.of();
+      description = "Committee sizes, each 1 to 4096.")
+  List<Integer> members = List.of(4, 10, 100, 1000);
 
   @Option(
       names = "--payload",
       paramLabel = "BYTES",
       split = ",",
-      defaultValue = "65536,1048576,8388608",
-      description = "Lengths of payloads, each 1 to 67108864 (${DEFAULT-VALUE}).")
-  private List<Integer> payloads = List.of();
+      description = "Payload sizes, each 1 to 67108864.")
+  List<Integer> payloads = List.of(65_536, MEBIBYTE, 8 * MEBIBYTE);
 
-  @Option(
-      names = "--seconds",
-      paramLabel = "S",
-      defaultValue = "1",
-      description = "Length of each measured window, above 0 to 60 (${DEFAULT-VALUE}).")
-  private double seconds;
-
-  private VidCost() {}
+  @Option(names = "--seconds", paramLabel = "S", description = "Length of a window, at most 60.")
+  double seconds = 1;
 
   /** See {@code --help}. */
   public static void main(String[] arguments) {
-    System.exit(new CommandLine(new VidCost()).execute(arguments));
+    new VidCost().run(arguments);
   }
 
   @Override
   public Integer call() {
-    check(members, 1, Committee.MAX_MEMBERS, "--members");
-    check(payloads, 1, 64 * MEBIBYTE, "--payload");
-    if (!(seconds > 0 && seconds <= 60)) {
-      throw new ParameterException(
-          spec.commandLine(), "--seconds is above 0 and at most 60, not " + seconds);
-    }
+    members.forEach(n -> requireRange("--members", n, 1, Committee.MAX_MEMBERS));
+    payloads.forEach(length -> requireRange("--payload", length, 1, 64 * MEBIBYTE));
+    require(
+        seconds > 0 && seconds <= 60,
+        "--seconds must be above 0 and at most 60, but is " + seconds);
     Bytes mebibyte = random(MEBIBYTE);
     System.out.printf(
         Locale.ROOT, "SHA-256: %.0f MB/s%n", rate(MEBIBYTE, () -> Sha256.hash(mebibyte)));
@@ -114,13 +94,12 @@ final class VidCost implements Callable<Integer> {
     double verify =
         rate(
             last.data().length(),
-            () -> require(scheme.verify(commitment, dispersal.common(), last)));
+            () -> expect(scheme.verify(commitment, dispersal.common(), last)));
     Recovery recovered = new Recovery.Recovered(payload);
     double recover =
         rate(
             length,
-            () ->
-                require(recovered.equals(scheme.recover(commitment, dispersal.common(), parity))));
+            () -> expect(recovered.equals(scheme.recover(commitment, dispersal.common(), parity))));
     System.out.printf(
         Locale.ROOT,
         "%7d %12.0f %8d %14.0f %12.0f %13.0f%n",
@@ -155,24 +134,15 @@ final class VidCost implements Callable<Integer> {
       kept = call.get();
     }
     long spent = THREADS.getCurrentThreadCpuTime() - begin;
-    require(kept != null);
+    expect(kept != null);
     return spent;
   }
 
-  private static Boolean require(boolean holds) {
+  private static Boolean expect(boolean holds) {
     if (!holds) {
-      throw new IllegalStateException("a wrong result");
+      throw new IllegalStateException("the measured operation returned a wrong result");
     }
     return holds;
-  }
-
-  private void check(List<Integer> values, int least, int most, String option) {
-    for (int value : values) {
-      if (value < least || value > most) {
-        throw new ParameterException(
-            spec.commandLine(), option + " is " + least + " to " + most + ", not " + value);
-      }
-    }
   }
 
   private static List<PublicKey> keys(int n) {

@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.bench.peer.Peer;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,15 +53,19 @@ class BenchTest {
   private record Outcome(int exitCode, List<String> lines) {}
 
   private static Outcome run(String... arguments) {
-    return run(Bench.commandLine(), arguments);
+    return run(new Bench(), arguments);
   }
 
-  private static synchronized Outcome run(CommandLine program, String... arguments) {
+  private static synchronized Outcome run(Program program, String... arguments) {
     PrintStream before = System.out;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
     try {
-      int exitCode = program.execute(arguments);
+      StringWriter errors = new StringWriter();
+      int exitCode = new CommandLine(program).setErr(new PrintWriter(errors)).execute(arguments);
+      if (exitCode != CommandLine.ExitCode.USAGE) {
+        System.err.print(errors);
+      }
       return new Outcome(exitCode, printed.toString(StandardCharsets.UTF_8).lines().toList());
     } finally {
       System.setOut(before);
@@ -81,6 +88,7 @@ class BenchTest {
   }
 
   @Test
+  @Tag("slow")
   void measuresInOneJvmAndGivesMediansLast() {
     Outcome outcome =
         run("--warmup", "1", "--seconds", "1", "--repeat", "2", "--window", "16", "--json");
@@ -92,6 +100,7 @@ class BenchTest {
   }
 
   @Test
+  @Tag("slow")
   void measuresDurableProcessesOverTheCdnAtAGivenRate() {
     Outcome outcome =
         run(
@@ -114,8 +123,9 @@ class BenchTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void measuresAPeerAndSaysWhatDoesNotApply(Peer peer) {
-    String json = measured("--peer", peer.name(), "--storage", "durable", "--window", "8");
+    String json = measured(1, 2, "--peer", peer.name(), "--storage", "durable");
     assertMeasured(json, 3);
     for (String name : NOT_OF_PEERS) {
       assertTrue(json.contains("\"" + name + "\":null"), name);
@@ -125,16 +135,18 @@ class BenchTest {
   }
 
   @Test
+  @Tag("slow")
   void goesOnWithADeadReplica() {
-    String json = measured("--processes", "--dead", "1", "--window", "8", "--spin-wait", "2");
+    String json = measured(2, 3, "--processes", "--dead", "1", "--spin-wait", "2");
     assertMeasured(json, 4);
     assertEquals(2, number(json, "spinWaitMillis"));
     assertEquals(1, number(json, "dead"));
   }
 
-  private static String measured(String... arguments) {
+  private static String measured(int warmup, int seconds, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("--warmup", "2", "--seconds", "3", "--payload", "16", "--json"));
+    all.addAll(List.of("--warmup=" + warmup, "--seconds=" + seconds));
+    all.addAll(List.of("--window=8", "--warmup-window=64", "--payload=16", "--json"));
     Outcome outcome = run(all.toArray(String[]::new));
     assertEquals(0, outcome.exitCode());
     return outcome.lines().get(0);
@@ -142,7 +154,7 @@ class BenchTest {
 
   private static Outcome series(String sizes, int windows) {
     return run(
-        Growth.commandLine(),
+        new Growth(),
         "--in-one-jvm",
         "--nodes",
         sizes,
@@ -159,6 +171,7 @@ class BenchTest {
   }
 
   @Test
+  @Tag("slow")
   void aSeriesIsOneTable() {
     Outcome outcome = series("1,4", 1);
     assertEquals(0, outcome.exitCode());
@@ -169,12 +182,13 @@ class BenchTest {
 
   @Test
   void programsSayWhatTheyDoNotKnow() {
-    assertEquals(2, run(Soak.commandLine(), "0").exitCode());
-    assertEquals(2, run(Soak.commandLine(), "1", "--short-phase", "5").exitCode());
-    assertEquals(2, run(Compare.commandLine(), "--systems", "zab").exitCode());
+    assertEquals(2, run(new Soak(), "0").exitCode());
+    assertEquals(2, run(new Soak(), "1", "--short-phase", "5").exitCode());
+    assertEquals(2, run(new Compare(), "--systems", "zab").exitCode());
   }
 
   @Test
+  @Tag("slow")
   void aConfigurationThatBreaksDownCostsItsOwnFigures() {
     Outcome outcome = series("1,65", 2);
     assertEquals(1, outcome.exitCode());
@@ -182,7 +196,7 @@ class BenchTest {
     assertTrue(one.matches("\\| 1 \\| [0-9,.]+ \\([0-9,.]+–[0-9,.]+\\) .*"), one);
     assertTrue(outcome.lines().get(3).startsWith("| 65 | – "), outcome.lines().get(3));
     String missing = outcome.lines().get(outcome.lines().size() - 1);
-    assertTrue(missing.startsWith("No figure: n = 65 in round 1: "), missing);
+    assertTrue(missing.startsWith("No result: n = 65 in round 1: "), missing);
   }
 
   @Test

@@ -61,34 +61,34 @@ class SoakReportTest {
 
   @Test
   void growthIsSeen() {
-    assertBroken("memory is flat", broken(steady(1, 1.2), OVERLOAD, RECOVERY));
+    assertBroken("memory is stable", broken(steady(1, 1.2), OVERLOAD, RECOVERY));
     assertEquals(2, broken(steady(1.6, 1), OVERLOAD, RECOVERY).size());
   }
 
   @Test
   void anErrorOrARefusalIsSeen() {
     List<Figures> refused = List.of(sample(800, 10, 300, 1, 0));
-    assertBroken("no error and nothing refused", broken(refused, OVERLOAD, RECOVERY));
+    assertBroken("no errors or rejections", broken(refused, OVERLOAD, RECOVERY));
     List<Figures> wrong = List.of(sample(800, 10, 300, 0, 1));
-    assertBroken("no error and nothing refused", broken(wrong, OVERLOAD, RECOVERY));
+    assertBroken("no errors or rejections", broken(wrong, OVERLOAD, RECOVERY));
   }
 
   @Test
   void anOverloadThatHurtsIsSeen() {
     assertBroken(
-        "overloaded, throughput",
+        "overload: throughput",
         broken(steady(1, 1), List.of(sample(890, 80, 330, 9, 0)), RECOVERY));
     assertBroken(
-        "overloaded, submitters",
+        "overload: a full pool",
         broken(steady(1, 1), List.of(sample(990, 80, 330, 0, 0)), RECOVERY));
     assertBroken(
-        "overloaded, no other error",
+        "overload: no other errors",
         broken(steady(1, 1), List.of(sample(990, 80, 330, 9, 1)), RECOVERY));
     List<Figures> slower =
         IntStream.range(0, 6).mapToObj(i -> sample(990, 80 * (i + 1), 330, 9, 0)).toList();
-    assertBroken("overloaded, latency", broken(steady(1, 1), slower, RECOVERY));
+    assertBroken("overload: latency", broken(steady(1, 1), slower, RECOVERY));
     assertBroken(
-        "recovers at once",
+        "recovery: latency",
         broken(steady(1, 1), OVERLOAD, List.of(RECOVERY.get(0), sample(800, 50, 330, 0, 0))));
   }
 
@@ -100,26 +100,26 @@ class SoakReportTest {
             sample(800, 11, 330, 0, 0),
             sample(800, 60, 330, 0, 0),
             sample(800, 60, 330, 0, 0));
-    assertBroken("recovers at once", broken(steady(1, 1), OVERLOAD, again));
+    assertBroken("recovery: latency", broken(steady(1, 1), OVERLOAD, again));
   }
 
   @Test
   void lessDecidedThanOfferedIsSeen() {
     List<Figures> half =
         List.of(sample(800, 10, 300, 0, 0), sample(800, 10, 300, 0, 0), sample(600, 10, 300, 0, 0));
-    assertBroken("everything offered", broken(half, OVERLOAD, RECOVERY));
+    assertBroken("offered load", broken(half, OVERLOAD, RECOVERY));
     List<Figures> slow = List.of(sample(700, 10, 300, 0, 0));
-    assertBroken("everything offered", broken(slow, OVERLOAD, RECOVERY));
+    assertBroken("offered load", broken(slow, OVERLOAD, RECOVERY));
   }
 
   /** It decides nothing any more, so no latency is long. */
   @Test
   void aClusterThatDiesOfTheOverloadIsSeen() {
     assertBroken(
-        "after the overload everything offered",
+        "recovery: offered load",
         broken(steady(1, 1), OVERLOAD, List.of(sample(0, 0, 330, 0, 0), sample(0, 0, 330, 0, 0))));
     assertBroken(
-        "after the overload, no error",
+        "recovery: no errors",
         broken(steady(1, 1), OVERLOAD, List.of(RECOVERY.get(0), sample(800, 11, 330, 0, 3))));
   }
 }

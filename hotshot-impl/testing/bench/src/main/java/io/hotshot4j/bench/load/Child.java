@@ -66,7 +66,7 @@ public final class Child implements AutoCloseable {
   public String readLine() throws IOException {
     String line = output.readLine();
     if (line == null) {
-      throw new IOException(name + " ended before it was ready; what it said is above");
+      throw new IOException(name + " exited unexpectedly; see its error output above");
     }
     return line;
   }

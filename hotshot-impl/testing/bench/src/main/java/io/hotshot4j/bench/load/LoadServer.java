@@ -39,7 +39,7 @@ public final class LoadServer implements AutoCloseable {
             wire.readLongs();
             wire.writeLongs(Wire.ROLE, replica.takesLoad() ? 1 : 0);
           }
-          default -> throw new IOException("the generator asks for something unknown");
+          default -> throw new IOException("unknown request from the load generator");
         }
       }
     } catch (EOFException e) {

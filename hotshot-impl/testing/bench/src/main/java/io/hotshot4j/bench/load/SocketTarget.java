@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** A replica in another process: any thread submits, one of its own reads outcomes. */
@@ -18,7 +19,7 @@ public final class SocketTarget implements Target {
   private final int payload;
   private final BlockingQueue<long[]> answers = new LinkedBlockingQueue<>();
   private volatile boolean closed;
-  private volatile @Nullable Results results;
+  private volatile @Nullable Outcomes results;
 
   /** Connects to a replica's {@link LoadServer}. */
   public SocketTarget(String name, int port, int payload) throws IOException {
@@ -42,24 +43,24 @@ public final class SocketTarget implements Target {
         }
       }
     } catch (IOException e) {
-      complain("hung up", e);
+      complain("closed the connection", e);
     }
   }
 
   private void report(int kind, long[] ids) {
-    Results listener = results;
+    Outcomes listener = results;
     if (listener == null) {
       return;
     }
     switch (kind) {
       case Wire.DECIDED -> listener.decided(ids);
-      case Wire.FULL -> Results.each(ids, listener::full);
-      default -> Results.each(ids, listener::failed);
+      case Wire.FULL -> listener.full(ids);
+      default -> LongStream.of(ids).forEach(listener::failed);
     }
   }
 
   @Override
-  public void listen(Results listener) {
+  public void listen(Outcomes listener) {
     results = listener;
   }
 
@@ -68,7 +69,7 @@ public final class SocketTarget implements Target {
     try {
       wire.writeTransactions(LoadTransaction.pack(ids, payload), ids.length);
     } catch (IOException e) {
-      complain("takes no load", e);
+      complain("does not accept transactions", e);
     }
   }
 
@@ -87,7 +88,7 @@ public final class SocketTarget implements Target {
       wire.writeLongs(question);
       long[] answer = answers.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
       if (answer == null) {
-        throw new IllegalStateException(name + " does not answer");
+        throw new IllegalStateException(name + " did not answer within " + ANSWER_SECONDS + " s");
       }
       return answer;
     } catch (IOException e) {

@@ -55,7 +55,8 @@ public final class Workspace implements AutoCloseable {
     roots.forEach(Workspace::delete);
   }
 
-  private static void delete(Path root) {
+  /** Deletes a directory and everything in it. */
+  public static void delete(Path root) {
     try (Stream<Path> files = Files.walk(root)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(file);

@@ -9,28 +9,13 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Statement;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 
 /** The encoding that is signed, hashed and stored, and the hashes over it. */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Warmup(iterations = 5, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(1)
 @SuppressWarnings("NullAway.Init") // set by JMH
-public class EncodingBenchmark {
+public class EncodingBenchmark extends Microbenchmark {
   /** Members, of whom a quorum is in the certificate. */
   @Param({"4", "100"})
   public int nodes;

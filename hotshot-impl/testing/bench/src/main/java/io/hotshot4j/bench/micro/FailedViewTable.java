@@ -21,7 +21,7 @@ final class FailedViewTable {
 
   /** Takes no arguments. */
   public static void main(String[] arguments) {
-    System.out.println("| n | a timeout, B | CPU, ms | allocated, MB |\n|--:|--:|--:|--:|");
+    System.out.println("| n | timeout, B | CPU, ms | allocated, MB |\n|--:|--:|--:|--:|");
     for (int size : SIZES) {
       System.out.println(row(new FailedViews(size), size));
     }

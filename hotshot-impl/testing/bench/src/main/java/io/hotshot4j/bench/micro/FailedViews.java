@@ -42,7 +42,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.IntStream;
 
 /**
  * Two views in a row in which nothing is proposed, and what every other member sends when it gives
@@ -166,7 +165,7 @@ final class FailedViews {
         Frame frame = inbox.poll();
         if (frame == null
             || !(reader.read(frame).map(Arrival::input).orElse(null) instanceof Input.Received)) {
-          throw new IllegalStateException("A timeout is not taken");
+          throw new IllegalStateException("A timeout message was rejected");
         }
         inbox.release(frame);
       }
@@ -177,29 +176,24 @@ final class FailedViews {
   private static final class NoApplication implements Application {
     @Override
     public CompletionStage<Verdict> validate(ProposedBlock block) {
-      throw new IllegalStateException("nothing is proposed");
+      throw new IllegalStateException("unexpected proposal");
     }
 
     @Override
     public CompletionStage<Void> onDecide(DecidedBlock block) {
-      throw new IllegalStateException("nothing is decided");
+      throw new IllegalStateException("unexpected decision");
     }
   }
 
   private static final class NoRequests implements RequestSink {
     @Override
     public void onRequest(PeerId from, Message request) {
-      throw new IllegalStateException("nobody asks");
+      throw new IllegalStateException("unexpected request");
     }
 
     @Override
     public void onForward(PeerId from, Payload transactions) {
-      throw new IllegalStateException("nobody has transactions");
+      throw new IllegalStateException("unexpected transactions");
     }
-  }
-
-  /** So many members, each for one measurement. */
-  List<Member> members(int count) {
-    return IntStream.range(0, count).mapToObj(i -> member()).toList();
   }
 }

@@ -82,7 +82,7 @@ final class Seat implements Effect.Visitor {
     } else if (network.verifier.check(from, message) instanceof Verification.Passed passed) {
       take(new Input.Received(passed.message()));
     } else {
-      throw new IllegalStateException("A replica sends what does not verify: " + message);
+      throw new IllegalStateException("A replica sent an invalid message: " + message);
     }
   }
 

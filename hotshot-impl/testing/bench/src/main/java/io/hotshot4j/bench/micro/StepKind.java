@@ -83,7 +83,7 @@ public enum StepKind {
         }
       }
     }
-    throw new IllegalStateException("No replica is ever given a " + this);
+    throw new IllegalStateException("No replica received an input of kind " + this);
   }
 
   /** What happens in a rehearsal. */

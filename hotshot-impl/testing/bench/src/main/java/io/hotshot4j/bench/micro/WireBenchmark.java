@@ -15,28 +15,13 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.transport.PeerId;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 
 /** Frames: written, read, and read and verified as they arrive. */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Warmup(iterations = 5, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(1)
 @SuppressWarnings("NullAway.Init") // set by JMH
-public class WireBenchmark {
+public class WireBenchmark extends Microbenchmark {
   /** Members, of whom a quorum is in the proposal's certificate. */
   @Param({"4", "31"})
   public int nodes;

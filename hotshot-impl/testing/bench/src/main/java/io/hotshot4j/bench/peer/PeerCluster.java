@@ -1,25 +1,19 @@
 package io.hotshot4j.bench.peer;
 
-import io.hotshot4j.bench.load.Child;
-import io.hotshot4j.bench.load.Cluster;
-import io.hotshot4j.bench.load.Counters;
-import io.hotshot4j.bench.load.OperatingSystem;
+import io.hotshot4j.bench.load.ChildCluster;
 import io.hotshot4j.bench.load.SocketTarget;
 import io.hotshot4j.bench.load.Target;
 import io.hotshot4j.bench.load.Workspace;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A peer's replicas, each a process; the load goes to their leader. */
-final class PeerCluster implements Cluster {
+final class PeerCluster extends ChildCluster {
   private static final long ELECTION_MILLIS = 60_000;
   private static final long POLL_MILLIS = 100;
 
-  private final List<Child> replicas = new ArrayList<>();
-  private final List<SocketTarget> connections = new ArrayList<>();
   private @Nullable Target target;
 
   PeerCluster(Peer peer, int nodes, int payload, boolean synced, Workspace workspace)
@@ -57,7 +51,8 @@ final class PeerCluster implements Cluster {
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
-    throw new IllegalStateException("no leader after " + ELECTION_MILLIS / 1000 + " s");
+    throw new IllegalStateException(
+        "no leader was elected within " + ELECTION_MILLIS / 1000 + " s");
   }
 
   @Override
@@ -66,28 +61,8 @@ final class PeerCluster implements Cluster {
   }
 
   @Override
-  public double replicaCpuSeconds() {
-    return replicas.stream().mapToDouble(child -> OperatingSystem.cpuSeconds(child.pid())).sum();
-  }
-
-  @Override
-  public double generatorCpuSeconds() {
-    return OperatingSystem.cpuSeconds(ProcessHandle.current().pid());
-  }
-
-  @Override
   public double cdnCpuSeconds() {
     return 0;
-  }
-
-  @Override
-  public List<Double> rssMegabytes() {
-    return replicas.stream().map(child -> OperatingSystem.rssMegabytes(child.pid())).toList();
-  }
-
-  @Override
-  public List<Counters> counters() {
-    return connections.stream().map(SocketTarget::counters).toList();
   }
 
   @Override
@@ -95,7 +70,6 @@ final class PeerCluster implements Cluster {
     if (target != null) {
       target.close();
     }
-    connections.forEach(SocketTarget::close);
-    replicas.forEach(Child::close);
+    super.close();
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.bench.peer;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -63,7 +64,7 @@ public record PeerSetup(
 
   /** Ports that nobody holds now, neither TCP nor UDP. */
   static List<Integer> freePorts(int count) throws IOException {
-    List<AutoCloseable> held = new ArrayList<>();
+    List<Closeable> held = new ArrayList<>();
     List<Integer> ports = new ArrayList<>();
     try {
       while (ports.size() < count) {
@@ -78,18 +79,10 @@ public record PeerSetup(
         }
       }
     } finally {
-      for (AutoCloseable socket : held) {
-        close(socket);
+      for (Closeable socket : held) {
+        socket.close();
       }
     }
     return ports;
-  }
-
-  private static void close(AutoCloseable socket) throws IOException {
-    if (socket instanceof ServerSocket tcp) {
-      tcp.close();
-    } else if (socket instanceof DatagramSocket udp) {
-      udp.close();
-    }
   }
 }

@@ -31,11 +31,8 @@ final class FixedBlocks implements Application {
   FixedBlocks(int transactions, int transactionBytes, LongConsumer decided) {
     if (transactions < 1 || transactionBytes < LEAST_BYTES) {
       throw new IllegalArgumentException(
-          transactions
-              + " transactions of "
-              + transactionBytes
-              + " bytes: at least 1 of "
-              + LEAST_BYTES);
+          "a block needs at least 1 transaction of %d bytes, but has %d of %d bytes"
+              .formatted(LEAST_BYTES, transactions, transactionBytes));
     }
     this.transactions = transactions;
     this.transactionBytes = transactionBytes;

@@ -8,7 +8,8 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
-import java.util.TreeMap;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Counts frames by what is in them and the view they are about. */
 public final class Traffic {
@@ -19,8 +20,10 @@ public final class Traffic {
     VOTE
   }
 
+  private record Key(View view, Kind kind) {}
+
   private final WireCodec codec;
-  private final TreeMap<View, Count[]> views = new TreeMap<>();
+  private final Map<Key, Count> counts = new HashMap<>();
   private final Count other = new Count();
 
   /** Frames of one kind. */
@@ -75,8 +78,7 @@ public final class Traffic {
 
   /** The frames of a kind that were about a view. */
   public Count of(View view, Kind kind) {
-    Count[] counts = views.get(view);
-    return counts == null ? new Count() : counts[kind.ordinal()];
+    return counts.computeIfAbsent(new Key(view, kind), key -> new Count());
   }
 
   /** All the rest: timeouts, certificates alone, requests, answers, forwarded transactions. */
@@ -89,27 +91,15 @@ public final class Traffic {
     try {
       message = codec.decode(frame);
     } catch (DecodeException e) {
-      throw new IllegalStateException("A node sends what no node can read", e);
+      throw new IllegalStateException("A node sent a frame that cannot be decoded", e);
     }
     if (message instanceof Proposal proposal) {
-      return count(proposal.view(), Kind.PROPOSAL);
+      return of(proposal.view(), Kind.PROPOSAL);
     } else if (message instanceof DaProposal payload) {
-      return count(payload.view(), Kind.PAYLOAD);
+      return of(payload.view(), Kind.PAYLOAD);
     } else if (message instanceof Vote vote) {
-      return count(vote.view(), Kind.VOTE);
+      return of(vote.view(), Kind.VOTE);
     }
     return other;
-  }
-
-  private Count count(View view, Kind kind) {
-    return views.computeIfAbsent(view, unseen -> fresh())[kind.ordinal()];
-  }
-
-  private static Count[] fresh() {
-    Count[] counts = new Count[Kind.values().length];
-    for (int i = 0; i < counts.length; i++) {
-      counts[i] = new Count();
-    }
-    return counts;
   }
 }

@@ -38,7 +38,7 @@ record TrafficRow(
     long otherFrames) {
   static final String HEAD =
       """
-      | n | certificate, B | proposal, B | payload, B | frames per view | votes among them | in per node and block, B | without payload, B | leader's uplink, relay, B | leader's uplink, mesh, B | votes into the next leader, B |
+      | n | certificate, B | proposal, B | payload, B | frames per view | of which votes | received per node and block, B | excluding payload, B | leader uplink with relay, B | leader uplink in mesh, B | votes to next leader, B |
       |--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|
       """;
 

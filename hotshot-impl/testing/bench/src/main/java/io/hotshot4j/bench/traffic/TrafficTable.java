@@ -1,87 +1,57 @@
 package io.hotshot4j.bench.traffic;
 
+import io.hotshot4j.bench.Program;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code hotshot-impl/testing/bench/traffic}: a table with a line for each size of network. */
 @Command(
     name = "traffic",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
-    description = {
-      "Counts the traffic of networks of several sizes in virtual time, without faults: whole nodes,",
-      "Ed25519 signatures, the frames of the wire codec. Prints a Markdown table; bytes are those of",
-      "frames, without what a transport adds."
-    })
-final class TrafficTable implements Callable<Integer> {
+    description =
+        "Counts the traffic of fault-free networks of several sizes in virtual time, using"
+            + " complete nodes, Ed25519 signatures and the real wire format. Prints a Markdown table."
+            + " Byte counts exclude transport overhead.")
+final class TrafficTable extends Program {
   private static final int FIRST_VIEW = 4;
 
   /** What is decided was followed by two views. */
   private static final int LEAD = 2;
 
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by the command line parser
-  private CommandSpec spec;
-
   @Option(
       names = "--nodes",
       paramLabel = "N",
       split = ",",
-      defaultValue = "4,10,31,100,300,1000",
-      description = "Sizes, 1 to 4096 each (${DEFAULT-VALUE}). 1,000 need 3 GB of heap.")
-  private @Nullable List<Integer> nodes;
+      description = "Committee sizes, each 1 to 4096. 1,000 members need 3 GB of heap.")
+  List<Integer> sizes = List.of(4, 10, 31, 100, 300, 1000);
 
   @Option(
       names = "--transactions",
       paramLabel = "K",
-      defaultValue = "256",
-      description = "Transactions in a block, 1 to 4000 (${DEFAULT-VALUE}).")
-  private int transactions;
+      description = "Transactions per block, 1 to 4000.")
+  int transactions = 256;
 
   @Option(
       names = "--payload",
       paramLabel = "BYTES",
-      defaultValue = "1024",
-      description = "Bytes of a transaction, 12 to 1024 (${DEFAULT-VALUE}).")
-  private int payload;
+      description = "Bytes per transaction, 12 to 1024.")
+  int payload = 1024;
 
-  @Option(
-      names = "--views",
-      paramLabel = "V",
-      defaultValue = "8",
-      description = "Views to average over, 1 to 1000 (${DEFAULT-VALUE}).")
-  private int views;
-
-  private TrafficTable() {}
+  @Option(names = "--views", paramLabel = "V", description = "Views to average over, 1 to 1000.")
+  int views = 8;
 
   /** See {@code --help}. */
   public static void main(String[] arguments) {
-    System.exit(commandLine().execute(arguments));
-  }
-
-  static CommandLine commandLine() {
-    return new CommandLine(new TrafficTable());
+    new TrafficTable().run(arguments);
   }
 
   @Override
   public Integer call() {
-    List<Integer> sizes = nodes == null ? List.of() : nodes;
-    for (int size : sizes) {
-      require(size >= 1 && size <= 4096, "--nodes has " + size + ", not 1 to 4096");
-    }
-    require(
-        transactions >= 1 && transactions <= 4000,
-        "--transactions is " + transactions + ", not 1 to 4000");
-    require(payload >= 12 && payload <= 1024, "--payload is " + payload + ", not 12 to 1024");
-    require(views >= 1 && views <= 1000, "--views is " + views + ", not 1 to 1000");
+    sizes.forEach(size -> requireRange("--nodes", size, 1, 4096));
+    requireRange("--transactions", transactions, 1, 4000);
+    requireRange("--payload", payload, 12, 1024);
+    requireRange("--views", views, 1, 1000);
     System.out.print(TrafficRow.HEAD);
     for (int size : sizes) {
       System.out.print(measure(size).markdown());
@@ -105,11 +75,5 @@ final class TrafficTable implements Callable<Integer> {
         row.otherFrames(),
         (System.nanoTime() - began) / 1_000_000_000L);
     return row;
-  }
-
-  private void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new ParameterException(spec.commandLine(), otherwise);
-    }
   }
 }

@@ -49,7 +49,6 @@ public final class VirtualNetwork {
   private static final Duration FOREVER = Duration.ofHours(1);
 
   private final Universe universe;
-  private final Genesis genesis;
   private final Traffic traffic;
   private final List<HotShotNode> nodes = new ArrayList<>();
   private final long[] heights;
@@ -94,7 +93,7 @@ public final class VirtualNetwork {
     universe.faults.heal();
     heights = new long[size];
     List<KeyPair> keys = IntStream.range(0, size).mapToObj(Ed25519::insecureKeyPair).toList();
-    genesis = probe.genesis(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))));
+    Genesis genesis = probe.genesis(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))));
     OnceVerified crypto = new OnceVerified();
     WireCodec codec = new WireCodec(WireLimits.of(genesis, crypto));
     traffic = new Traffic(codec);
@@ -116,7 +115,7 @@ public final class VirtualNetwork {
           new SimScheduling(universe, dice.split(), new NodeClock(universe, dice.split()), 0);
       Scheduling seen = probe.scheduling(i, scheduling);
       scheduling.onHostThread("start-" + i, () -> nodes.add(NodeRuntime.start(parts, seen)));
-      run(() -> nodes.size() > node, "node " + i + " starts");
+      run(() -> nodes.size() > node, "node " + i + " started");
     }
     settle();
     Bytes waiting =
@@ -135,7 +134,7 @@ public final class VirtualNetwork {
   private void settle() {
     long end = universe.time.nowNanos() + (nodes.size() / 3 + 3) * 2 * LATENCY.toNanos();
     universe.time.at(end, () -> {});
-    run(() -> universe.time.nowNanos() >= end, "everybody has asked");
+    run(() -> universe.time.nowNanos() >= end, "every node asked for blocks");
   }
 
   /**
@@ -162,14 +161,14 @@ public final class VirtualNetwork {
           }
           return true;
         },
-        "every node decides height " + height);
+        "every node decided height " + height);
   }
 
   private void run(BooleanSupplier done, String what) {
     long limit = universe.time.events() + MOST_EVENTS;
     while (!done.getAsBoolean()) {
       if (!universe.time.runNext() || universe.time.events() > limit) {
-        throw new IllegalStateException("It does not come to it that " + what);
+        throw new IllegalStateException("The simulation stopped before " + what);
       }
     }
   }
@@ -177,11 +176,6 @@ public final class VirtualNetwork {
   /** What has been sent so far. */
   public Traffic traffic() {
     return traffic;
-  }
-
-  /** The network all nodes are of. */
-  public Genesis genesis() {
-    return genesis;
   }
 
   /** The nodes by index of the member. */

@@ -101,7 +101,7 @@ final class VirtualWire {
     private void deliver(PeerId from, ByteBuffer frame) {
       InboundHandler to = handler;
       if (to != null && to.onFrame(from, frame.duplicate()) != Admission.ACCEPTED) {
-        throw new IllegalStateException("A node has no room for a frame");
+        throw new IllegalStateException("A node rejected a frame");
       }
     }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.bench.Allocation;
 import io.hotshot4j.bench.Allocation.Operation;
-import java.util.Iterator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,9 +81,17 @@ class AllocationGuardTest {
 
   /** A member's share of a second failed view: without memory it is a quorum for each timeout. */
   @Test
-  void aSecondFailedViewCostsASignatureForEachTimeout() throws Exception {
-    Iterator<FailedViews.Member> members = new FailedViews(31).members(60).iterator();
-    new Limit("30 timeouts", 800_000, 1, () -> members.next().takeSecond()).check();
+  void aSecondFailedViewCostsASignatureForEachTimeout() {
+    long limit = 800_000;
+    FailedViews views = new FailedViews(31);
+    long least = Long.MAX_VALUE;
+    for (int round = 0; round < 60 && least > limit; round++) {
+      FailedViews.Member member = views.member();
+      long before = Allocation.bytes();
+      member.takeSecond();
+      least = Math.min(least, Allocation.bytes() - before);
+    }
+    assertTrue(least <= limit, "30 timeouts allocate " + least + " bytes, at most " + limit);
   }
 
   private static Stream<Limit> payloads() {

@@ -40,15 +40,18 @@ class TrafficTableTest {
 
   @Test
   void wrongArgumentsAreNamed() {
-    assertTrue(refusal("--nodes", "4,0").contains("--nodes has 0, not 1 to 4096"));
-    assertTrue(refusal("--payload", "11").contains("--payload is 11, not 12 to 1024"));
-    assertTrue(refusal("--transactions", "0").contains("--transactions is 0, not 1 to 4000"));
-    assertTrue(refusal("--views", "0").contains("--views is 0, not 1 to 1000"));
+    assertTrue(refusal("--nodes", "4,0").contains("--nodes must be between 1 and 4096, but is 0"));
+    assertTrue(
+        refusal("--payload", "11").contains("--payload must be between 12 and 1024, but is 11"));
+    assertTrue(
+        refusal("--transactions", "0")
+            .contains("--transactions must be between 1 and 4000, but is 0"));
+    assertTrue(refusal("--views", "0").contains("--views must be between 1 and 1000, but is 0"));
   }
 
   private static String refusal(String... arguments) {
     StringWriter errors = new StringWriter();
-    CommandLine command = TrafficTable.commandLine().setErr(new PrintWriter(errors, true));
+    CommandLine command = new CommandLine(new TrafficTable()).setErr(new PrintWriter(errors, true));
     assertNotEquals(0, command.execute(arguments));
     return errors.toString();
   }

@@ -39,7 +39,7 @@ public final class AeronReplica implements Loaded {
 
   @Override
   public void submit(byte[] packed, int length) {
-    throw new UnsupportedOperationException("its own client submits");
+    throw new UnsupportedOperationException("transactions are submitted through the Aeron client");
   }
 
   @Override

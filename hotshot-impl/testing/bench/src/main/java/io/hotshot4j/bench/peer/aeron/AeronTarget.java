@@ -4,6 +4,7 @@ import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
 import io.hotshot4j.bench.load.LoadTransaction;
+import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.bench.load.Target;
 import io.hotshot4j.bench.peer.PeerSetup;
 import java.nio.ByteBuffer;
@@ -35,7 +36,7 @@ public final class AeronTarget implements Target {
   private int nextOfCurrent;
   private boolean lost;
   private volatile boolean closed;
-  private volatile @Nullable Results results;
+  private volatile @Nullable Outcomes results;
 
   /** Connects. */
   public AeronTarget(PeerSetup setup) {
@@ -53,7 +54,7 @@ public final class AeronTarget implements Target {
   }
 
   @Override
-  public void listen(Results listener) {
+  public void listen(Outcomes listener) {
     results = listener;
     thread.start();
   }
@@ -86,7 +87,7 @@ public final class AeronTarget implements Target {
       }
       work += polled;
     }
-    Results listener = results;
+    Outcomes listener = results;
     if (!echoed.isEmpty() && listener != null) {
       long[] ids = echoed.toLongArray();
       echoed.clear();
@@ -124,9 +125,9 @@ public final class AeronTarget implements Target {
   private void fail(long id) {
     if (!lost) {
       lost = true;
-      System.err.println("aeron's client has lost the cluster: nothing is submitted any more");
+      System.err.println("the Aeron client lost its connection; further submissions will fail");
     }
-    Results listener = results;
+    Outcomes listener = results;
     if (listener != null) {
       listener.failed(id);
     }

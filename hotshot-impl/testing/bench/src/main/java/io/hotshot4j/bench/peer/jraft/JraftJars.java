@@ -20,12 +20,8 @@ public final class JraftJars {
     Path folder = Path.of(System.getProperty(PROPERTY, "target/peers"), "jraft");
     if (!Files.isDirectory(folder)) {
       throw new IOException(
-          "no jars of JRaft in "
-              + folder
-              + "; mvn package puts them into target/peers of the"
-              + " benchmark, the property "
-              + PROPERTY
-              + " says where that is");
+          "no JRaft jars in %s; run mvn package, or set -D%s to the benchmark's target/peers"
+              .formatted(folder, PROPERTY));
     }
     try (Stream<Path> jars = Files.list(folder)) {
       return jars.map(Path::toString).filter(jar -> jar.endsWith(".jar")).sorted().toList();
