@@ -1,14 +1,19 @@
 package io.hotshot4j.bench.micro;
 
 import io.hotshot4j.core.Replica;
+import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.Blackhole;
@@ -17,11 +22,14 @@ import org.openjdk.jmh.infra.Blackhole;
  * One step of the core on each kind of input. A step changes the replica, so every operation has
  * one of its own, made before the first iteration: what JMH says about allocation is the steps'.
  */
+@State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
+@OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Warmup(iterations = 20)
 @Measurement(iterations = 20)
+@Fork(1)
 @SuppressWarnings("NullAway.Init") // set by JMH
-public class StepBenchmark extends Microbenchmark {
+public class StepBenchmark {
   private static final int BATCH = 200;
 
   /** Members. */
