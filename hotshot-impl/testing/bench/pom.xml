@@ -123,9 +123,15 @@
         <configuration>
           <!--
             The guards hash hundreds of megabytes, and only the optimizing compiler uses the processor's SHA
-            instructions. It must not remove the allocations that the guards count. The opened packages are for Aeron.
+            instructions. It compiles only the hottest code, and must not remove allocations that the guards count.
+            The opened packages are for Aeron's client.
           -->
-          <argLine>${test.jvm} -XX:TieredStopAtLevel=4 -XX:-DoEscapeAnalysis -XX:-EliminateAutoBox -XX:-OptimizeStringConcat --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</argLine>
+          <argLine>
+            ${test.jvm} -XX:TieredStopAtLevel=4 -XX:-DoEscapeAnalysis -XX:-EliminateAutoBox -XX:-OptimizeStringConcat
+            -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=20000
+            -XX:Tier4CompileThreshold=200000 -XX:Tier4BackEdgeThreshold=400000
+            --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
+          </argLine>
           <environmentVariables>
             <!-- The tests start dozens of JVMs for seconds each: the optimizing compiler would take most of that. -->
             <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS>
