@@ -14,7 +14,7 @@
 
   <properties>
     <!-- The tests cause thousands of faults, whose log lines would bury a failure. -->
-    <argLine>${test.jvm} -Dorg.slf4j.simpleLogger.log.io.hotshot4j.storage.internal=off</argLine>
+    <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -Dorg.slf4j.simpleLogger.log.io.hotshot4j.storage.internal=off</argLine>
   </properties>
 
   <dependencies>

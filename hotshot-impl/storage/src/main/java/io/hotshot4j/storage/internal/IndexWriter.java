@@ -27,7 +27,7 @@ final class IndexWriter {
   private final int covers;
   private final @Nullable Checkpoint checkpoint;
 
-  private final ByteBuffer buffer = ByteBuffer.allocate(BUFFERED_PAGES * IndexPages.BYTES);
+  private final ByteBuffer buffer;
   private int pages;
   private int flushed;
   private int stamp;
@@ -61,6 +61,11 @@ final class IndexWriter {
     this.older = older;
     this.covers = covers;
     this.checkpoint = checkpoint;
+    // A small index gets a small buffer: the head, four partial pages and the full ones.
+    int rows = checkpoint == null ? 0 : checkpoint.segments().size();
+    int records = entries.length + leaves.length + older.length + rows;
+    int estimate = 5 + records / (IndexPages.ROOM / IndexFile.ENTRY_BYTES);
+    this.buffer = ByteBuffer.allocate(Math.min(BUFFERED_PAGES, estimate) * IndexPages.BYTES);
   }
 
   static boolean isUnfinished(String name) {

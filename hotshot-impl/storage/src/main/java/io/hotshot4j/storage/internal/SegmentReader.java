@@ -13,12 +13,13 @@ final class SegmentReader {
 
   private final StorageFile file;
   private final long size;
-  private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES).limit(0);
+  private final ByteBuffer buffer;
   private long bufferStart;
 
   SegmentReader(StorageFile file) throws IOException {
     this.file = file;
     this.size = file.size();
+    this.buffer = ByteBuffer.allocateDirect((int) Math.min(BUFFER_BYTES, size)).limit(0);
   }
 
   long size() {
@@ -69,14 +70,14 @@ final class SegmentReader {
   private ByteBuffer at(long position, int wanted) throws IOException {
     long offset = position - bufferStart;
     if (offset < 0 || offset >= buffer.limit()) {
-      buffer.clear().limit(Math.min(BUFFER_BYTES, Math.max(LEAST_BYTES, wanted)));
+      buffer.clear().limit(Math.min(buffer.capacity(), Math.max(LEAST_BYTES, wanted)));
       file.read(position, buffer);
       buffer.flip();
       bufferStart = position;
       offset = 0;
       if (!buffer.hasRemaining()) {
         throw new IOException(
-            "the file ends at " + position + ", though it has " + size + " bytes");
+            "the file ends at " + position + ", although its size is " + size + " bytes");
       }
     }
     return buffer.duplicate().position((int) offset);

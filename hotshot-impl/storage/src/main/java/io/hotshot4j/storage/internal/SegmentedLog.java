@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class SegmentedLog implements Closeable {
   private static final int STAGING_BYTES = 1 << 20;
 
+  /** Used until a frame needs more, since zeroing the full buffer dominates a short run. */
+  private static final int FIRST_STAGING_BYTES = 1 << 14;
+
   /** A segment is closed once it has as many: until then the heap knows where each of them is. */
   private static final int MAX_RECORDS = 1 << 16;
 
@@ -94,8 +97,9 @@ final class SegmentedLog implements Closeable {
       at += head.length();
     }
     ByteBuffer buffer = staging;
-    if (buffer == null) {
-      buffer = ByteBuffer.allocateDirect(STAGING_BYTES);
+    int wanted = at - position <= FIRST_STAGING_BYTES ? FIRST_STAGING_BYTES : STAGING_BYTES;
+    if (buffer == null || buffer.capacity() < wanted) {
+      buffer = ByteBuffer.allocateDirect(wanted);
       staging = buffer;
     }
     stage(file, buffer, Bytes.wrap(frame.encoded(segment.salt())));

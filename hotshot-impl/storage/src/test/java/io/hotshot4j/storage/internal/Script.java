@@ -11,8 +11,10 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A replica's life as its storage sees it: view after view a block, a safety record and, in the
@@ -25,6 +27,7 @@ final class Script {
 
   private static final int PRUNED_AT = 8;
   private static final int PRUNED_HEIGHT = 6;
+  private static final Map<Integer, Bytes> SAFETY = new ConcurrentHashMap<>();
 
   /** Everything up to here is acknowledged as durable. */
   private int durableView;
@@ -91,6 +94,10 @@ final class Script {
   }
 
   static Bytes safety(int view) {
+    return SAFETY.computeIfAbsent(view, Script::newSafety);
+  }
+
+  private static Bytes newSafety(int view) {
     String padding = view >= 7 ? "x".repeat(view < 10 ? 20_000 : 40_000) : "";
     return Bytes.ofUtf8("safety " + view + " " + padding);
   }

@@ -40,12 +40,13 @@ final class SimulatedDisk implements Disk {
       return new Change(position, noise, isTruncation);
     }
 
+    /** Changes the array in place unless its length changes. */
     byte[] applyTo(byte[] content, int length) {
       if (isTruncation) {
         return Arrays.copyOf(content, (int) position);
       }
       int end = (int) position + length;
-      byte[] result = content.length < end ? Arrays.copyOf(content, end) : content.clone();
+      byte[] result = content.length < end ? Arrays.copyOf(content, end) : content;
       System.arraycopy(bytes, 0, result, (int) position, length);
       return result;
     }
@@ -117,7 +118,7 @@ final class SimulatedDisk implements Disk {
             (name, inode) -> {
               Inode survivor = new Inode();
               survivor.content = survivingContent(inode, loss, random);
-              survivor.durable = survivor.content;
+              survivor.durable = survivor.content.clone();
               found.directory.put(name, survivor);
             });
     found.syncNames();
@@ -125,7 +126,7 @@ final class SimulatedDisk implements Disk {
   }
 
   private static byte[] survivingContent(Inode inode, Loss loss, Random random) {
-    byte[] content = inode.durable;
+    byte[] content = inode.durable.clone();
     int prefix = random.nextInt(inode.unsynced.size() + 1);
     for (int i = 0; i < inode.unsynced.size(); i++) {
       Change change = inode.unsynced.get(i);
@@ -153,7 +154,7 @@ final class SimulatedDisk implements Disk {
     SimulatedDisk found = new SimulatedDisk();
     directory.forEach(
         (name, inode) -> {
-          byte[] content = inode.durable;
+          byte[] content = inode.durable.clone();
           for (Change change : inode.unsynced) {
             content = change.spoilt().applyTo(content, change.bytes().length);
           }
@@ -178,8 +179,8 @@ final class SimulatedDisk implements Disk {
   /** Replaces a file's content, durably: damage done by nobody in particular. */
   synchronized void overwrite(String name, byte[] content) {
     Inode inode = new Inode();
-    inode.content = content;
-    inode.durable = content;
+    inode.content = content.clone();
+    inode.durable = content.clone();
     directory.put(name, inode);
     syncNames();
   }
