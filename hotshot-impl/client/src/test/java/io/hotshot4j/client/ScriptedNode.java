@@ -24,6 +24,11 @@ final class ScriptedNode implements AutoCloseable {
   private static final Pattern RANGE =
       Pattern.compile("/v0/availability/block/(\\d+)/(\\d+)/namespace/(\\d+)\\?wait=(\\d+)");
 
+  static {
+    // Otherwise each response waits 40 ms for the acknowledgement of its header.
+    System.setProperty("sun.net.httpserver.nodelay", "true");
+  }
+
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final CountDownLatch closed = new CountDownLatch(1);

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class KilledProcessTest {
   @TempDir private Path directory = Path.of(".");
 
   @Test
+  @Tag("slow")
   void nothingAcknowledgedIsLost() throws IOException, InterruptedException {
     long seed = System.nanoTime();
     Random random = new Random(seed);

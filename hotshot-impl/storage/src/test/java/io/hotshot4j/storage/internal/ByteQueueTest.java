@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Bytes;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The queue against the runs themselves. */
@@ -21,23 +22,35 @@ class ByteQueueTest {
 
   @Test
   void runsOfAnyLengthComeBackUntilTheyAreForgotten() {
-    for (long seed : new long[] {1, System.nanoTime()}) {
-      System.out.println("byte queue: seed " + seed);
-      Random random = new Random(seed);
-      ByteQueue queue = new ByteQueue();
-      ArrayDeque<Run> kept = new ArrayDeque<>();
-      for (int i = 0; i < 300; i++) {
-        Bytes run = random(random, random.nextInt(i % 20 == 0 ? 900_000 : 3_000));
-        int cut = run.isEmpty() ? 0 : random.nextInt(run.length());
-        List<Bytes> parts = List.of(run.slice(0, cut), run.slice(cut, run.length() - cut));
-        kept.add(new Run(queue.append(parts), run));
-        if (random.nextInt(3) > 0 && kept.size() > 4) {
-          Run gone = kept.remove();
-          queue.forgetBefore(gone.position() + gone.bytes().length());
-        }
-        kept.forEach(
-            each -> assertEquals(each.bytes(), queue.read(each.position(), each.bytes().length())));
+    compare(1);
+    compare(2);
+  }
+
+  @Test
+  @Tag("slow")
+  void runsComeBackWithAFreshSeed() {
+    compare(System.nanoTime());
+  }
+
+  private static void compare(long seed) {
+    Random random = new Random(seed);
+    ByteQueue queue = new ByteQueue();
+    ArrayDeque<Run> kept = new ArrayDeque<>();
+    for (int i = 0; i < 300; i++) {
+      Bytes run = random(random, random.nextInt(i % 20 == 0 ? 900_000 : 3_000));
+      int cut = run.isEmpty() ? 0 : random.nextInt(run.length());
+      List<Bytes> parts = List.of(run.slice(0, cut), run.slice(cut, run.length() - cut));
+      kept.add(new Run(queue.append(parts), run));
+      if (random.nextInt(3) > 0 && kept.size() > 4) {
+        Run gone = kept.remove();
+        queue.forgetBefore(gone.position() + gone.bytes().length());
       }
+      kept.forEach(
+          each ->
+              assertEquals(
+                  each.bytes(),
+                  queue.read(each.position(), each.bytes().length()),
+                  () -> "seed " + seed));
     }
   }
 

@@ -47,8 +47,8 @@ class BrokenSuiteTest {
   @ParameterizedTest
   @EnumSource
   void defectIsFoundByTheRightChecks(SuiteDefect defect) {
-    Set<String> failed = new TreeSet<>(Kit.failedChecks(Suite.class, defect));
-    failed.addAll(Kit.failedChecks(Quorums.class, defect));
+    Set<String> failed = new TreeSet<>(Kit.failedChecks(Suite.class, defect, any -> true));
+    failed.addAll(Kit.failedChecks(Quorums.class, defect, any -> true));
     assertEquals(new TreeSet<>(defect.foundBy()), failed);
   }
 

@@ -1,12 +1,22 @@
 package io.hotshot4j.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
@@ -17,6 +27,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Each check of the transport kits finds something, and only what it is about. */
 class BrokenTransportTest {
   private static final long MAX_QUEUED_BYTES = 16L << 20;
+
+  /** This check looks at all threads of the JVM, so nothing else may run beside it. */
+  private static final Predicate<String> ALONE = "threadsEnd"::equals;
+
+  private static final Map<TransportDefect, Future<Set<String>>> FAILED =
+      new EnumMap<>(TransportDefect.class);
 
   @ExtendWith(Kit.Resolver.class)
   static class Frames extends TransportTck {
@@ -80,11 +96,28 @@ class BrokenTransportTest {
     }
   }
 
+  /** The kits mostly wait, so the defects are run side by side. */
+  @BeforeAll
+  static void runTheKits() throws InterruptedException {
+    ExecutorService pool = Executors.newFixedThreadPool(6);
+    for (TransportDefect defect : TransportDefect.values()) {
+      FAILED.put(defect, pool.submit(() -> failedChecks(defect, ALONE.negate())));
+    }
+    pool.shutdown();
+    assertTrue(pool.awaitTermination(10, TimeUnit.MINUTES), "the kits did not finish");
+  }
+
+  private static Set<String> failedChecks(TransportDefect defect, Predicate<String> selected) {
+    Set<String> failed = new TreeSet<>(Kit.failedChecks(Frames.class, defect, selected));
+    failed.addAll(Kit.failedChecks(Lifecycle.class, defect, selected));
+    return failed;
+  }
+
   @ParameterizedTest
   @EnumSource
-  void defectIsFoundByTheRightChecks(TransportDefect defect) {
-    Set<String> failed = new TreeSet<>(Kit.failedChecks(Frames.class, defect));
-    failed.addAll(Kit.failedChecks(Lifecycle.class, defect));
+  void defectIsFoundByTheRightChecks(TransportDefect defect) throws Exception {
+    Set<String> failed = failedChecks(defect, ALONE);
+    failed.addAll(Objects.requireNonNull(FAILED.get(defect)).get());
     failed.removeAll(defect.mayBeFoundBy());
     assertEquals(new TreeSet<>(defect.foundBy()), failed);
   }

@@ -5,11 +5,15 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
@@ -42,14 +46,14 @@ final class Kit {
 
   /** Fails unless exactly the expected checks fail. */
   static void expect(Class<?> kit, Defect defect) {
-    Events tests = run(kit, defect);
+    Events tests = run(kit, defect, any -> true);
     Set<String> failed = failedIn(tests);
     assertEquals(new TreeSet<>(defect.foundBy()), failed, () -> defect + reasons(tests));
   }
 
-  /** The checks of a kit that fail. */
-  static Set<String> failedChecks(Class<?> kit, Defect defect) {
-    return failedIn(run(kit, defect));
+  /** The checks of a kit that fail, of those with the selected names. */
+  static Set<String> failedChecks(Class<?> kit, Defect defect, Predicate<String> selected) {
+    return failedIn(run(kit, defect, selected));
   }
 
   private static Set<String> failedIn(Events tests) {
@@ -58,15 +62,18 @@ final class Kit {
 
   /** The names of all checks of a kit. */
   static Set<String> checksOf(Class<?> kit, Defect none) {
-    return run(kit, none).started().stream()
+    return run(kit, none, any -> true).started().stream()
         .map(Kit::nameOf)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static Events run(Class<?> kit, Defect defect) {
+  private static Events run(Class<?> kit, Defect defect, Predicate<String> selected) {
+    PostDiscoveryFilter filter =
+        test -> FilterResult.includedIf(!test.isTest() || selected.test(nameOf(test)));
     EngineExecutionResults results =
         EngineTestKit.engine("junit-jupiter")
             .selectors(selectClass(kit))
+            .filters(filter)
             .configurationParameter(DEFECT, defect.toString())
             .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
             .execute();
@@ -75,11 +82,11 @@ final class Kit {
   }
 
   private static String nameOf(Event event) {
-    return event
-        .getTestDescriptor()
-        .getSource()
-        .map(source -> ((MethodSource) source).getMethodName())
-        .orElseThrow();
+    return nameOf(event.getTestDescriptor());
+  }
+
+  private static String nameOf(TestDescriptor test) {
+    return test.getSource().map(source -> ((MethodSource) source).getMethodName()).orElseThrow();
   }
 
   private static String reasons(Events tests) {
