@@ -1,4 +1,4 @@
-/** Conformance kits for implementations of the contracts, on JUnit 5. */
+/** JUnit 5 conformance kits for implementations of the SPIs. */
 module io.hotshot4j.testkit {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;

@@ -125,7 +125,7 @@ final class ApplicationDriver {
     Verdict verdict = judge(step);
     return verdict instanceof Verdict.Accepted accepted
         ? accepted.state()
-        : fail("a valid block of " + step.payload() + " was judged " + verdict);
+        : fail("a valid block of " + step.payload() + " got the verdict " + verdict);
   }
 
   DecidedBlock decide(Step step, StateRef after) {
@@ -142,7 +142,7 @@ final class ApplicationDriver {
   }
 
   void again(Step step) {
-    waiting.result("onDecide again", application.onDecide(decided(step)));
+    waiting.result("the repeated onDecide", application.onDecide(decided(step)));
   }
 
   static String outcome(Verdict verdict) {

@@ -30,50 +30,50 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The requirements A1 to A4 and A6 on an {@link Application}, and what goes with them. */
+/** Checks an {@link Application} against rules A1 to A4, A6 and related requirements. */
 public abstract class ApplicationTck {
   private static final int BLOCKS = 8;
   private static final int PER_BLOCK = 5;
 
   /**
-   * An application that has seen nothing yet, of another node in each call.
+   * Returns a new application in its initial state. Each call represents a different node.
    *
-   * @throws Exception any failure fails the test
+   * @throws Exception to fail the test
    */
   protected abstract Application application() throws Exception;
 
-  /** A transaction that your application accepts; different numbers, different transactions. */
+  /** Returns a transaction that your application accepts, distinct for each number. */
   protected Transaction transaction(int number) {
     return Transaction.ofUtf8("transaction " + number);
   }
 
   /**
-   * What the application has made of the decided blocks, as a value with {@code equals}. What it
-   * sent elsewhere is not part of it. By default nothing is compared.
+   * Returns the application's state after the decided blocks, as a value with {@code equals}.
+   * Exclude anything sent to other systems. By default, states are not compared.
    */
   protected Object state(Application application) {
     return "";
   }
 
   /**
-   * The application of the same node after a restart, with what it keeps durably. By default all of
-   * it is gone.
+   * Returns the same node's application after a restart, with only its durable state. By default,
+   * no state survives.
    *
-   * @throws Exception any failure fails the test
+   * @throws Exception to fail the test
    */
   protected Application restarted(Application application) throws Exception {
     return application();
   }
 
   /**
-   * What the genesis of your networks names as the initial state, with {@code
-   * Genesis.withInitialState}: the commitment to the state before the first block. By default none.
+   * Returns the commitment to the state before the first block, which your networks pass to {@code
+   * Genesis.withInitialState}. The default is {@link Hash#ZERO}.
    */
   protected Hash initialState() {
     return Hash.ZERO;
   }
 
-  /** How long one call may take. */
+  /** Returns the time limit for one call. */
   protected Duration patience() {
     return Duration.ofSeconds(20);
   }
@@ -91,7 +91,7 @@ public abstract class ApplicationTck {
   }
 
   @Test
-  @DisplayName("the commitment is a function of the payload, on every node and thread")
+  @DisplayName("the commitment depends only on the payload, on every node and thread")
   void commitmentIsAFunctionOfThePayload() throws Exception {
     Application one = application();
     Application other = application();
@@ -101,40 +101,45 @@ public abstract class ApplicationTck {
     }
     List<Hash> expected = payloads.stream().map(one::commit).toList();
     AtomicInteger wrong = new AtomicInteger();
-    List<Thread> threads =
-        IntStream.range(0, 4)
-            .mapToObj(
-                i ->
-                    new Thread(
-                        () -> {
-                          if (!payloads.stream().map(other::commit).toList().equals(expected)) {
-                            wrong.incrementAndGet();
-                          }
-                        },
-                        "tck-commit-" + i))
-            .toList();
-    threads.forEach(Thread::start);
-    threads.forEach(thread -> new Waiting(patience()).ends("committing", thread));
+    new Waiting(patience())
+        .inParallel(
+            "committing",
+            "tck-commit-",
+            i -> {
+              if (!payloads.stream().map(other::commit).toList().equals(expected)) {
+                wrong.incrementAndGet();
+              }
+            });
     assertEquals(0, wrong.get());
     assertEquals(one.commit(Payload.EMPTY), other.commit(Payload.EMPTY));
   }
 
   @Test
-  @DisplayName("another payload has another commitment")
+  @DisplayName("different payloads have different commitments")
   void otherPayloadsHaveOtherCommitments() throws Exception {
     Application application = application();
     List<Transaction> all = new ArrayList<>(transactions(0, 3));
     Hash commitment = application.commit(Payload.of(all));
-    assertNotEquals(commitment, application.commit(Payload.of(all.subList(0, 2))), "one fewer");
-    assertNotEquals(commitment, application.commit(Payload.EMPTY), "none");
+    assertNotEquals(
+        commitment,
+        application.commit(Payload.of(all.subList(0, 2))),
+        "removing a transaction did not change the commitment");
+    assertNotEquals(
+        commitment, application.commit(Payload.EMPTY), "the empty payload has the same commitment");
     java.util.Collections.reverse(all);
-    assertNotEquals(commitment, application.commit(Payload.of(all)), "another order");
+    assertNotEquals(
+        commitment,
+        application.commit(Payload.of(all)),
+        "reordering did not change the commitment");
     all.set(1, transaction(7));
-    assertNotEquals(commitment, application.commit(Payload.of(all)), "another transaction");
+    assertNotEquals(
+        commitment,
+        application.commit(Payload.of(all)),
+        "replacing a transaction did not change the commitment");
   }
 
   @Test
-  @DisplayName("A3: a block that was built is valid, here and on every other node")
+  @DisplayName("A3: a built block is valid on the leader and on every other node")
   void builtBlocksAreValid() throws Exception {
     ApplicationDriver leader = driver();
     ApplicationDriver follower = driver();
@@ -151,7 +156,7 @@ public abstract class ApplicationTck {
   }
 
   @Test
-  @DisplayName("A1: the same block gets the same verdict again, whatever was judged in between")
+  @DisplayName("A1: a block always gets the same verdict, whatever was validated in between")
   void validationIsDeterministic() throws Exception {
     ApplicationDriver one = driver();
     ApplicationDriver other = driver();
@@ -160,10 +165,16 @@ public abstract class ApplicationTck {
       ApplicationDriver.Step sibling = one.build(transactions(1000 + block * PER_BLOCK, 2));
       StateRef first = one.accept(step);
       one.accept(sibling);
-      assertEquals(first.commitment(), one.accept(step).commitment(), "judged again");
+      assertEquals(
+          first.commitment(),
+          one.accept(step).commitment(),
+          "the state after validating the block again");
       other.accept(sibling);
       StateRef afterwards = other.accept(step);
-      assertEquals(first.commitment(), afterwards.commitment(), "in another order");
+      assertEquals(
+          first.commitment(),
+          afterwards.commitment(),
+          "the state after validating in another order");
       one.decide(step, first);
       other.decide(step, afterwards);
     }
@@ -171,7 +182,7 @@ public abstract class ApplicationTck {
   }
 
   @Test
-  @DisplayName("judging changes nothing: only decided blocks count")
+  @DisplayName("validation has no side effects: only decided blocks change the state")
   void judgingHasNoEffect() throws Exception {
     ApplicationDriver busy = driver();
     ApplicationDriver quiet = driver();
@@ -187,7 +198,7 @@ public abstract class ApplicationTck {
   }
 
   @Test
-  @DisplayName("B-33, A-05: every payload gets a verdict, the same on every node")
+  @DisplayName("B-33, A-05: every payload gets a verdict, and the same one on every node")
   void garbageGetsAVerdict() throws Exception {
     ApplicationDriver one = driver();
     ApplicationDriver other = driver();
@@ -214,13 +225,13 @@ public abstract class ApplicationTck {
 
   /** About a {@link DispersedApplication} only. */
   @Test
-  @DisplayName("what was built counts, and of any payload the same counts on every node")
+  @DisplayName("a built payload is fully effective, and effective is the same on every node")
   void payloadsCountTheSameEverywhere() throws Exception {
     ApplicationDriver leader = driver();
     if (leader.application() instanceof DispersedApplication one
         && application() instanceof DispersedApplication other) {
       Payload built = leader.build(ofBlock(0)).payload();
-      assertEquals(built, other.effective(built), "built by another node");
+      assertEquals(built, other.effective(built), "the effective part of another node's payload");
       Random random = new Random(3);
       for (int i = 0; i < 200; i++) {
         Payload garbage = garbage(random);
@@ -240,7 +251,7 @@ public abstract class ApplicationTck {
   }
 
   @Test
-  @DisplayName("the empty block of a leader whose build is late is valid on genesis, too")
+  @DisplayName("the empty block of a leader whose build is late is also valid on the genesis")
   void emptyBlockIsValidOnGenesis() throws Exception {
     ApplicationDriver one = driver();
     Verdict first = one.judge(one.unchanged());
@@ -251,13 +262,13 @@ public abstract class ApplicationTck {
       assertEquals(
           "accepted, state " + initialState(),
           ApplicationDriver.outcome(first),
-          "The state before the first block is not the one that the genesis names:"
-              + " Genesis.withInitialState, and initialState() here");
+          "The state before the first block differs from the genesis; set it with"
+              + " Genesis.withInitialState, and override initialState() in this test");
     }
   }
 
   @Test
-  @DisplayName("B-33: a header that lies about the state is not confirmed")
+  @DisplayName("B-33: a header with a false state commitment is not confirmed")
   void stateIsNotTakenFromTheHeader() throws Exception {
     ApplicationDriver leader = driver();
     ApplicationDriver follower = driver();
@@ -269,11 +280,11 @@ public abstract class ApplicationTck {
     assertTrue(
         !(verdict instanceof Verdict.Accepted accepted)
             || !accepted.state().commitment().equals(lie),
-        "the state of the header was taken for the state");
+        "validate returned the header's false state commitment instead of computing the state");
   }
 
   @Test
-  @DisplayName("a build keeps to its limits and needs nothing pending")
+  @DisplayName("build respects its limits and works without pending transactions")
   void buildKeepsItsLimits() throws Exception {
     ApplicationDriver leader = driver();
     for (int count : new int[] {0, 1, PER_BLOCK}) {
@@ -281,16 +292,16 @@ public abstract class ApplicationTck {
         int bytes = 4 + transactions(0, count).stream().mapToInt(Payload::encodedLength).sum();
         BlockDraft draft = leader.draft(transactions(0, count), most, bytes);
         int built = draft.payload().transactions().size();
-        assertTrue(built <= most, built + " transactions, at most " + most);
+        assertTrue(built <= most, built + " transactions exceed the limit of " + most);
         int length = draft.payload().encoded().length();
-        assertTrue(length <= bytes, length + " bytes, at most " + bytes);
+        assertTrue(length <= bytes, length + " bytes exceed the limit of " + bytes);
         assertTrue(draft.header().length() <= BlockHeader.MAX_APPLICATION_BYTES);
       }
     }
   }
 
   @Test
-  @DisplayName("A6: an objection is for ever")
+  @DisplayName("A6: rejections are permanent")
   void objectionsAreForEver() throws Exception {
     ApplicationDriver leader = driver();
     List<Transaction> all = new ArrayList<>(transactions(0, BLOCKS * PER_BLOCK));
@@ -301,23 +312,26 @@ public abstract class ApplicationTck {
       for (Transaction each : all) {
         Optional<String> objection = leader.objectionTo(each);
         if (objection.isPresent()) {
-          refused.putIfAbsent(each, "refused" + when + " (" + objection.get() + ")");
+          refused.putIfAbsent(each, "rejected" + when + " (" + objection.get() + ")");
         } else {
-          assertNull(refused.get(each), () -> each.utf8() + " is let in" + when);
+          assertNull(
+              refused.get(each),
+              () -> each.utf8() + " was rejected earlier but is admitted" + when);
         }
       }
       List<Transaction> pending = new ArrayList<>(refused.keySet());
       pending.addAll(ofBlock(block));
       ApplicationDriver.Step step = leader.build(pending);
       for (Transaction each : step.payload().transactions()) {
-        assertNull(refused.get(each), () -> each.utf8() + " is in a block built" + when);
+        assertNull(
+            refused.get(each), () -> each.utf8() + " was rejected but is in a block built" + when);
       }
       leader.decide(step, leader.accept(step));
     }
   }
 
   @Test
-  @DisplayName("A4: the last block may come again after a crash")
+  @DisplayName("A4: the last block may be delivered again after a crash")
   void lastBlockMayComeAgain() throws Exception {
     ApplicationDriver plain = driver();
     ApplicationDriver crashed = driver();
@@ -334,7 +348,7 @@ public abstract class ApplicationTck {
   }
 
   @Test
-  @DisplayName("A4, C-24: a restarted application says where it is and goes on from there")
+  @DisplayName("A4, C-24: a restarted application reports its height and resumes from it")
   void restartedApplicationGoesOn() throws Exception {
     ApplicationDriver plain = driver();
     List<DecidedBlock> chain = new ArrayList<>();
@@ -351,18 +365,21 @@ public abstract class ApplicationTck {
       }
       Application after = restarted(before);
       BlockHeight resumed = after.onStart(new BlockHeight(crash));
-      assertTrue(resumed.value() <= crash, "resumes at " + resumed + " of " + crash);
+      assertTrue(
+          resumed.value() <= crash,
+          "onStart returned " + resumed + ", above the last decided height " + crash);
       // Once more the last one it has, then what it has not.
       int from = (int) Math.max(0, resumed.value() - 1);
       for (DecidedBlock block : chain.subList(from, BLOCKS)) {
         waiting.result("onDecide", after.onDecide(block));
       }
-      assertEquals(state(plain.application()), state(after), "crash after " + crash);
+      assertEquals(
+          state(plain.application()), state(after), "the state after a crash at height " + crash);
     }
   }
 
   @Test
-  @DisplayName("after a restart a block is judged without the references of before")
+  @DisplayName("after a restart, a block is validated without the earlier state references")
   void judgesWithoutReferences() throws Exception {
     ApplicationDriver plain = driver();
     for (int block = 0; block < BLOCKS; block++) {
@@ -370,7 +387,7 @@ public abstract class ApplicationTck {
       StateRef state = plain.accept(step);
       ApplicationDriver.Step forgotten = step.on(StateRef.of(step.parentState().commitment()));
       Verdict verdict = plain.judge(forgotten);
-      assertInstanceOf(Verdict.Accepted.class, verdict, () -> "judged " + verdict);
+      assertInstanceOf(Verdict.Accepted.class, verdict, () -> "the verdict was " + verdict);
       assertEquals(
           state.commitment(), ((Verdict.Accepted) verdict).state().commitment(), "block " + block);
       plain.decide(step, state);
@@ -378,7 +395,7 @@ public abstract class ApplicationTck {
   }
 
   @Test
-  @DisplayName("a new application has seen nothing")
+  @DisplayName("a new application starts at the genesis")
   void startsAtGenesis() throws Exception {
     assertEquals(BlockHeight.GENESIS, application().onStart(BlockHeight.GENESIS));
     assertTrue(application().onStart(new BlockHeight(5)).value() <= 5);

@@ -27,21 +27,21 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a {@link ConsensusStorage} has to do while nothing fails underneath it; {@link
- * CrashingStorageTck} says what it has to survive.
+ * Checks the contract of {@link ConsensusStorage} on a medium that does not fail. {@link
+ * CrashingStorageTck} covers crashes and I/O errors.
  */
 public abstract class ConsensusStorageTck {
   private final List<ConsensusStorage> opened = new ArrayList<>();
 
   /**
-   * Opens a place, the same one in each call of a test and a new one for each test. Not yet
-   * recovered.
+   * Opens the storage without recovering it. All calls in one test must use the same location, and
+   * each test a new one.
    *
-   * @throws Exception any failure fails the test
+   * @throws Exception to fail the test
    */
   protected abstract ConsensusStorage open() throws Exception;
 
-  /** How long anything may take. */
+  /** Returns the time limit for one operation. */
   protected Duration patience() {
     return Duration.ofSeconds(20);
   }
@@ -89,7 +89,7 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
-  @DisplayName("A-03: what was acknowledged is there after close and open")
+  @DisplayName("A-03: acknowledged writes survive closing and reopening")
   void acknowledgedStateComesBack() throws Exception {
     ConsensusStorage storage = recovered();
     for (long number = 1; number <= 20; number++) {
@@ -105,7 +105,7 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
-  @DisplayName("A-03: the last safety record counts, also when it is longer or shorter")
+  @DisplayName("A-03: the last safety record wins, even if it is longer or shorter")
   void safetyRecordIsReplaced() throws Exception {
     ConsensusStorage storage = recovered();
     append(storage, WriteBatch.ofSafetyRecord(Records.safety(1)));
@@ -115,7 +115,7 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
-  @DisplayName("a block is one piece, readable when its append completes")
+  @DisplayName("a block is readable in one piece once its append completes")
   void blockIsReadableOnceAcknowledged() throws Exception {
     ConsensusStorage storage = recovered();
     for (long number = 1; number <= 20; number++) {
@@ -132,12 +132,15 @@ public abstract class ConsensusStorageTck {
     for (long number = 1; number <= 20; number++) {
       append(storage, Records.step(number));
       expectDecided(storage, 1, number - 1);
-      assertEquals(Optional.empty(), storage.decided(new BlockHeight(number)), "too early");
+      assertEquals(
+          Optional.empty(),
+          storage.decided(new BlockHeight(number)),
+          "readable before it was decided");
     }
   }
 
   @Test
-  @DisplayName("several decisions in one batch, ascending")
+  @DisplayName("one batch can decide several consecutive blocks")
   void oneBatchDecidesSeveral() throws Exception {
     ConsensusStorage storage = recovered();
     append(
@@ -153,7 +156,7 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
-  @DisplayName("undecided blocks come back in the order of their views")
+  @DisplayName("undecided blocks are recovered in view order")
   void undecidedBlocksAreInOrderOfViews() throws Exception {
     ConsensusStorage storage = recovered();
     for (long number : new long[] {3, 1, 12, 2}) {
@@ -179,7 +182,7 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
-  @DisplayName("a record that supersedes another takes its place, decided or not")
+  @DisplayName("a superseding record replaces the earlier one, decided or not")
   void supersedingRecordTakesThePlace() throws Exception {
     ConsensusStorage storage = recovered();
     append(storage, Records.vote(1));
@@ -210,7 +213,7 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
-  @DisplayName("an impossible batch fails whole and for good, and leaves no part of it")
+  @DisplayName("an invalid batch fails atomically and permanently")
   void impossibleBatchFailsWhole() throws Exception {
     ConsensusStorage storage = recovered();
     append(storage, Records.vote(1));
@@ -220,7 +223,7 @@ public abstract class ConsensusStorageTck {
             Optional.of(Records.safety(7)),
             List.of(Records.record(7)),
             List.of(Records.decision(3, 7)));
-    waiting().failure("height 3 after 1", storage.append(gap, Durability.SYNCED));
+    waiting().failure("deciding height 3 after height 1", storage.append(gap, Durability.SYNCED));
     waiting()
         .failure(
             "an append after a failed one", storage.append(Records.vote(2), Durability.SYNCED));
@@ -231,14 +234,17 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
-  @DisplayName("a decision about a block that was never stored fails")
+  @DisplayName("deciding a block that was never stored fails")
   void decisionWithoutBlockFails() throws Exception {
     ConsensusStorage storage = recovered();
-    waiting().failure("a decision", storage.append(Records.decide(1), Durability.SYNCED));
+    waiting()
+        .failure(
+            "deciding a block that is not stored",
+            storage.append(Records.decide(1), Durability.SYNCED));
   }
 
   @Test
-  @DisplayName("stages complete in the order of the calls, whatever their durability")
+  @DisplayName("stages complete in call order, whatever their durability")
   void stagesCompleteInOrder() throws Exception {
     ConsensusStorage storage = recovered();
     List<Long> order = Collections.synchronizedList(new ArrayList<>());
@@ -257,7 +263,7 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
-  @DisplayName("close flushes what was only buffered")
+  @DisplayName("close flushes buffered writes")
   void closeFlushes() throws Exception {
     ConsensusStorage storage = recovered();
     for (long number = 1; number <= 50; number++) {
@@ -269,7 +275,7 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
-  @DisplayName("pruning spares the safety record, the last decision and what is not below it")
+  @DisplayName("pruning keeps the safety record, the last decision and everything not below it")
   void pruningSparesWhatIsNeeded() throws Exception {
     ConsensusStorage storage = recovered();
     for (long number = 1; number <= 9; number++) {
@@ -286,25 +292,25 @@ public abstract class ConsensusStorageTck {
     assertEquals(Optional.of(new BlockHeight(8)), state.lastDecided());
     assertTrue(
         state.undecided().containsAll(List.of(Records.block(10), Records.block(11))),
-        () -> "an undecided block is gone: " + state.undecided());
+        () -> "an undecided block is missing: " + state.undecided());
     expectDecided(again, 6, 8);
     append(again, Records.decide(9));
     expectDecided(again, 9, 9);
   }
 
   @Test
-  @DisplayName("a chain that begins anew at any height forgets what was below, if it can at all")
+  @DisplayName("beginAnew, if supported, restarts the chain at any height and deletes older blocks")
   void chainBeginsAnew() throws Exception {
     ConsensusStorage storage = recovered();
     if (!storage.canBeginAnew()) {
-      waiting().failure("a new beginning", storage.beginAnew(Records.beginning(1)));
+      waiting().failure("an unsupported beginAnew", storage.beginAnew(Records.beginning(1)));
       return;
     }
     for (long number = 1; number <= 9; number++) {
       append(storage, Records.step(number));
     }
     append(storage, Records.vote(60));
-    waiting().result("a new beginning", storage.beginAnew(Records.beginning(50)));
+    waiting().result("beginAnew", storage.beginAnew(Records.beginning(50)));
     expectBegunAt50(storage);
     append(storage, Records.beginning(51));
     storage.close();
@@ -315,8 +321,7 @@ public abstract class ConsensusStorageTck {
     assertEquals(List.of(Records.block(60)), state.undecided());
     expectBegunAt50(again);
     expectDecided(again, 51, 51);
-    waiting()
-        .failure("a new beginning below the last block", again.beginAnew(Records.beginning(51)));
+    waiting().failure("beginAnew below the last block", again.beginAnew(Records.beginning(51)));
   }
 
   private static void expectBegunAt50(ConsensusStorage storage) {
@@ -329,10 +334,10 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
-  @DisplayName("of application snapshots the latest comes back whole, or none is ever kept")
+  @DisplayName("the latest snapshot is returned intact, or snapshots are never stored")
   void latestSnapshotIsKept() throws Exception {
     ConsensusStorage storage = recovered();
-    assertEquals(Optional.empty(), storage.snapshot(), "nothing was kept yet");
+    assertEquals(Optional.empty(), storage.snapshot(), "no snapshot was stored yet");
     storage.keepSnapshot(Records.snapshot(1));
     boolean keeps = storage.snapshot().isPresent();
     for (long number = 1; number <= 3; number++) {
@@ -343,21 +348,23 @@ public abstract class ConsensusStorageTck {
       storage.close();
       storage = opened();
       assertEquals(Optional.of(Records.safety(number)), storage.recover().safetyRecord());
-      assertEquals(latest, storage.snapshot(), "after close and open");
+      assertEquals(latest, storage.snapshot(), "the snapshot after closing and reopening");
     }
   }
 
   @Test
-  @DisplayName("C-13: a place is open at most once")
+  @DisplayName("C-13: a location cannot be opened twice")
   void placeIsOpenAtMostOnce() throws Exception {
     recovered();
     IOException refusal =
         assertThrows(IOException.class, () -> opened().recover(), "a second open");
-    assertTrue(refusal.getMessage() != null && !refusal.getMessage().isBlank(), "says why");
+    assertTrue(
+        refusal.getMessage() != null && !refusal.getMessage().isBlank(),
+        "the error has no message");
   }
 
   @Test
-  @DisplayName("A-07: nothing is appended before recovery or after close")
+  @DisplayName("A-07: appends fail before recovery and after close")
   void appendsOnlyWhileOpen() throws Exception {
     ConsensusStorage early = opened();
     expectRefusal("an append before recovery", early);
@@ -371,7 +378,7 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
-  @DisplayName("A-07: close twice, close without recovery, close from another thread")
+  @DisplayName("A-07: close works twice, without recovery and from another thread")
   void closeIsIdempotent() throws Exception {
     opened().close();
     ConsensusStorage storage = recovered();
@@ -382,7 +389,7 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
-  @DisplayName("a record of four mebibytes comes back byte for byte")
+  @DisplayName("a 4 MiB record is returned byte for byte")
   void largeBlocksComeBack() throws Exception {
     byte[] payload = new byte[4 << 20];
     new java.util.Random(5).nextBytes(payload);
@@ -395,14 +402,14 @@ public abstract class ConsensusStorageTck {
     storage.close();
     ConsensusStorage again = opened();
     again.recover();
-    Bytes block = again.block(Records.leaf(1)).orElseGet(() -> fail("the block is gone"));
+    Bytes block = again.block(Records.leaf(1)).orElseGet(() -> fail("the block is missing"));
     int head = Records.block(1).length();
     assertEquals(head + payload.length, block.length());
     assertEquals(Bytes.wrap(payload), block.slice(head, payload.length));
   }
 
   @Test
-  @DisplayName("reads by other threads see a block as it was appended, or not at all")
+  @DisplayName("concurrent reads see a block either complete or not at all")
   void readsOverlapAppends() throws Exception {
     ConsensusStorage storage = recovered();
     AtomicReference<String> wrong = new AtomicReference<>("");
@@ -426,7 +433,7 @@ public abstract class ConsensusStorageTck {
     }
     append(storage, Records.vote(102));
     try {
-      waiting().ends("reading all that was appended", reader);
+      waiting().ends("reading all appended blocks", reader);
     } finally {
       reader.interrupt();
     }

@@ -20,42 +20,39 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a {@link ConsensusStorage} has to survive, for implementers who can lose power and break
- * writes on purpose, on a simulated disk for instance.
+ * Checks that a {@link ConsensusStorage} survives power loss and I/O errors. It needs a medium that
+ * can inject them, such as a simulated disk.
  */
 public abstract class CrashingStorageTck {
   private static final int RUNS = 60;
   private static final int BATCHES = 24;
 
-  /** A medium that can fail. */
+  /** A storage medium with fault injection. */
   public interface Medium {
-    /** Opens the storage on it, not recovered yet; after {@link #crash} on what the crash left. */
+    /** Opens the storage without recovering it. After a crash, it sees the surviving data. */
     ConsensusStorage open();
 
-    /** The write or sync of this number from now on fails, counted from 1; the medium lives on. */
+    /** Makes the nth write or sync from now fail, counting from 1. The medium remains usable. */
     void failAt(int operation);
 
-    /**
-     * The power goes: what was not synced is lost, all of it or any part of it. The storage that
-     * was open is dead and is not closed.
-     */
+    /** Simulates power loss: any unsynced data may be lost. The open storage is never closed. */
     void crash();
   }
 
   /**
-   * A new medium with nothing on it.
+   * Returns a new, empty medium.
    *
-   * @param random decides what of the unsynced data a crash leaves
+   * @param random the source for choosing which unsynced data survives a crash
    */
   protected abstract Medium medium(Random random);
 
-  /** How long anything may take. */
+  /** Returns the time limit for one operation. */
   protected Duration patience() {
     return Duration.ofSeconds(20);
   }
 
   @Test
-  @DisplayName("A-03, C-03: what was synced survives the loss of power, with all before it")
+  @DisplayName("A-03, C-03: a synced batch and all earlier ones survive power loss")
   void syncedBatchesSurviveACrash() throws Exception {
     for (long seed = 1; seed <= RUNS; seed++) {
       Random random = new Random(seed);
@@ -79,7 +76,7 @@ public abstract class CrashingStorageTck {
   }
 
   @Test
-  @DisplayName("A-01, C-07: a failed write or sync is final, and nothing before it is lost")
+  @DisplayName("A-01, C-07: a failed write or sync is permanent and loses no earlier data")
   void failureIsFinal() throws Exception {
     for (int operation = 1; operation <= RUNS; operation++) {
       Medium medium = medium(new Random(operation));
@@ -97,7 +94,7 @@ public abstract class CrashingStorageTck {
   }
 
   @Test
-  @DisplayName("C-03: after a crash the storage goes on, and survives the next one")
+  @DisplayName("C-03: the storage resumes after a crash and survives the next one")
   void goesOnAfterACrash() throws Exception {
     for (long seed = 1; seed <= RUNS / 4; seed++) {
       Medium medium = medium(new Random(seed));
@@ -119,7 +116,7 @@ public abstract class CrashingStorageTck {
   }
 
   @Test
-  @DisplayName("C-03, C-07: a snapshot that was kept survives the loss of power, and one half kept")
+  @DisplayName("C-03, C-07: power loss leaves the last stored snapshot or the one being written")
   void snapshotsSurviveACrash() throws Exception {
     boolean fails = true;
     for (int operation = 1; fails && operation <= RUNS; operation++) {
@@ -134,7 +131,7 @@ public abstract class CrashingStorageTck {
       if (fails) {
         new Waiting(patience())
             .result(
-                context + ": an append after a snapshot failed",
+                context + ": an append after a failed snapshot",
                 storage.append(Records.step(1), Durability.SYNCED));
       }
       medium.crash();
@@ -145,7 +142,7 @@ public abstract class CrashingStorageTck {
         assertTrue(
             found.equals(Optional.of(Records.snapshot(2)))
                 || fails && found.equals(Optional.of(Records.snapshot(1))),
-            () -> context + ": neither the snapshot nor the one before: " + found);
+            () -> context + ": found neither the new snapshot nor the previous one: " + found);
       } else {
         assertEquals(Optional.empty(), found, context);
       }
@@ -154,7 +151,7 @@ public abstract class CrashingStorageTck {
   }
 
   @Test
-  @DisplayName("C-03: a chain begins anew or goes on as it was, whenever the power is lost")
+  @DisplayName("C-03: beginAnew is atomic, whenever power is lost")
   void beginningAnewIsOneStep() throws Exception {
     for (int operation = 1; operation <= RUNS; operation++) {
       String context = "operation " + operation;
@@ -201,11 +198,13 @@ public abstract class CrashingStorageTck {
     boolean failed = false;
     for (CompletionStage<Void> stage : stages) {
       Waiting waiting = new Waiting(patience());
-      assertTrue(waiting.happens(() -> stage.toCompletableFuture().isDone()), context + " hangs");
+      assertTrue(
+          waiting.happens(() -> stage.toCompletableFuture().isDone()),
+          context + ": an append does not complete");
       if (stage.toCompletableFuture().isCompletedExceptionally()) {
         failed = true;
       } else {
-        assertTrue(!failed, context + ": an append succeeds after one has failed");
+        assertTrue(!failed, context + ": an append succeeded after an earlier one failed");
         acknowledged++;
       }
     }
@@ -218,13 +217,20 @@ public abstract class CrashingStorageTck {
     ConsensusStorage storage = medium.open();
     RecoveredState state = storage.recover();
     long vote = voteOf(state);
-    assertTrue(vote >= synced, context + ": vote " + vote + ", synced was " + synced);
-    assertTrue(vote <= written, context + ": vote " + vote + ", written was " + written);
+    assertTrue(
+        vote >= synced,
+        context + ": recovered vote " + vote + ", but the last synced vote was " + synced);
+    assertTrue(
+        vote <= written,
+        context + ": recovered vote " + vote + ", but the last written vote was " + written);
     long decided = state.lastDecided().map(BlockHeight::value).orElse(0L);
     // The blocks of a batch may be ahead of its safety record, never behind it.
     assertTrue(
-        decided >= Math.max(0, vote - 1), context + ": vote " + vote + " decided " + decided);
-    assertTrue(decided < Math.max(1, written), context + ": decided " + decided);
+        decided >= Math.max(0, vote - 1),
+        context + ": recovered vote " + vote + ", but the decided height is only " + decided);
+    assertTrue(
+        decided < Math.max(1, written),
+        context + ": recovered an unwritten decision at height " + decided);
     for (long height = 1; height <= decided; height++) {
       assertEquals(
           Optional.of(new StoredBlock(Records.block(height), Records.proof(height))),

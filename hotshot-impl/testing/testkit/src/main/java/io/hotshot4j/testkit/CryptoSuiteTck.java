@@ -19,34 +19,33 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a {@link io.hotshot4j.api.crypto.Signer} and a {@link Verifier} have to do; {@link
- * QuorumSchemeTck} is about certificates. No kit can prove a scheme secure: this one finds what is
- * forgotten in the adapter around a good one.
+ * Checks the contracts of {@link io.hotshot4j.api.crypto.Signer} and {@link Verifier}; {@link
+ * QuorumSchemeTck} covers certificates. It finds mistakes in the adapter around a signature scheme,
+ * but cannot show that the scheme itself is secure.
  */
 public abstract class CryptoSuiteTck {
   /**
-   * The suite of a member. Another number is another key; the same number is the same.
+   * Returns a member's suite. Each number must always give the same, distinct key.
    *
    * @param number 0 to 9
    */
   protected abstract CryptoSuite suite(int number);
 
-  /** Other signatures that a lenient verifier would take for the same, as far as you know some. */
+  /** Returns any known variants of a signature that a lenient verifier would wrongly accept. */
   protected List<Signature> malleations(Signature genuine) {
     return List.of();
   }
 
-  /** Keys the scheme has to reject, as far as you know some: small order, not canonical. */
+  /** Returns any known keys that the scheme must reject, such as small-order keys. */
   protected List<PublicKey> forbiddenKeys() {
     return List.of();
   }
 
-  /** How long one operation may take. */
+  /** Returns the time limit for one operation. */
   protected Duration patience() {
     return Duration.ofSeconds(20);
   }
@@ -68,14 +67,14 @@ public abstract class CryptoSuiteTck {
   }
 
   @Test
-  @DisplayName("everybody's verifier accepts everybody's signature")
+  @DisplayName("every member's verifier accepts every member's signature")
   void genuineSignaturesVerify() {
     for (int number = 0; number < 4; number++) {
       Signature signature = signature(number, Statements.vote());
       for (int judge = 0; judge < 4; judge++) {
         assertTrue(
             suite(judge).verifier().verify(key(number), Statements.vote(), signature),
-            "signature of " + number + " at " + judge);
+            "the signature of member " + number + " was rejected by member " + judge);
       }
     }
   }
@@ -92,26 +91,27 @@ public abstract class CryptoSuiteTck {
   }
 
   @Test
-  @DisplayName("B-23 to B-26: a signature is for one type, epoch, view, chain, version and body")
+  @DisplayName("B-23 to B-26: a signature is bound to type, epoch, view, chain, version and body")
   void signaturesAreForOneStatement() {
     Signature signature = signature(1, Statements.vote());
     for (Statement other : Statements.others()) {
-      assertFalse(verifies(key(1), other, signature), () -> "also for " + other);
+      assertFalse(verifies(key(1), other, signature), () -> "also valid for " + other);
     }
   }
 
   @Test
-  @DisplayName("a signature is of one key")
+  @DisplayName("a signature is valid for only one key")
   void signaturesAreOfOneKey() {
     Signature signature = signature(1, Statements.vote());
     for (int number : new int[] {0, 2, 3}) {
       assertNotEquals(key(1), key(number));
-      assertFalse(verifies(key(number), Statements.vote(), signature), "also of " + number);
+      assertFalse(
+          verifies(key(number), Statements.vote(), signature), "also valid for key " + number);
     }
   }
 
   @Test
-  @DisplayName("B-20: no bit of a signature may change, nothing may be cut or added")
+  @DisplayName("B-20: an altered, truncated or extended signature is invalid")
   void signaturesAreNotMalleable() {
     Signature genuine = signature(1, Statements.vote());
     byte[] bytes = genuine.encoded().toByteArray();
@@ -121,35 +121,35 @@ public abstract class CryptoSuiteTck {
       int flipped = bit;
       assertFalse(
           verifies(key(1), Statements.vote(), new Signature(Bytes.wrap(changed))),
-          () -> "with bit " + flipped + " flipped");
+          () -> "still valid with bit " + flipped + " flipped");
     }
     for (int length : new int[] {0, 1, bytes.length / 2, bytes.length - 1, bytes.length + 1}) {
       byte[] resized = java.util.Arrays.copyOf(bytes, length);
       assertFalse(
           verifies(key(1), Statements.vote(), new Signature(Bytes.wrap(resized))),
-          () -> "with " + length + " bytes");
+          () -> "still valid with " + length + " bytes");
     }
     for (Signature other : malleations(genuine)) {
-      assertFalse(verifies(key(1), Statements.vote(), other), () -> "also " + other);
+      assertFalse(verifies(key(1), Statements.vote(), other), () -> "also accepted " + other);
     }
   }
 
   @Test
-  @DisplayName("B-20, B-28: garbage is false, never an exception")
+  @DisplayName("B-20, B-28: malformed input yields false, never an exception")
   void garbageIsFalse() {
     Random random = new Random(3);
     Signature genuine = signature(1, Statements.vote());
     for (int i = 0; i < 300; i++) {
       Signature signature = new Signature(garbage(random, i % (Signature.MAX_LENGTH + 1)));
       PublicKey key = new PublicKey(garbage(random, 1 + i % PeerId.MAX_LENGTH));
-      assertFalse(verifies(key(1), Statements.vote(), signature), "a garbled signature");
-      assertFalse(verifies(key, Statements.vote(), genuine), "a garbled key");
+      assertFalse(verifies(key(1), Statements.vote(), signature), "accepted a malformed signature");
+      assertFalse(verifies(key, Statements.vote(), genuine), "accepted a malformed key");
       verifier().isValidKey(key);
     }
   }
 
   @Test
-  @DisplayName("B-20: members' keys are valid, cut or extended ones and forbidden ones are not")
+  @DisplayName("B-20: members' keys are valid; truncated, extended and forbidden keys are not")
   void keysAreChecked() {
     for (int number = 0; number < 4; number++) {
       assertTrue(verifier().isValidKey(key(number)));
@@ -158,16 +158,16 @@ public abstract class CryptoSuiteTck {
     for (int length : new int[] {1, bytes.length - 1, bytes.length + 1}) {
       if (length >= 1 && length <= PeerId.MAX_LENGTH) {
         PublicKey key = new PublicKey(Bytes.wrap(java.util.Arrays.copyOf(bytes, length)));
-        assertFalse(verifier().isValidKey(key), () -> "a key of " + length + " bytes");
+        assertFalse(verifier().isValidKey(key), () -> "accepted a key of " + length + " bytes");
       }
     }
     for (PublicKey key : forbiddenKeys()) {
-      assertFalse(verifier().isValidKey(key), () -> "the key " + key);
+      assertFalse(verifier().isValidKey(key), () -> "accepted the key " + key);
     }
   }
 
   @Test
-  @DisplayName("many at once are judged as one by one, in any mixture")
+  @DisplayName("batch verification agrees with individual verification for any mix of claims")
   void manyAreJudgedAsOneByOne() {
     Random random = new Random(4);
     List<Statement> others = Statements.others();
@@ -186,29 +186,24 @@ public abstract class CryptoSuiteTck {
   }
 
   @Test
-  @DisplayName("a verifier may be used by several threads")
+  @DisplayName("a verifier is thread-safe")
   void verifierIsThreadSafe() {
     Verifier shared = verifier();
     Signature signature = signature(1, Statements.vote());
     AtomicInteger wrong = new AtomicInteger();
-    List<Thread> threads =
-        IntStream.range(0, 4)
-            .mapToObj(
-                i ->
-                    new Thread(
-                        () -> {
-                          for (int n = 0; n < 50; n++) {
-                            boolean genuine = shared.verify(key(1), Statements.vote(), signature);
-                            boolean forged = shared.verify(key(2), Statements.vote(), signature);
-                            if (!genuine || forged) {
-                              wrong.incrementAndGet();
-                            }
-                          }
-                        },
-                        "tck-verify-" + i))
-            .toList();
-    threads.forEach(Thread::start);
-    threads.forEach(thread -> new Waiting(patience()).ends("verifying", thread));
+    new Waiting(patience())
+        .inParallel(
+            "verifying",
+            "tck-verify-",
+            i -> {
+              for (int n = 0; n < 50; n++) {
+                boolean genuine = shared.verify(key(1), Statements.vote(), signature);
+                boolean forged = shared.verify(key(2), Statements.vote(), signature);
+                if (!genuine || forged) {
+                  wrong.incrementAndGet();
+                }
+              }
+            });
     assertEquals(0, wrong.get());
   }
 

@@ -7,8 +7,8 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Ports for a server that a test starts later, or more than once. They lie below those that the
- * operating system hands out, so no outgoing connection takes one in the meantime.
+ * Finds ports for servers that a test starts later or restarts. They are below the operating
+ * system's ephemeral range, so no outgoing connection can take one in the meantime.
  */
 public final class FreePorts {
   private static final int FIRST = 20_000;
@@ -18,9 +18,9 @@ public final class FreePorts {
   private FreePorts() {}
 
   /**
-   * A TCP port that is free now.
+   * Returns a TCP port that is currently free.
    *
-   * @throws UncheckedIOException if none can be bound
+   * @throws UncheckedIOException if no port can be bound
    */
   public static int next() {
     for (int tries = 1; ; tries++) {

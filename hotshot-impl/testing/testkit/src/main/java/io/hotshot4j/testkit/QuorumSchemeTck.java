@@ -22,20 +22,20 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a {@link QuorumScheme} has to do. Whether signers have enough weight is not its business:
- * the engine counts, and a proof by one member is as good as one by all.
+ * Checks the contract of {@link QuorumScheme}. The engine, not the scheme, checks that signers have
+ * enough stake, so a proof by one member is as valid as a proof by all.
  */
 public abstract class QuorumSchemeTck {
   private static final int MEMBERS = 7;
 
   /**
-   * The suite of a member. Another number is another key; the same number is the same.
+   * Returns a member's suite. Each number must always give the same, distinct key.
    *
    * @param number 0 to 9
    */
   protected abstract CryptoSuite suite(int number);
 
-  /** How long one operation may take. */
+  /** Returns the time limit for one operation. */
   protected Duration patience() {
     return Duration.ofSeconds(20);
   }
@@ -69,17 +69,17 @@ public abstract class QuorumSchemeTck {
   }
 
   @Test
-  @DisplayName("a proof by any set of members verifies, whatever they weigh")
+  @DisplayName("a proof by any set of members verifies, whatever their stake")
   void everySetOfMembersCanProve() {
     for (int[] members : new int[][] {{0}, {6}, {0, 6}, {1, 2, 4}, {0, 1, 2, 3, 4, 5, 6}}) {
       assertTrue(
           verifies(Statements.vote(), SignerSet.of(members), proof(Statements.vote(), members)),
-          () -> "proof by " + SignerSet.of(members));
+          () -> "rejected a proof by " + SignerSet.of(members));
     }
   }
 
   @Test
-  @DisplayName("R-09: no proof is longer than its greatest length, which does not shrink")
+  @DisplayName("R-09: no proof exceeds maxProofLength, which never shrinks with more signers")
   void proofsKeepTheirGreatestLength() {
     int before = 0;
     for (int size = 1; size <= MEMBERS; size++) {
@@ -88,41 +88,42 @@ public abstract class QuorumSchemeTck {
         members[i] = MEMBERS - size + i;
       }
       int most = scheme().maxProofLength(size);
-      assertTrue(proof(Statements.vote(), members).length() <= most, "of " + size);
-      assertTrue(most >= before, "greatest length of " + size);
+      assertTrue(
+          proof(Statements.vote(), members).length() <= most, "proof too long; signers: " + size);
+      assertTrue(most >= before, "maxProofLength decreased; signers: " + size);
       before = most;
     }
   }
 
   @Test
-  @DisplayName("B-23 to B-26: a proof is for one statement")
+  @DisplayName("B-23 to B-26: a proof is valid for only one statement")
   void proofsAreForOneStatement() {
     Bytes proof = proof(Statements.vote(), 0, 2, 5);
     for (Statement other : Statements.others()) {
-      assertFalse(verifies(other, SignerSet.of(0, 2, 5), proof), () -> "also for " + other);
+      assertFalse(verifies(other, SignerSet.of(0, 2, 5), proof), () -> "also valid for " + other);
     }
   }
 
   @Test
-  @DisplayName("B-17: a proof is by exactly the claimed signers: none more, none fewer, no other")
+  @DisplayName("B-17: a proof is valid only for its exact set of signers")
   void proofsAreByTheClaimedSigners() {
     Bytes proof = proof(Statements.vote(), 0, 2, 5);
     for (int[] claimed :
         new int[][] {{}, {0}, {0, 2}, {2, 5}, {0, 1, 2, 5}, {0, 2, 5, 6}, {0, 2, 6}, {1, 3, 4}}) {
       assertFalse(
           verifies(Statements.vote(), SignerSet.of(claimed), proof),
-          () -> "also by " + SignerSet.of(claimed));
+          () -> "also valid for signers " + SignerSet.of(claimed));
     }
   }
 
   @Test
-  @DisplayName("B-19: signers beyond the committee prove nothing, and no array is left")
+  @DisplayName("B-19: signer indices outside the committee yield false, never an exception")
   void signersBeyondTheCommitteeProveNothing() {
     Bytes proof = proof(Statements.vote(), 0, 2, 5);
     for (int[] claimed : new int[][] {{0, 2, MEMBERS}, {MEMBERS}, {4095}, {0, 2, 5, 4095}}) {
       assertFalse(
           verifies(Statements.vote(), SignerSet.of(claimed), proof),
-          () -> "by " + SignerSet.of(claimed));
+          () -> "accepted signers " + SignerSet.of(claimed));
     }
   }
 
@@ -133,46 +134,46 @@ public abstract class QuorumSchemeTck {
     SortedMap<Integer, Signature> copied = new TreeMap<>();
     copied.put(0, signature(0, vote));
     copied.put(1, signature(0, vote));
-    expectNoProof(copied, SignerSet.of(0, 1), "one signature twice");
+    expectNoProof(copied, SignerSet.of(0, 1), "accepted the same signature twice");
     SortedMap<Integer, Signature> exchanged = new TreeMap<>();
     exchanged.put(0, signature(1, vote));
     exchanged.put(1, signature(2, vote));
-    expectNoProof(exchanged, SignerSet.of(0, 1), "signatures of others");
+    expectNoProof(exchanged, SignerSet.of(0, 1), "accepted swapped signatures");
   }
 
   @Test
-  @DisplayName("a stranger's signature and one over another statement spoil a proof")
+  @DisplayName("a non-member's signature, or one on another statement, invalidates a proof")
   void foreignSignaturesSpoilAProof() {
     Statement vote = Statements.vote();
     SortedMap<Integer, Signature> foreign = new TreeMap<>();
     foreign.put(0, signature(0, vote));
     foreign.put(1, signature(9, vote));
-    expectNoProof(foreign, SignerSet.of(0, 1), "a stranger's signature");
+    expectNoProof(foreign, SignerSet.of(0, 1), "accepted a non-member's signature");
     for (Statement other : Statements.others()) {
       SortedMap<Integer, Signature> mixed = new TreeMap<>();
       mixed.put(0, signature(0, vote));
       mixed.put(1, signature(1, other));
-      expectNoProof(mixed, SignerSet.of(0, 1), "a signature over " + other);
+      expectNoProof(mixed, SignerSet.of(0, 1), "accepted a signature on " + other);
     }
   }
 
   @Test
-  @DisplayName("B-24: a proof is by the members of one committee, in its order")
+  @DisplayName("B-24: a proof is bound to one committee and its order")
   void proofsAreByOneCommittee() {
     Bytes proof = proof(Statements.vote(), 0, 2, 5);
     List<Member> reversed = new ArrayList<>(committee().members());
     Collections.reverse(reversed);
     assertFalse(
         scheme().verify(Committee.of(reversed), Statements.vote(), SignerSet.of(0, 2, 5), proof),
-        "also by the members in another order");
+        "also valid with the members in another order");
     Committee smaller = Committee.of(committee().members().subList(0, 3));
     assertFalse(
         scheme().verify(smaller, Statements.vote(), SignerSet.of(0, 2, 5), proof),
-        "also by a smaller committee");
+        "also valid for a smaller committee");
   }
 
   @Test
-  @DisplayName("B-20, B-28: a proof of which a bit has changed, or cut or extended, is none")
+  @DisplayName("B-20, B-28: an altered, truncated or extended proof is invalid")
   void proofsAreNotMalleable() {
     Bytes genuine = proof(Statements.vote(), 0, 2, 5);
     SignerSet signers = SignerSet.of(0, 2, 5);
@@ -183,27 +184,29 @@ public abstract class QuorumSchemeTck {
       int flipped = bit;
       assertFalse(
           verifies(Statements.vote(), signers, Bytes.wrap(changed)),
-          () -> "with bit " + flipped + " flipped");
+          () -> "still valid with bit " + flipped + " flipped");
     }
     for (int length : new int[] {0, 1, bytes.length - 1, bytes.length + 1, 2 * bytes.length}) {
       byte[] resized = java.util.Arrays.copyOf(bytes, length);
       assertFalse(
           verifies(Statements.vote(), signers, Bytes.wrap(resized)),
-          () -> "with " + length + " bytes");
+          () -> "still valid with " + length + " bytes");
     }
   }
 
   @Test
-  @DisplayName("B-28: garbage is no proof, never an exception")
+  @DisplayName("B-28: a malformed proof yields false, never an exception")
   void garbageIsNoProof() {
     Random random = new Random(6);
     for (int i = 0; i < 200; i++) {
       byte[] bytes = new byte[random.nextInt(scheme().maxProofLength(3) + 10)];
       random.nextBytes(bytes);
       assertFalse(verifies(Statements.vote(), SignerSet.of(0, 2, 5), Bytes.wrap(bytes)));
-      assertFalse(verifies(Statements.vote(), SignerSet.NONE, Bytes.wrap(bytes)), "by nobody");
+      assertFalse(
+          verifies(Statements.vote(), SignerSet.NONE, Bytes.wrap(bytes)), "accepted no signers");
     }
-    assertFalse(verifies(Statements.vote(), SignerSet.NONE, Bytes.EMPTY), "nothing by nobody");
+    assertFalse(
+        verifies(Statements.vote(), SignerSet.NONE, Bytes.EMPTY), "accepted an empty proof");
   }
 
   /** A scheme may also refuse to assemble what is no proof. */

@@ -46,7 +46,7 @@ final class Receiver implements InboundHandler {
     AtomicInteger here = enter(from);
     try {
       if (!frame.hasArray()) {
-        fault("a frame without an array");
+        fault("received a frame without a backing array");
         return Admission.ACCEPTED;
       }
       String text = text(frame);
@@ -79,7 +79,7 @@ final class Receiver implements InboundHandler {
       here = inside.computeIfAbsent(peer, key -> new AtomicInteger());
     }
     if (here.incrementAndGet() > 1) {
-      fault("two calls for one peer at once");
+      fault("concurrent callbacks for one peer");
     }
     return here;
   }

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Requirement A5 on a {@link SnapshotApplication}, and what a node relies on after a restore. The
- * other requirements are those of {@link ApplicationTck}: run both.
+ * Checks a {@link SnapshotApplication} against rule A5, and its behaviour after a restore. {@link
+ * ApplicationTck} covers the other rules, so run both kits.
  */
 public abstract class SnapshotApplicationTck {
   private static final int BLOCKS = 8;
@@ -45,36 +45,36 @@ public abstract class SnapshotApplicationTck {
   private static final int MOST_POSITIONS = 256;
 
   /**
-   * An application that has seen nothing yet, of another node in each call.
+   * Returns a new application in its initial state. Each call represents a different node.
    *
-   * @throws Exception any failure fails the test
+   * @throws Exception to fail the test
    */
   protected abstract SnapshotApplication application() throws Exception;
 
-  /** The whole state after the decided blocks, as an immutable value with {@code equals}. */
+  /** Returns the full state after the decided blocks, as an immutable value with {@code equals}. */
   protected abstract Object state(Application application);
 
-  /** A transaction that changes the state. They come in the order of their numbers, from 0. */
+  /** Returns a transaction that changes the state. They are applied in order, from number 0. */
   protected Transaction transaction(int number) {
     return Transaction.ofUtf8("transaction " + number);
   }
 
   /**
-   * The application of the same node after a restart, with what it keeps durably. By default all of
-   * it is gone.
+   * Returns the same node's application after a restart, with only its durable state. By default,
+   * no state survives.
    *
-   * @throws Exception any failure fails the test
+   * @throws Exception to fail the test
    */
   protected SnapshotApplication restarted(Application application) throws Exception {
     return application();
   }
 
-  /** What your networks pass to {@code Genesis.withInitialState}. By default none. */
+  /** Returns what your networks pass to {@code Genesis.withInitialState}; zero by default. */
   protected Hash initialState() {
     return Hash.ZERO;
   }
 
-  /** How long one call may take. */
+  /** Returns the time limit for one call. */
   protected Duration patience() {
     return Duration.ofSeconds(20);
   }
@@ -84,14 +84,14 @@ public abstract class SnapshotApplicationTck {
   void roundTrip() throws Exception {
     for (Checkpoint each : chain(PER_BLOCK)) {
       SnapshotApplication fresh = application();
-      assertEquals(each.commitment(), restore(fresh, each), "the answer of restore at " + each);
+      assertEquals(each.commitment(), restore(fresh, each), "the result of restore at " + each);
       fresh.onStart(each.block().height());
       assertEquals(each.state(), state(fresh), "the state restored at " + each);
     }
   }
 
   @Test
-  @DisplayName("onStart after a restore answers the height of the snapshot")
+  @DisplayName("after a restore, onStart returns the snapshot's height")
   void startsAtTheSnapshot() throws Exception {
     Checkpoint offered = chain(PER_BLOCK).get(OFFERED - 1);
     for (int stored : new int[] {OFFERED, BLOCKS}) {
@@ -119,7 +119,7 @@ public abstract class SnapshotApplicationTck {
   }
 
   @Test
-  @DisplayName("a restore while the node runs replaces the whole state")
+  @DisplayName("a restore on a running node replaces the whole state")
   void replacesTheStateOfARunningNode() throws Exception {
     List<Checkpoint> chain = chain(PER_BLOCK);
     Checkpoint offered = chain.get(OFFERED - 1);
@@ -130,14 +130,15 @@ public abstract class SnapshotApplicationTck {
   }
 
   @Test
-  @DisplayName("A4: after a restore and a restart, onStart answers the height of the kept state")
+  @DisplayName("A4: after a restore and a restart, onStart returns the height of the kept state")
   void restartAfterRestore() throws Exception {
     List<Checkpoint> chain = chain(PER_BLOCK);
     SnapshotApplication before = application();
     restore(before, chain.get(OFFERED - 1));
     SnapshotApplication after = restarted(before);
     long kept = after.onStart(new BlockHeight(OFFERED)).value();
-    assertTrue(kept <= OFFERED, "resumes at " + kept + " of " + OFFERED);
+    assertTrue(
+        kept <= OFFERED, "onStart returned " + kept + ", above the last decided height " + OFFERED);
     if (kept < OFFERED) {
       restore(after, chain.get(OFFERED - 1));
     }
@@ -145,7 +146,7 @@ public abstract class SnapshotApplicationTck {
   }
 
   @Test
-  @DisplayName("A5: random bytes leave the state as it was")
+  @DisplayName("A5: random bytes leave the state unchanged")
   void garbageLeavesTheState() throws Exception {
     Map<String, Bytes> garbage = new LinkedHashMap<>();
     Random random = new Random(5);
@@ -158,7 +159,7 @@ public abstract class SnapshotApplicationTck {
   }
 
   @Test
-  @DisplayName("A5: a truncated snapshot leaves the state as it was")
+  @DisplayName("A5: a truncated snapshot leaves the state unchanged")
   void truncatedSnapshotLeavesTheState() throws Exception {
     List<Checkpoint> chain = chain(PER_BLOCK);
     Bytes whole = chain.get(OFFERED - 1).snapshot();
@@ -170,7 +171,7 @@ public abstract class SnapshotApplicationTck {
   }
 
   @Test
-  @DisplayName("A5: no altered snapshot gives another state under the same commitment")
+  @DisplayName("A5: an altered snapshot never gives a different state with the same commitment")
   void alteredSnapshotLeavesTheState() throws Exception {
     List<Checkpoint> chain = chain(PER_BLOCK);
     Bytes whole = chain.get(OFFERED - 1).snapshot();
@@ -184,11 +185,11 @@ public abstract class SnapshotApplicationTck {
   }
 
   @Test
-  @DisplayName("A5: a snapshot of another height or chain leaves the state as it was")
+  @DisplayName("A5: a snapshot of another height or chain leaves the state unchanged")
   void foreignSnapshotLeavesTheState() throws Exception {
     List<Checkpoint> chain = chain(PER_BLOCK);
     Map<String, Bytes> foreign = new LinkedHashMap<>();
-    foreign.put("the snapshot of the block before", chain.get(OFFERED - 2).snapshot());
+    foreign.put("the snapshot of the previous block", chain.get(OFFERED - 2).snapshot());
     foreign.put("the snapshot of the next block", chain.get(OFFERED).snapshot());
     foreign.put("a snapshot of another chain", chain(PER_BLOCK - 2).get(OFFERED - 1).snapshot());
     offer(chain, foreign);
@@ -200,7 +201,7 @@ public abstract class SnapshotApplicationTck {
   private void offer(List<Checkpoint> chain, Map<String, Bytes> snapshots) throws Exception {
     Checkpoint offered = chain.get(OFFERED - 1);
     Object before = chain.get(BEHIND - 1).state();
-    assertNotEquals(before, offered.state(), "transaction(number) has to change state(...)");
+    assertNotEquals(before, offered.state(), "transaction(number) must change state(...)");
     SnapshotApplication behind = behind(chain);
     for (Map.Entry<String, Bytes> each : snapshots.entrySet()) {
       if (confirms(behind, offered, each.getValue())) {
@@ -208,10 +209,10 @@ public abstract class SnapshotApplicationTck {
         assertEquals(
             offered.state(),
             state(behind),
-            "restore answered the header's commitment for " + each.getKey());
+            "restore returned the header's commitment for " + each.getKey());
         behind = behind(chain);
       } else {
-        assertEquals(before, state(behind), "the state after refusing " + each.getKey());
+        assertEquals(before, state(behind), "the state after rejecting " + each.getKey());
       }
     }
     follow(behind, chain.subList(BEHIND, BLOCKS));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 
-/** What the kits for transports need: a network, and peers on it. */
+/** The base class of the transport kits, which provides a network and its peers. */
 public abstract class TransportFixture {
   static final Topic TOPIC = new Topic("tck");
   static final Charset ASCII = StandardCharsets.ISO_8859_1;
@@ -23,38 +23,38 @@ public abstract class TransportFixture {
   TransportFixture() {}
 
   /**
-   * The transport of a peer, not started yet, on a network that is new in each test. Called again
-   * with a number once the peer's transport before is closed.
+   * Returns a peer's unstarted transport, on a network that is new for each test. A number is
+   * requested again only after its previous transport has been closed.
    *
    * @param number 0 to 9
-   * @throws Exception any failure fails the test
+   * @throws Exception to fail the test
    */
   protected abstract Transport endpoint(int number) throws Exception;
 
-  /** The identity of the peer of that number. */
+  /** Returns the identity of the peer with this number. */
   protected PeerId peer(int number) {
     return PeerId.of(("peer-" + number).getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Whether frames from one peer to another keep their order and arrive if they were SENT. */
+  /** Returns whether {@code SENT} frames between two peers always arrive, and in order. */
   protected boolean keepsOrder() {
     return false;
   }
 
-  /** More bytes than may wait for one receiver, in all queues together. */
+  /** Returns a size greater than the total that all queues can hold for one receiver, in bytes. */
   protected long maxQueuedBytes() {
     return 256L << 20;
   }
 
-  /** How long anything may take. */
+  /** Returns the time limit for one operation. */
   protected Duration patience() {
     return Duration.ofSeconds(20);
   }
 
   /**
-   * Called when a test ends, after all its transports are closed.
+   * Called at the end of each test, after all its transports are closed.
    *
-   * @throws Exception any failure fails the test
+   * @throws Exception to fail the test
    */
   protected void closeNetwork() throws Exception {}
 
@@ -82,7 +82,7 @@ public abstract class TransportFixture {
       return transport;
     } catch (Exception e) {
       // Whatever an implementation throws, there is no transport to test.
-      throw new AssertionError("no endpoint " + number, e);
+      throw new AssertionError("cannot create endpoint " + number, e);
     }
   }
 
@@ -102,7 +102,7 @@ public abstract class TransportFixture {
     for (Endpoint one : endpoints) {
       for (Endpoint other : endpoints) {
         if (!one.equals(other)) {
-          waiting().until("presence of a peer", () -> one.inbox().isPresent(other.peer()));
+          waiting().until("a presence notification", () -> one.inbox().isPresent(other.peer()));
         }
       }
     }

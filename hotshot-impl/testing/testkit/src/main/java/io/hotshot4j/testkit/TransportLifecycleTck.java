@@ -8,20 +8,18 @@ import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** How a {@link Transport} begins and ends. */
+/** Checks how a {@link Transport} starts and closes. */
 public abstract class TransportLifecycleTck extends TransportFixture {
   private static final int FLOOD = 5_000;
 
   @Test
-  @DisplayName("A-07: before start nothing is sent")
+  @DisplayName("A-07: nothing is sent before start")
   void nothingIsSentBeforeStart() {
     Transport early = made(0);
     assertEquals(SendResult.CLOSED, early.send(peer(1), frame("early")));
@@ -29,7 +27,7 @@ public abstract class TransportLifecycleTck extends TransportFixture {
   }
 
   @Test
-  @DisplayName("A-07: after close nothing is sent and a start fails")
+  @DisplayName("A-07: after close, nothing is sent and start fails")
   void nothingIsSentAfterClose() {
     Endpoint a = started(0);
     Endpoint b = started(1);
@@ -66,11 +64,11 @@ public abstract class TransportLifecycleTck extends TransportFixture {
     waiting().ends("sending", sender);
     deliver(a, c, "fence".getBytes(ASCII));
     new Waiting(Duration.ofMillis(300)).happens(() -> b.inbox().callbacks() != heard);
-    assertEquals(heard, b.inbox().callbacks(), "callbacks after close has returned");
+    assertEquals(heard, b.inbox().callbacks(), "callbacks ran after close returned");
   }
 
   @Test
-  @DisplayName("A-07: close waits for the callback that is under way")
+  @DisplayName("A-07: close waits for a running callback")
   void closeWaitsForTheLastCallback() {
     Endpoint a = started(0);
     Endpoint b = started(1);
@@ -85,13 +83,7 @@ public abstract class TransportLifecycleTck extends TransportFixture {
               return Admission.ACCEPTED;
             });
     inside.set(true);
-    waiting()
-        .until(
-            "delivery",
-            () -> {
-              a.transport().send(b.peer(), frame("one"));
-              return b.inbox().has(a.peer(), "one");
-            });
+    deliver(a, b, "one".getBytes(ASCII));
     Thread closer =
         new Thread(
             () -> {
@@ -108,7 +100,7 @@ public abstract class TransportLifecycleTck extends TransportFixture {
     new Waiting(Duration.ofMillis(300)).happens(() -> !closer.isAlive());
     gate.countDown();
     waiting().ends("close", closer);
-    assertTrue(!early.get(), "close has returned while a callback was running");
+    assertTrue(!early.get(), "close returned while a callback was running");
   }
 
   @Test
@@ -125,28 +117,17 @@ public abstract class TransportLifecycleTck extends TransportFixture {
               closed.countDown();
               return Admission.ACCEPTED;
             });
-    waiting()
-        .until(
-            "delivery",
-            () -> {
-              a.transport().send(b.peer(), frame("close"));
-              return b.inbox().has(a.peer(), "close");
-            });
+    deliver(a, b, "close".getBytes(ASCII));
     waiting().until("close from a callback", () -> closed.getCount() == 0);
-    waiting().until("absence", () -> !a.inbox().isPresent(b.peer()));
+    waiting().until("an absence notification", () -> !a.inbox().isPresent(b.peer()));
   }
 
   @Test
-  @DisplayName("A-07: close twice, from several threads, and without a start")
+  @DisplayName("A-07: close works twice, from several threads and without start")
   void closeIsIdempotent() {
     made(3).close();
     Endpoint a = started(0);
-    List<Thread> closers =
-        IntStream.range(0, 4)
-            .mapToObj(i -> new Thread(() -> a.transport().close(), "tck-close-" + i))
-            .toList();
-    closers.forEach(Thread::start);
-    closers.forEach(closer -> waiting().ends("close", closer));
+    waiting().inParallel("close", "tck-close-", i -> a.transport().close());
     a.transport().close();
     assertEquals(SendResult.CLOSED, a.transport().send(peer(1), frame("late")));
   }
@@ -160,7 +141,7 @@ public abstract class TransportLifecycleTck extends TransportFixture {
     round();
     waiting()
         .until(
-            "the end of the threads of closed transports",
+            "termination of the closed transports' threads",
             () -> {
               Set<Thread> left = new HashSet<>(Thread.getAllStackTraces().keySet());
               left.removeAll(before);
@@ -169,7 +150,7 @@ public abstract class TransportLifecycleTck extends TransportFixture {
             });
   }
 
-  /** Whether a thread serves the whole network or the JVM, not one transport. */
+  /** Returns whether a thread belongs to the whole network or JVM rather than to one transport. */
   protected boolean isShared(Thread thread) {
     return thread.getThreadGroup() == null || "system".equals(thread.getThreadGroup().getName());
   }

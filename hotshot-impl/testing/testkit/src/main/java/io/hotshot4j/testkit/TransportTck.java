@@ -15,20 +15,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a {@link io.hotshot4j.transport.Transport} has to do with frames and notices; {@link
- * TransportLifecycleTck} is about its life. A transport may lose frames, so what has to arrive is
- * sent until it does.
+ * Checks how a {@link io.hotshot4j.transport.Transport} delivers frames and presence notifications;
+ * {@link TransportLifecycleTck} covers starting and closing. A transport may lose frames, so the
+ * tests resend any frame that must arrive.
  */
 public abstract class TransportTck extends TransportFixture {
   private static final int MANY = 500;
 
   @Test
-  @DisplayName("a frame arrives unaltered and under the sender's name, whatever its length")
+  @DisplayName("a frame of any length arrives unaltered and with the sender's identity")
   void framesArriveUnaltered() {
     Endpoint a = started(0);
     Endpoint b = started(1);
@@ -39,11 +38,11 @@ public abstract class TransportTck extends TransportFixture {
       random.nextBytes(bytes);
       deliver(a, b, bytes);
     }
-    assertTrue(a.maxFrameLength() >= 1 << 20, "frames of a mebibyte are allowed");
+    assertTrue(a.maxFrameLength() >= 1 << 20, "maxFrameLength must be at least 1 MiB");
   }
 
   @Test
-  @DisplayName("of a buffer only the readable bytes are sent, and its cursor stays where it is")
+  @DisplayName("only a buffer's remaining bytes are sent, and its position is unchanged")
   void onlyTheReadableBytesAreSent() {
     Endpoint a = started(0);
     Endpoint b = started(1);
@@ -69,7 +68,7 @@ public abstract class TransportTck extends TransportFixture {
   }
 
   @Test
-  @DisplayName("a received frame is the receiver's to keep")
+  @DisplayName("the receiver may keep a received frame")
   void receivedFramesStayWhatTheyAre() {
     Endpoint a = started(0);
     Endpoint b = started(1);
@@ -78,13 +77,14 @@ public abstract class TransportTck extends TransportFixture {
       deliver(a, b, ("frame " + i + " ".repeat(i)).getBytes(ASCII));
     }
     for (Receiver.Arrival arrival : b.inbox().arrivals()) {
-      assertEquals(arrival.text(), Receiver.text(arrival.frame()), "written to after delivery");
+      assertEquals(
+          arrival.text(), Receiver.text(arrival.frame()), "the frame changed after delivery");
     }
     assertEquals(List.of(), b.inbox().faults());
   }
 
   @Test
-  @DisplayName("receivers of one broadcast do not disturb each other")
+  @DisplayName("receivers of one broadcast have independent buffer positions")
   void receiversHaveTheirOwnCursor() {
     Endpoint a = started(0);
     List<Endpoint> others = List.of(started(1), started(2));
@@ -100,12 +100,13 @@ public abstract class TransportTck extends TransportFixture {
             });
     first.arrivals().forEach(arrival -> arrival.frame().position(0).limit(0));
     for (Receiver.Arrival arrival : second.arrivals()) {
-      assertEquals("to all".length(), arrival.frame().remaining(), "what the other has moved");
+      assertEquals(
+          "to all".length(), arrival.frame().remaining(), "receivers share a buffer position");
     }
   }
 
   @Test
-  @DisplayName("a broadcast goes to every subscriber of the topic but the sender, and to no other")
+  @DisplayName("a broadcast reaches exactly the topic's subscribers, except the sender")
   void broadcastReachesSubscribersOnly() {
     Endpoint a = started(0);
     Endpoint b = started(1);
@@ -122,13 +123,13 @@ public abstract class TransportTck extends TransportFixture {
     // A fence: what was sent before it to the same receiver would mostly have arrived.
     deliver(a, elsewhere, "fence".getBytes(ASCII));
     deliver(b, a, "fence".getBytes(ASCII));
-    assertFalse(elsewhere.inbox().has(a.peer(), "news"), "a frame of another topic");
-    assertFalse(a.inbox().has(a.peer(), "news"), "the sender hears itself");
+    assertFalse(elsewhere.inbox().has(a.peer(), "news"), "received a frame of another topic");
+    assertFalse(a.inbox().has(a.peer(), "news"), "the sender received its own broadcast");
   }
 
   @Test
   @DisplayName(
-      "frames of one sender to one receiver keep their order and are not lost, if promised")
+      "frames between two peers arrive in order and without loss, if the transport promises it")
   void orderIsKeptWherePromised() {
     Endpoint a = started(0);
     Endpoint b = started(1);
@@ -146,7 +147,7 @@ public abstract class TransportTck extends TransportFixture {
     if (keepsOrder()) {
       assertEquals(sent, heard);
     }
-    assertTrue(sent.containsAll(heard), "frames that were never sent");
+    assertTrue(sent.containsAll(heard), "received frames that were never sent");
   }
 
   @Test
@@ -163,22 +164,17 @@ public abstract class TransportTck extends TransportFixture {
               LockSupport.parkNanos(10_000);
               return Admission.ACCEPTED;
             });
-    List<Thread> senders =
-        IntStream.range(0, 4)
-            .mapToObj(
-                i ->
-                    new Thread(
-                        () -> {
-                          Endpoint from = i % 2 == 0 ? a : c;
-                          for (int n = 0; n < MANY / 2; n++) {
-                            from.transport().send(b.peer(), frame("t" + i + "-" + n));
-                            from.transport().broadcast(TOPIC, frame("t" + i + "+" + n));
-                          }
-                        },
-                        "tck-sender-" + i))
-            .toList();
-    senders.forEach(Thread::start);
-    senders.forEach(sender -> waiting().ends("sending", sender));
+    waiting()
+        .inParallel(
+            "sending",
+            "tck-sender-",
+            i -> {
+              Endpoint from = i % 2 == 0 ? a : c;
+              for (int n = 0; n < MANY / 2; n++) {
+                from.transport().send(b.peer(), frame("t" + i + "-" + n));
+                from.transport().broadcast(TOPIC, frame("t" + i + "+" + n));
+              }
+            });
     deliver(a, b, "fence".getBytes(ASCII));
     deliver(c, b, "fence".getBytes(ASCII));
     assertEquals(List.of(), b.inbox().faults());
@@ -191,7 +187,7 @@ public abstract class TransportTck extends TransportFixture {
   }
 
   @Test
-  @DisplayName("to oneself is unreachable; to a stranger is an answer, not an exception")
+  @DisplayName("sending to oneself is unreachable; sending to an unknown peer does not throw")
   void strangersAndOneselfGetNothing() {
     Endpoint a = started(0);
     Endpoint b = started(1);
@@ -204,7 +200,7 @@ public abstract class TransportTck extends TransportFixture {
   }
 
   @Test
-  @DisplayName("B-34: a frame beyond the limit or without an array is refused, and nothing else is")
+  @DisplayName("B-34: only frames that are too long or have no backing array are rejected")
   void badFramesAreRefused() {
     Endpoint a = started(0);
     Endpoint b = started(1);
@@ -220,24 +216,24 @@ public abstract class TransportTck extends TransportFixture {
   }
 
   @Test
-  @DisplayName("who is there is told once, who comes and goes at each change, and never oneself")
+  @DisplayName("presence is reported once per peer and at each change, never for oneself")
   void presenceIsTold() {
     Endpoint a = started(0);
     Endpoint b = started(1);
     meet(a, b);
     assertEquals(List.of(true), b.inbox().notices(a.peer()));
     b.transport().close();
-    waiting().until("absence of b", () -> !a.inbox().isPresent(b.peer()));
+    waiting().until("an absence notification", () -> !a.inbox().isPresent(b.peer()));
     Endpoint again = started(1);
     meet(a, again);
     assertEquals(List.of(true, false, true), a.inbox().notices(b.peer()));
     assertEquals(List.of(true), again.inbox().notices(a.peer()));
-    assertFalse(a.inbox().known().contains(a.peer()), "a notice about oneself");
+    assertFalse(a.inbox().known().contains(a.peer()), "a peer was notified about itself");
     deliver(a, again, "hello again".getBytes(ASCII));
   }
 
   @Test
-  @DisplayName("R-06: a receiver that does not read blocks nobody and fills no memory")
+  @DisplayName("R-06: a receiver that does not read blocks no sender and uses bounded memory")
   void slowReceiverBlocksNobody() {
     Endpoint a = started(0);
     Endpoint slow = started(1);
@@ -259,14 +255,17 @@ public abstract class TransportTck extends TransportFixture {
     } finally {
       gate.countDown();
     }
-    waiting().until("presence of the slow one", () -> a.inbox().isPresent(slow.peer()));
+    waiting()
+        .until(
+            "a presence notification for the slow receiver",
+            () -> a.inbox().isPresent(slow.peer()));
     deliver(a, slow, "now it reads".getBytes(ASCII));
     long heard = slow.inbox().texts(a.peer()).stream().filter(t -> t.startsWith("65536 ")).count();
-    assertTrue(heard < frames, "everything was queued: " + heard + " frames of 64 KiB");
+    assertTrue(heard < frames, "the queue is unbounded: it held " + heard + " frames of 64 KiB");
   }
 
   @Test
-  @DisplayName("an overloaded receiver gets frames again when it has room")
+  @DisplayName("an overloaded receiver gets frames again once it has capacity")
   void overloadPasses() {
     Endpoint a = started(0);
     Endpoint b = started(1);
@@ -281,7 +280,7 @@ public abstract class TransportTck extends TransportFixture {
   }
 
   @Test
-  @DisplayName("B-32: a banned peer is muted or cut off, and nobody else is")
+  @DisplayName("B-32: a banned peer is muted or disconnected, and other peers are unaffected")
   void bannedPeersAreSilent() {
     Endpoint a = started(0);
     Endpoint judge = started(1);
@@ -297,11 +296,11 @@ public abstract class TransportTck extends TransportFixture {
     deliver(a, c, "fence".getBytes(ASCII));
     deliver(c, judge, "good".getBytes(ASCII));
     long heard = judge.inbox().texts(a.peer()).size();
-    assertTrue(heard < MANY / 2, "still heard after the ban: " + heard + " frames");
+    assertTrue(heard < MANY / 2, "still delivered after the ban: " + heard + " frames");
   }
 
   @Test
-  @DisplayName("A-10: an interrupted caller's send returns and keeps the interrupt")
+  @DisplayName("A-10: send returns on an interrupted thread and keeps the interrupt status")
   void interruptedCallersMaySend() {
     Endpoint a = started(0);
     Endpoint b = started(1);
@@ -310,7 +309,7 @@ public abstract class TransportTck extends TransportFixture {
     try {
       a.transport().send(b.peer(), frame("interrupted"));
       a.transport().broadcast(TOPIC, frame("interrupted"));
-      assertTrue(Thread.currentThread().isInterrupted(), "the interrupt is gone");
+      assertTrue(Thread.currentThread().isInterrupted(), "the interrupt status was cleared");
     } finally {
       Thread.interrupted();
     }
@@ -328,6 +327,6 @@ public abstract class TransportTck extends TransportFixture {
         TransportException.class,
         waiting().failure("a second start", b.transport().start(java.util.Set.of(TOPIC), second)));
     deliver(a, b, "to the first handler".getBytes(ASCII));
-    assertEquals(0, second.callbacks(), "the second handler is called");
+    assertEquals(0, second.callbacks(), "the second handler was called");
   }
 }

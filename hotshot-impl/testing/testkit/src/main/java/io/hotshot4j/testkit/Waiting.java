@@ -3,12 +3,15 @@ package io.hotshot4j.testkit;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /** Waits for what has to happen, up to a limit. */
 final class Waiting {
@@ -57,7 +60,7 @@ final class Waiting {
   Throwable failure(String what, CompletionStage<?> stage) {
     try {
       Object result = stage.toCompletableFuture().get(patience.toNanos(), TimeUnit.NANOSECONDS);
-      return fail(what + " has to fail, but completed with " + result);
+      return fail(what + " should have failed, but completed with " + result);
     } catch (ExecutionException e) {
       return e.getCause() == null ? e : e.getCause();
     } catch (TimeoutException e) {
@@ -74,6 +77,16 @@ final class Waiting {
     thread.setDaemon(true);
     thread.start();
     ends(what, thread);
+  }
+
+  /** Runs an action on 4 threads at once, passing each its index, and waits for all of them. */
+  void inParallel(String what, String threadPrefix, IntConsumer action) {
+    List<Thread> threads =
+        IntStream.range(0, 4)
+            .mapToObj(i -> new Thread(() -> action.accept(i), threadPrefix + i))
+            .toList();
+    threads.forEach(Thread::start);
+    threads.forEach(thread -> ends(what, thread));
   }
 
   /** Waits for a thread. */

@@ -1,11 +1,11 @@
 /**
- * Conformance kits: what an implementation of an SPI has to do, as JUnit 5 tests. Extend the kit of
- * the SPI in a test class, tell it how to get an instance, and run it with your other tests.
+ * JUnit 5 conformance kits for implementations of the SPIs. Extend an SPI's kit in a test class,
+ * implement its factory method, and run it with your other tests.
  *
- * <p>Each test is one requirement of the contract and named after it. A kit demands nothing that
- * the contract leaves open; where an implementation promises more (an order, say), a method says so
- * and is {@code false} by default. Threads: tests run on the runner's thread and start their own
- * where they need them; a kit's instance is used for one test.
+ * <p>Each test checks one requirement of the contract and is named after it. A kit requires nothing
+ * that the contract leaves open. Optional guarantees, such as ordering, are declared by overriding
+ * a method that returns {@code false} by default. Tests run on the runner's thread and start
+ * further threads as needed; each kit instance is used for one test.
  */
 @NullMarked
 package io.hotshot4j.testkit;
