@@ -1,4 +1,4 @@
-/** Storage in files, durable against loss of power, and in memory. */
+/** Consensus storage in files, which survives power loss, and in memory. */
 @SuppressWarnings("module") // The simulator is compiled later.
 module io.hotshot4j.storage {
   requires static transitive org.jspecify;

@@ -7,20 +7,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Keeps everything in a directory and survives the loss of power; {@code
- * doc/spec/storage-format.md} describes the files. Blocks go to a segmented log, the safety record
- * to a small file of its own, so that a timeout costs one small sync and a vote two.
+ * Stores a node's state in a directory and survives power loss; {@code doc/spec/storage-format.md}
+ * describes the files. Blocks go to a segmented log and the safety record to a small separate file,
+ * so a timeout costs one small sync and a vote costs two.
  *
- * <p>One daemon thread writes. It takes all appends that wait, writes them, syncs once and then
- * completes their stages in order, on that thread: dependents must be short. A batch is readable
- * once its stage completes. The block records and decisions of a batch appear together or not at
- * all; its safety record follows them, never the other way round.
+ * <p>One daemon thread writes all waiting appends, syncs once and completes their stages in order.
+ * Dependent actions run on that thread and must be short. A batch is readable once its stage
+ * completes. Its block records and decisions are written atomically, before its safety record.
  *
- * <p>Closing writes and syncs what was appended. It waits 30 s for that at most: of a disk that
- * hangs, the rest is written or lost later, and the directory stays locked until then.
+ * <p>Closing writes and syncs all appended batches, waiting at most 30 s. If the disk hangs for
+ * longer, the remaining batches may be lost, and the directory stays locked until it responds.
  *
- * <p>Heap: about 400 bytes for each undecided block and each in the segment that is being written,
- * 30,000 or so; all others are looked up on the disk, however many there are.
+ * <p>Each undecided block and each block in the active segment (about 30,000) takes about 400 bytes
+ * of heap. All other blocks are looked up on disk, however many there are.
  */
 public final class FileStorage extends ForwardingStorage {
   private FileStorage(DiskStorage storage) {
@@ -28,9 +27,9 @@ public final class FileStorage extends ForwardingStorage {
   }
 
   /**
-   * Takes a directory into use, and creates it if need be.
+   * Opens and locks a directory, creating it if necessary.
    *
-   * @throws IOException if another storage uses it, or it is no directory this process may write to
+   * @throws IOException if another storage is using it, or if it is not a writable directory
    */
   public static FileStorage open(Path directory) throws IOException {
     return new FileStorage(DiskStorage.open(LocalDisk.open(directory)));

@@ -24,11 +24,11 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps everything in the heap. The object outlives the node on it: after {@link #close}, {@link
- * #recover} gives the state back, so a node can be "restarted" on it, but nothing outlives the JVM.
+ * Stores a node's state on the heap. After {@link #close}, {@link #recover} returns the state
+ * again, so a node can be restarted on the same instance within one JVM.
  *
- * <p>Appends complete before they return. Decided blocks are kept while they fit into a number of
- * bytes; then the oldest ones that {@link #prune} allows to forget are forgotten.
+ * <p>Appends complete synchronously. When the decided blocks exceed a size limit, the oldest ones
+ * are evicted, as far as {@link #prune} allows.
  */
 public final class MemoryStorage implements ConsensusStorage {
   private static final long DEFAULT_DECIDED_BYTES = 256L << 20;
@@ -94,17 +94,17 @@ public final class MemoryStorage implements ConsensusStorage {
   private MemoryStorage(long maxDecidedBytes) {
     if (maxDecidedBytes < 0) {
       throw new IllegalArgumentException(
-          "bytes of decided blocks to keep are negative: " + maxDecidedBytes);
+          "the size limit for decided blocks must not be negative: " + maxDecidedBytes);
     }
     this.maxDecidedBytes = maxDecidedBytes;
   }
 
-  /** Keeps 256 MiB of decided blocks, and more if they may not be forgotten yet. */
+  /** Creates a storage that keeps 256 MiB of decided blocks, or more if they are not yet pruned. */
   public static MemoryStorage create() {
     return create(DEFAULT_DECIDED_BYTES);
   }
 
-  /** Keeps so many bytes of decided blocks, and more if they may not be forgotten yet. */
+  /** Creates a storage with this size limit for decided blocks; unpruned blocks may exceed it. */
   public static MemoryStorage create(long maxDecidedBytes) {
     return new MemoryStorage(maxDecidedBytes);
   }
@@ -112,7 +112,7 @@ public final class MemoryStorage implements ConsensusStorage {
   @Override
   public synchronized RecoveredState recover() throws IOException {
     if (open) {
-      throw new IOException("this memory storage is in use; close it before it is opened again");
+      throw new IOException("this memory storage is in use; close it before opening it again");
     }
     open = true;
     List<Bytes> left =
@@ -252,7 +252,7 @@ public final class MemoryStorage implements ConsensusStorage {
     }
     Held held = blocks.get(record.leaf());
     if (held == null) {
-      throw new IllegalStateException("decided without a block: " + record.leaf());
+      throw new IllegalStateException("no block is stored for decided leaf " + record.leaf());
     }
     Held now = held.decided(history.append(held.parts()), record.proof());
     history.append(List.of(record.proof()));

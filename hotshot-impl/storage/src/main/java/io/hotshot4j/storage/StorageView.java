@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * The directory of a {@link FileStorage} as it was at one moment, for tools that look at it: takes
- * no lock and changes nothing in it. Blocks that the owner of the directory forgets later are gone
- * here, too.
+ * A read-only, point-in-time view of a {@link FileStorage} directory, for inspection tools. It
+ * takes no lock and modifies nothing. Blocks that the owning node prunes later also disappear from
+ * it.
  *
  * <p>Any thread may read.
  */
@@ -34,17 +34,17 @@ public final class StorageView implements AutoCloseable {
   }
 
   /**
-   * Of a directory that nobody writes to.
+   * Opens a directory that no node is writing to.
    *
-   * @throws IOException if {@link FileStorage} would refuse it, too, with the same message
+   * @throws IOException if {@link FileStorage} would refuse it, with the same message
    */
   public static StorageView open(Path directory) throws IOException {
     return open(directory, false);
   }
 
   /**
-   * Of a directory that a node may be writing to: its safety record is newer than the rest, and
-   * nobody can tell from here whether both belong together.
+   * Opens a directory that a node may be writing to. The safety record may then be newer than the
+   * log, so their consistency is not checked.
    *
    * @throws IOException if the log is damaged
    */
@@ -69,18 +69,18 @@ public final class StorageView implements AutoCloseable {
     return new StorageView(disk, storage, storage.recover());
   }
 
-  /** What a node would begin with; its notes say what it would repair. */
+  /** Returns the state that a node would recover. Its notes list the repairs it would make. */
   public RecoveredState state() {
     return state;
   }
 
-  /** The lowest decided height that is kept; absent if nothing is decided. */
+  /** Returns the lowest retained decided height, or empty if nothing is decided. */
   public Optional<BlockHeight> lowestDecided() {
     return storage.lowestDecided();
   }
 
   /**
-   * The decided block at a height, unless it was never decided or has been pruned.
+   * Returns the decided block at a height, or empty if it is undecided or pruned.
    *
    * @throws java.io.UncheckedIOException if it cannot be read
    */
@@ -88,13 +88,13 @@ public final class StorageView implements AutoCloseable {
     return storage.decided(height);
   }
 
-  /** The name of the file that has the decided block at a height. */
+  /** Returns the name of the file that contains the decided block at a height. */
   public Optional<String> fileOf(BlockHeight height) {
     return storage.fileOf(height);
   }
 
   /**
-   * The latest snapshot of the application, if there is one.
+   * Returns the latest application snapshot, if any.
    *
    * @throws IOException if it is damaged
    */
@@ -102,16 +102,16 @@ public final class StorageView implements AutoCloseable {
     return storage.snapshot();
   }
 
-  /** How many bytes {@link #checkLog} has to read. */
+  /** Returns the number of bytes that {@link #checkLog} has to read. */
   public long logBytes() throws IOException {
     return new ClosedLog(disk).size();
   }
 
   /**
-   * Compares the checksums of everything in the log that opening it has not read.
+   * Verifies the checksums of all parts of the log that were not read when it was opened.
    *
-   * @param done told how many bytes more were read, again and again
-   * @throws IOException naming file and offset of the first damage
+   * @param done called repeatedly with the number of bytes read since the previous call
+   * @throws IOException if the log is damaged; the message gives the first file and offset affected
    */
   public void checkLog(LongConsumer done) throws IOException {
     new ClosedLog(disk).check(done);

@@ -1,9 +1,9 @@
 /**
- * Two implementations of {@link io.hotshot4j.api.storage.ConsensusStorage}: one that lives and dies
- * with the JVM, and one that survives the loss of power.
+ * Two implementations of {@link io.hotshot4j.api.storage.ConsensusStorage}: one in memory, and one
+ * in files that survives power loss.
  *
- * <p>Threads: as that contract says. {@link io.hotshot4j.storage.FileStorage} owns one thread,
- * which writes, completes the stages and ends with {@code close}.
+ * <p>Threading follows that interface. {@link io.hotshot4j.storage.FileStorage} owns one thread,
+ * which writes, completes the stages and ends on {@code close}.
  */
 @NullMarked
 package io.hotshot4j.storage;

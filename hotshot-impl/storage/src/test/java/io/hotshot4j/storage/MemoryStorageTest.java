@@ -74,7 +74,7 @@ class MemoryStorageTest {
     append(Batches.vote(1));
     append(Batches.decision(5, 1));
     Throwable gap = failure(Batches.decision(7, 1));
-    assertTrue(String.valueOf(gap.getMessage()).contains("height 7 is decided after height 5"));
+    assertTrue(String.valueOf(gap.getMessage()).contains("must be consecutive, but 7 follows 5"));
     assertEquals(gap, failure(Batches.vote(2)));
     storage.close();
     storage.recover();

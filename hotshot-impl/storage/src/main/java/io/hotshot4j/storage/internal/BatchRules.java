@@ -19,12 +19,12 @@ public final class BatchRules {
       WriteBatch batch, long lastDecided, Predicate<Hash> isStored) {
     if (batch.decided().size() != 1) {
       return new IllegalArgumentException(
-          "a chain begins anew with one decided block, not with " + batch.decided().size());
+          "beginAnew needs exactly one decided block, not " + batch.decided().size());
     }
     long height = batch.decided().get(0).height().value();
     return height <= lastDecided
         ? new IllegalArgumentException(
-            "a chain decided up to height " + lastDecided + " cannot begin anew at " + height)
+            "beginAnew needs a height above " + lastDecided + ", not " + height)
         : problemWith(batch, NONE, isStored);
   }
 
@@ -47,7 +47,7 @@ public final class BatchRules {
       }
       if (last != NONE && height != last + 1) {
         return new IllegalArgumentException(
-            "height " + height + " is decided after height " + last + ", heights have no gaps");
+            "decided heights must be consecutive, but " + height + " follows " + last);
       }
       if (!inBatch.contains(record.leaf()) && !isStored.test(record.leaf())) {
         return new IllegalArgumentException(

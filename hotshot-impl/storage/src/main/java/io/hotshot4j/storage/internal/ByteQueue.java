@@ -41,7 +41,7 @@ public final class ByteQueue {
   public Bytes read(long position, int length) {
     if (position < begin || position + length > end) {
       throw new IllegalArgumentException(
-          length + " bytes at " + position + ", kept are " + begin + " to " + end);
+          length + " bytes at " + position + " are not within " + begin + " to " + end);
     }
     byte[] copy = new byte[length];
     int done = 0;

@@ -50,12 +50,9 @@ public final class ClosedLog {
   private void check(String name, LongConsumer done) throws IOException {
     try (StorageFile file = disk.open(name)) {
       SegmentReader reader = new SegmentReader(file);
-      Segment segment =
-          reader.size() < Segment.HEADER_BYTES
-              ? null
-              : Segment.read(reader.read(0, Segment.HEADER_BYTES));
+      Segment segment = Segment.read(reader);
       if (segment == null || segment.number() != Segment.number(name)) {
-        throw RecordReader.damaged(disk, name, 0, "this is no header of this segment");
+        throw RecordReader.damaged(disk, name, 0, "the segment header is invalid");
       }
       long position = Segment.HEADER_BYTES;
       long sequence = segment.firstSequence();
@@ -78,8 +75,7 @@ public final class ClosedLog {
     long position = from;
     for (Item.Head head : frame.heads()) {
       if (reader.checksum(position, head.length()) != head.crc()) {
-        throw RecordReader.damaged(
-            disk, name, position, "the checksum of the " + head.length() + " bytes there is wrong");
+        throw RecordReader.wrongChecksum(disk, name, position, head.length());
       }
       position += head.length();
     }

@@ -74,7 +74,7 @@ final class ClosedSegments {
     String name = Segment.name(segment);
     try (StorageFile file = disk.open(name)) {
       if (file.size() != index.head().end()) {
-        throw new IOException(disk.describe(name) + " has grown since its index was made");
+        throw new IOException(disk.describe(name) + " has grown since it was indexed");
       }
     }
     return index;
@@ -285,7 +285,7 @@ final class ClosedSegments {
     long[] leaves = IndexWriter.leaves(entries);
     new IndexWriter(disk, scan.segment(), entries, leaves, new long[0], 1, null).write(scan.end());
     LOG.warn(
-        "the index of {} was missing or damaged and was made again: {}",
+        "the index of {} was missing or damaged and has been rebuilt: {}",
         disk.describe(Segment.name(segment)),
         why.getMessage());
   }

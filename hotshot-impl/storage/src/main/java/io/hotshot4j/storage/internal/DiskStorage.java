@@ -71,7 +71,7 @@ public final class DiskStorage implements ConsensusStorage {
   @Override
   public synchronized RecoveredState recover() throws IOException {
     if (closed || writer != null) {
-      throw new IOException(disk.describe("") + " is recovered already or closed; open it again");
+      throw new IOException(disk.describe("") + " is already recovered or closed; open it again");
     }
     // One attempt: what failed once is in no state to be tried again, and the place is freed.
     closed = true;
@@ -158,7 +158,7 @@ public final class DiskStorage implements ConsensusStorage {
 
   private CompletionStage<Void> notOpen() {
     return CompletableFuture.failedStage(
-        new IllegalStateException(disk.describe("") + " is not recovered yet or closed"));
+        new IllegalStateException(disk.describe("") + " is closed or not yet recovered"));
   }
 
   @Override
@@ -226,7 +226,7 @@ public final class DiskStorage implements ConsensusStorage {
 
   private synchronized void requireOpen() throws IOException {
     if (closed || writer == null) {
-      throw new IOException(disk.describe("") + " is not recovered yet or closed");
+      throw new IOException(disk.describe("") + " is closed or not yet recovered");
     }
   }
 

@@ -26,7 +26,8 @@ final class FormatFile {
     } else if (names.contains(SafetyFile.NAME) || names.stream().anyMatch(Segment::isName)) {
       throw new IOException(
           disk.describe(NAME)
-              + " is missing beside the files of a storage; restore it from where they came from");
+              + " is missing although other storage files exist; restore it from the same source as"
+              + " those files");
     } else {
       create(disk);
     }
@@ -40,11 +41,11 @@ final class FormatFile {
       if (!text.equals(CONTENT)) {
         throw new IOException(
             disk.describe(NAME)
-                + " says '"
+                + " contains '"
                 + text.replaceAll("[^ -~]", "")
-                + "', this version reads '"
+                + "', but this version reads only '"
                 + CONTENT.trim()
-                + "' only; use the version of this library that wrote the directory");
+                + "'; use the library version that wrote the directory");
       }
     }
   }

@@ -65,8 +65,8 @@ public final class LocalDisk implements Disk {
     boolean windows = !directory.getFileSystem().supportedFileAttributeViews().contains("posix");
     if (windows) {
       LOG.warn(
-          "storage on Windows is not tested: let this member rejoin its network after a loss of"
-              + " power, as {} may have lost its last files",
+          "storage on Windows is untested: after a power loss, make this member rejoin its network,"
+              + " because {} may have lost its latest files",
           directory);
     }
     return open(directory, windows);
@@ -83,8 +83,8 @@ public final class LocalDisk implements Disk {
           throw new IOException(
               "storage directory "
                   + directory
-                  + " is in use by another node, in this process or another one;"
-                  + " stop that node or give this one a directory of its own");
+                  + " is in use by another node, in this process or another one; stop that node or"
+                  + " give this one its own directory");
         }
         locks.add(lock);
       }
@@ -187,21 +187,21 @@ public final class LocalDisk implements Disk {
   @Override
   public byte[] read(String name, long position, int length) throws IOException {
     if (!windows) {
-      return readNow(name, position, length);
+      return read(directory.resolve(name), position, length);
     }
     names.readLock().lock();
     try {
-      return readNow(name, position, length);
+      return read(directory.resolve(name), position, length);
     } finally {
       names.readLock().unlock();
     }
   }
 
   /** Not through a channel: interrupting the reader would close it. */
-  private byte[] readNow(String name, long position, int length) throws IOException {
-    try (RandomAccessFile file = new RandomAccessFile(directory.resolve(name).toFile(), "r")) {
+  static byte[] read(Path path, long position, int length) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
       if (file.length() < position + length) {
-        throw new IOException(describe(name) + " ends before offset " + (position + length));
+        throw new IOException(path + " ends before offset " + (position + length));
       }
       byte[] bytes = new byte[length];
       file.seek(position);

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class LogRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
   private static final String WAY_OUT =
-      "; move the directory away and start the node on an empty one as one that rejoins";
+      "; move the directory away and let the node rejoin with an empty one";
 
   private final Disk disk;
   private final BlockIndex index;
@@ -83,7 +83,7 @@ final class LogRecovery {
       }
       if (known < active) {
         LOG.info(
-            "{} has no index of {} of its closed segments; they were read and have one now",
+            "{} had no index for {} of its closed segments; the indexes have been rebuilt",
             disk.describe(""),
             active - known);
       }
@@ -121,7 +121,7 @@ final class LogRecovery {
     }
     try (StorageFile file = disk.open(names.get(names.size() - 1))) {
       SegmentReader reader = new SegmentReader(file);
-      return isUnfinished(header(reader), reader);
+      return isUnfinished(Segment.read(reader), reader);
     }
   }
 
@@ -142,7 +142,7 @@ final class LogRecovery {
       try {
         checkpoint = index.restore(Segment.number(names.get(0)), number);
       } catch (IOException e) {
-        LOG.warn("an index is not used and made again: {}", e.getMessage());
+        LOG.warn("ignoring an unusable index and rebuilding it: {}", e.getMessage());
       }
       if (checkpoint != null) {
         for (String name : names.subList(0, i + 1)) {
@@ -159,7 +159,8 @@ final class LogRecovery {
 
   private void requireNext(long number, String name) throws IOException {
     if (!segments.isEmpty() && number != segments.get(segments.size() - 1) + 1) {
-      throw damaged(name, 0, "it does not follow the segment before, one is missing or cut");
+      throw damaged(
+          name, 0, "it does not follow the previous segment; a segment is missing or truncated");
     }
   }
 
@@ -182,7 +183,7 @@ final class LogRecovery {
               + sequence
               + ", but batch "
               + durable
-              + " was durable: its end was lost or damaged"
+              + " was durable: the end of the log is lost or damaged"
               + WAY_OUT);
     }
     boolean beginningIsGone =
@@ -193,7 +194,7 @@ final class LogRecovery {
               + disk.describe("")
               + " begins with "
               + names.get(0)
-              + ", but blocks that were never pruned are missing: older files are gone"
+              + ", but blocks that were never pruned are missing: older files have been lost"
               + WAY_OUT);
     }
   }
@@ -202,21 +203,24 @@ final class LogRecovery {
     StorageFile file = disk.open(name);
     try {
       SegmentReader reader = new SegmentReader(file);
-      Segment header = header(reader);
+      Segment header = Segment.read(reader);
       if (isLast && isUnfinished(header, reader)) {
         file.close();
         repair = () -> removeUnfinished(name);
         return;
       }
       if (header == null || header.number() != Segment.number(name)) {
-        throw damaged(name, 0, "this is no header of this segment");
+        throw damaged(name, 0, "the segment header is invalid");
       }
       if (first) {
         sequence = header.firstSequence() - 1;
       } else {
         requireNext(header.number(), name);
         if (header.firstSequence() != sequence + 1) {
-          throw damaged(name, 0, "it does not follow the segment before, one is missing or cut");
+          throw damaged(
+              name,
+              0,
+              "it does not follow the previous segment; a segment is missing or truncated");
         }
       }
       segments.add(header.number());
@@ -234,16 +238,10 @@ final class LogRecovery {
     }
   }
 
-  private static @Nullable Segment header(SegmentReader reader) throws IOException {
-    return reader.size() < Segment.HEADER_BYTES
-        ? null
-        : Segment.read(reader.read(0, Segment.HEADER_BYTES));
-  }
-
   private void removeUnfinished(String name) throws IOException {
     disk.delete(name);
     disk.syncDirectory();
-    notes.add("removed " + disk.describe(name) + ", a segment that was only being created");
+    notes.add("removed " + disk.describe(name) + ", a segment whose creation was interrupted");
     long before = Segment.number(name) - 1;
     if (segments.contains(before)) {
       StorageFile file = disk.open(Segment.name(before));
@@ -289,7 +287,7 @@ final class LogRecovery {
       String name, StorageFile file, SegmentReader reader, long position, boolean isLast)
       throws IOException {
     if (!isLast || holdsFrameAfterDurable(reader, position + 1)) {
-      throw damaged(name, position, "the batch there was durable and is damaged now");
+      throw damaged(name, position, "a batch that was already durable is corrupt");
     }
     long lost = reader.size() - position;
     repair =
@@ -297,9 +295,9 @@ final class LogRecovery {
           file.truncate(position);
           file.force();
           notes.add(
-              "cut "
+              "truncated "
                   + lost
-                  + " bytes behind the last whole batch at offset "
+                  + " bytes after the last complete batch at offset "
                   + position
                   + " of "
                   + disk.describe(name));
@@ -347,7 +345,8 @@ final class LogRecovery {
   private void prune(Item.Head head, String name, long position, Location.Data data)
       throws IOException {
     if (!PruneMark.isOfLength(head.length())) {
-      throw damaged(name, position, "a prune mark has " + head.length() + " bytes");
+      throw damaged(
+          name, position, "a prune mark has an invalid length of " + head.length() + " bytes");
     }
     byte[] bytes = RecordReader.read(disk, name, data);
     PruneMark mark = PruneMark.read(head.number(), bytes);

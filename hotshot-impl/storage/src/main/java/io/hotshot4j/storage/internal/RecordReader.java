@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * the head of the batch is checked as well: damage there is found here. Any thread.
  */
 final class RecordReader {
-  static final String DAMAGED_BATCH = "the batch there was durable and is damaged now";
+  static final String DAMAGED_BATCH = "a batch that was already durable is corrupt";
 
   private final Disk disk;
 
@@ -49,8 +49,7 @@ final class RecordReader {
     CRC32C crc = new CRC32C();
     crc.update(bytes, 0, bytes.length);
     if ((int) crc.getValue() != data.crc()) {
-      String problem = "the checksum of the " + data.length() + " bytes there is wrong";
-      throw damaged(disk, name, data.position(), problem);
+      throw wrongChecksum(disk, name, data.position(), data.length());
     }
     return bytes;
   }
@@ -60,11 +59,15 @@ final class RecordReader {
     if (segment == null || segment.number() != number) {
       segment = Segment.read(ByteBuffer.wrap(disk.read(name, 0, Segment.HEADER_BYTES)));
       if (segment == null || segment.number() != number) {
-        throw damaged(disk, name, 0, "this is no header of this segment");
+        throw damaged(disk, name, 0, "the segment header is invalid");
       }
       checked = segment;
     }
     return segment;
+  }
+
+  static IOException wrongChecksum(Disk disk, String name, long position, int length) {
+    return damaged(disk, name, position, "the checksum of the " + length + "-byte record is wrong");
   }
 
   static IOException damaged(Disk disk, String name, long position, String problem) {

@@ -31,8 +31,8 @@ final class SafetyFile implements Closeable {
   private static final long MAGIC =
       ByteBuffer.wrap("HS4JSAF1".getBytes(StandardCharsets.US_ASCII)).getLong();
   private static final String WAY_OUT =
-      "; the node may have voted and must not vote without knowing: start it as one that rejoins,"
-          + " which discards the record and keeps the blocks, one member at a time";
+      "; the node may have voted and cannot vote safely without its record: start it in rejoin"
+          + " mode, which discards the record and keeps the blocks, one member at a time";
 
   /**
    * A record in a slot.
@@ -78,7 +78,7 @@ final class SafetyFile implements Closeable {
       return readExisting(disk, notes);
     }
     if (names.stream().anyMatch(Segment::isName)) {
-      throw new IOException(disk.describe(NAME) + " is missing beside a log" + WAY_OUT);
+      throw new IOException(disk.describe(NAME) + " is missing although a log exists" + WAY_OUT);
     }
     return new SafetyFile(disk, null, FIRST_SLOT_BYTES, Slot.EMPTY);
   }
@@ -112,7 +112,8 @@ final class SafetyFile implements Closeable {
     try {
       return readExisting(disk, new ArrayList<>()).current();
     } catch (IOException e) {
-      LOG.info("a safety record that is discarded anyway cannot be read: {}", e.getMessage());
+      LOG.info(
+          "cannot read the safety record, which is being discarded anyway: {}", e.getMessage());
       return Slot.EMPTY;
     }
   }
@@ -207,7 +208,7 @@ final class SafetyFile implements Closeable {
                 + disk.describe(NAME)
                 + "; record "
                 + newest.sequence()
-                + " is in force");
+                + " is current");
       }
       return new SafetyFile(disk, null, slotBytes, newest);
     }
@@ -238,8 +239,8 @@ final class SafetyFile implements Closeable {
     if (!inPlace || !inARow) {
       throw new IOException(
           disk.describe(NAME)
-              + " is damaged: its records do not follow each other, so one was never written or"
-              + " went to the wrong place"
+              + " is damaged: its records are not consecutive, so one was never written or was"
+              + " written to the wrong place"
               + WAY_OUT);
     }
   }
@@ -257,7 +258,7 @@ final class SafetyFile implements Closeable {
           disk.describe(NAME)
               + " is damaged: a slot that may have held record "
               + sequence
-              + " is zero, which no unfinished write leaves behind"
+              + " contains only zeros, which an interrupted write cannot cause"
               + WAY_OUT);
     }
   }

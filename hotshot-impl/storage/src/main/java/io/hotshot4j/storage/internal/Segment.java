@@ -1,5 +1,6 @@
 package io.hotshot4j.storage.internal;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
@@ -53,6 +54,11 @@ record Segment(long number, long firstSequence, int salt) {
     boolean valid =
         header.getLong(0) == MAGIC && header.getInt(HEADER_BYTES - 4) == checksum(header.array());
     return valid ? new Segment(header.getLong(8), header.getLong(16), header.getInt(24)) : null;
+  }
+
+  /** The same from the start of a file, which may be too short to have a header. */
+  static @Nullable Segment read(SegmentReader file) throws IOException {
+    return file.size() < HEADER_BYTES ? null : read(file.read(0, HEADER_BYTES));
   }
 
   /** What tells it from any other segment, of this storage or another. */

@@ -25,10 +25,9 @@ final class SegmentScan {
     try (StorageFile file = disk.open(name)) {
       SegmentReader reader = new SegmentReader(file);
       end = reader.size();
-      Segment header =
-          end < Segment.HEADER_BYTES ? null : Segment.read(reader.read(0, Segment.HEADER_BYTES));
+      Segment header = Segment.read(reader);
       if (header == null || header.number() != number) {
-        throw RecordReader.damaged(disk, name, 0, "this is no header of this segment");
+        throw RecordReader.damaged(disk, name, 0, "the segment header is invalid");
       }
       segment = header;
       long position = Segment.HEADER_BYTES;

@@ -69,6 +69,7 @@ final class SnapshotFile {
 
   private static IOException damaged(Disk disk) {
     return new IOException(
-        disk.describe(NAME) + " is damaged; the node does without it and takes a new one in time");
+        disk.describe(NAME)
+            + " is damaged; the node continues without it and will take a new snapshot later");
   }
 }

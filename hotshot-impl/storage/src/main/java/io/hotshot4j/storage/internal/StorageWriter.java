@@ -146,7 +146,7 @@ final class StorageWriter {
       step.run();
     } catch (IOException | RuntimeException | Error e) {
       failure = e;
-      LOG.error("storage {} has failed and takes no more appends: {}", disk.describe(""), e + "");
+      LOG.error("storage {} has failed and accepts no more appends: {}", disk.describe(""), e + "");
     }
   }
 
@@ -287,7 +287,7 @@ final class StorageWriter {
     try {
       closeable.close();
     } catch (IOException e) {
-      LOG.warn("closing a storage: {}", e.getMessage());
+      LOG.warn("error while closing the storage: {}", e.getMessage());
     }
   }
 }

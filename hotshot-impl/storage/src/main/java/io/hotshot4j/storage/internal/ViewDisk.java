@@ -1,7 +1,6 @@
 package io.hotshot4j.storage.internal;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -70,21 +69,13 @@ public final class ViewDisk implements Disk {
         return scratch().read(name, position, length);
       }
     }
-    try (RandomAccessFile file = new RandomAccessFile(directory.resolve(name).toFile(), "r")) {
-      if (file.length() < position + length) {
-        throw new IOException(describe(name) + " ends before offset " + (position + length));
-      }
-      byte[] bytes = new byte[length];
-      file.seek(position);
-      file.readFully(bytes);
-      return bytes;
-    }
+    return LocalDisk.read(directory.resolve(name), position, length);
   }
 
   @Override
   public synchronized void rename(String from, String to) throws IOException {
     if (!made.remove(from)) {
-      throw new IOException(describe(from) + " is only looked at and keeps its name");
+      throw new IOException(describe(from) + " is opened read-only and cannot be renamed");
     }
     scratch().rename(from, to);
     made.add(to);

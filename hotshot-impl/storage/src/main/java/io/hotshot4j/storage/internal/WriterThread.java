@@ -58,7 +58,7 @@ final class WriterThread implements Writing {
           lock.wait();
         } catch (InterruptedException e) {
           // Nobody may end this thread but close: what was appended has to be written.
-          LOG.warn("the storage thread was interrupted and goes on");
+          LOG.warn("the storage thread was interrupted and continues");
         }
       }
       woken = false;
@@ -84,8 +84,9 @@ final class WriterThread implements Writing {
     }
     if (writer.isAlive()) {
       LOG.error(
-          "the disk has not finished in {}: closing goes on without it. What it was writing may be"
-              + " lost, and the directory stays in use until it answers or this process ends",
+          "the disk did not finish writing within {}; closing without waiting for it. Pending"
+              + " writes may be lost, and the directory stays locked until the disk responds or"
+              + " this process exits",
           patience);
     }
     if (interrupted) {

@@ -98,7 +98,7 @@ class DiskStorageDamageTest {
     try (DiskStorage storage = open(cut)) {
       assertEquals(
           List.of(
-              "cut 10 bytes behind the last whole batch at offset "
+              "truncated 10 bytes after the last complete batch at offset "
                   + lastFrame()
                   + " of simulated/"
                   + name),
@@ -121,7 +121,7 @@ class DiskStorageDamageTest {
         assertEquals(Optional.of(Batches.safety(VOTES)), state.safetyRecord(), "byte " + i);
       } catch (IOException e) {
         assertTrue(message(e).startsWith("simulated/safety "), message(e));
-        assertTrue(message(e).contains("must not vote without knowing"), message(e));
+        assertTrue(message(e).contains("cannot vote safely without its record"), message(e));
       }
     }
   }
@@ -129,7 +129,7 @@ class DiskStorageDamageTest {
   @Test
   void missingSafetyFileBesideALogIsRefused() {
     disk.remove(SafetyFile.NAME);
-    assertRefused("simulated/safety is missing beside a log; the node may have voted");
+    assertRefused("simulated/safety is missing although a log exists; the node may have voted");
   }
 
   @Test
@@ -151,7 +151,7 @@ class DiskStorageDamageTest {
     System.arraycopy(before, 4096, doubled, 4096 + 16384, 16384);
     SimulatedDisk lost = disk.copy();
     disk.overwrite(SafetyFile.NAME, doubled);
-    assertRefused("simulated/safety is damaged: its records do not follow each other");
+    assertRefused("simulated/safety is damaged: its records are not consecutive");
     disk = lost;
     try (DiskStorage storage = open(disk)) {
       storage.recover();
@@ -161,7 +161,7 @@ class DiskStorageDamageTest {
     byte[] after = disk.content(SafetyFile.NAME);
     System.arraycopy(before, 4096 + 16384, after, 4096 + 16384, 16384);
     disk.overwrite(SafetyFile.NAME, after);
-    assertRefused("simulated/safety is damaged: its records do not follow each other");
+    assertRefused("simulated/safety is damaged: its records are not consecutive");
   }
 
   /** A crash before the next record must not leave a storage that looks as if it never had one. */
@@ -252,9 +252,9 @@ class DiskStorageDamageTest {
   @Test
   void otherFormatIsRefused() {
     disk.overwrite(FormatFile.NAME, "hotshot4j-storage 1\n".getBytes(StandardCharsets.UTF_8));
-    assertRefused("simulated/FORMAT says 'hotshot4j-storage 1', this version reads");
+    assertRefused("simulated/FORMAT contains 'hotshot4j-storage 1', but this version reads");
     disk.remove(FormatFile.NAME);
-    assertRefused("simulated/FORMAT is missing beside the files of a storage");
+    assertRefused("simulated/FORMAT is missing although other storage files exist");
   }
 
   /** A transaction may hold anything, the bytes of a frame included. */
@@ -291,7 +291,7 @@ class DiskStorageDamageTest {
       assertRefused(
           "simulated/safety is damaged: a slot that may have held record "
               + (intact + 1)
-              + " is zero");
+              + " contains only zeros");
       disk = whole;
     }
   }
@@ -306,7 +306,8 @@ class DiskStorageDamageTest {
     byte[] content = disk.content(SafetyFile.NAME);
     Arrays.fill(content, 4096 + 16384, content.length, (byte) 0);
     disk.overwrite(SafetyFile.NAME, content);
-    assertRefused("simulated/safety is damaged: a slot that may have held record 1 is zero");
+    assertRefused(
+        "simulated/safety is damaged: a slot that may have held record 1 contains only zeros");
   }
 
   /** Power is lost while a storage opens, and with it every sector being written. */
@@ -375,7 +376,8 @@ class DiskStorageDamageTest {
     try (DiskStorage storage = open(disk)) {
       String note = storage.recover().notes().get(0);
       assertTrue(
-          note.startsWith("cut " + added.length + " bytes behind the last whole batch"), note);
+          note.startsWith("truncated " + added.length + " bytes after the last complete batch"),
+          note);
     }
     assertEquals(OptionalLong.of(VOTES - 1), recoverAndReadAll(disk));
   }

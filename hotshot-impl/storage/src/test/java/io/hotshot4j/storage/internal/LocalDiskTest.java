@@ -65,7 +65,7 @@ class LocalDiskTest {
         "storage directory "
             + directory
             + " is in use by another node, in this process or another one;"
-            + " stop that node or give this one a directory of its own",
+            + " stop that node or give this one its own directory",
         message);
     first.recover();
     messageOf(() -> FileStorage.open(directory));
@@ -97,7 +97,7 @@ class LocalDiskTest {
   @Test
   void appendsFailBeforeRecoveryAndAfterClose() throws IOException {
     FileStorage storage = FileStorage.open(directory);
-    assertFails(storage.append(Batches.vote(1), Durability.SYNCED), "not recovered yet or closed");
+    assertFails(storage.append(Batches.vote(1), Durability.SYNCED), "closed or not yet recovered");
     storage.recover();
     messageOf(storage::recover);
     storage.close();

@@ -86,7 +86,8 @@ class SegmentReuseTest {
     try (DiskStorage storage = open(killed)) {
       RecoveredState state = storage.recover();
       assertEquals(Optional.of(Batches.safety(vote)), state.safetyRecord());
-      assertTrue(state.notes().get(0).contains("behind the last whole batch"), "" + state.notes());
+      assertTrue(
+          state.notes().get(0).contains("after the last complete batch"), "" + state.notes());
       append(storage, Batches.vote(vote + 1));
     }
     assertEquals(Optional.of(Batches.safety(vote + 1)), safetyRecord(killed));

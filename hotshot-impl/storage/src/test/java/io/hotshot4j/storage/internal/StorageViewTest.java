@@ -96,7 +96,8 @@ class StorageViewTest {
     Map<String, Bytes> before = files();
     try (StorageView view = StorageView.open(directory)) {
       requireBlocks(view, 1, 40);
-      assertTrue(view.state().notes().get(0).contains("cut 7 bytes"), "" + view.state().notes());
+      assertTrue(
+          view.state().notes().get(0).contains("truncated 7 bytes"), "" + view.state().notes());
       view.checkLog(bytes -> {});
     }
     assertEquals(before, files());
