@@ -10,7 +10,7 @@
 
   <artifactId>hotshot-client</artifactId>
   <name>hotshot-client</name>
-  <description>For rollups: submits transactions and follows a namespace, without trust in any node.</description>
+  <description>A client for rollups that submits transactions and streams a namespace from untrusted nodes.</description>
 
   <dependencies>
     <dependency>

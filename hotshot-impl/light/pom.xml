@@ -10,7 +10,7 @@
 
   <artifactId>hotshot-light</artifactId>
   <name>hotshot-light</name>
-  <description>Proofs for who follows a chain without taking part: finality, namespaces, older blocks.</description>
+  <description>Light-client proofs of finality, transactions, complete namespaces and ancestor blocks.</description>
 
   <dependencies>
     <dependency>

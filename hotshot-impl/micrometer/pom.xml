@@ -10,7 +10,7 @@
 
   <artifactId>hotshot-micrometer</artifactId>
   <name>hotshot-micrometer</name>
-  <description>Meters of a node in the host's Micrometer registry.</description>
+  <description>Publishes a node's metrics to the host's Micrometer registry.</description>
 
   <dependencies>
     <dependency>

@@ -1,4 +1,4 @@
-/** For rollups: submit transactions, follow a namespace, trust no node. */
+/** A client for rollups that submits transactions and streams a namespace from untrusted nodes. */
 module io.hotshot4j.client {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.light;

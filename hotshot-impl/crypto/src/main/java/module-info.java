@@ -1,4 +1,4 @@
-/** Ed25519 signatures and certificates, key files. */
+/** Ed25519 signatures, certificates and key files. */
 module io.hotshot4j.crypto {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;

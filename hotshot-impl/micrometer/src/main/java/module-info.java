@@ -1,4 +1,4 @@
-/** Meters of a node in the host's Micrometer registry. */
+/** Publishes a node's metrics to the host's Micrometer registry. */
 module io.hotshot4j.micrometer {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;

@@ -24,7 +24,7 @@ record Answer(int status, byte[] body) {
   String problem() {
     String text = first(MESSAGE, text());
     String cut = text.length() > LONGEST_ECHO ? text.substring(0, LONGEST_ECHO) + "..." : text;
-    return "it answers " + status + " " + code() + ": " + cut.replaceAll("[^\\x20-\\x7e]", "?");
+    return "the node returned %s %s: %s".formatted(status, code(), cut.replaceAll("[^ -~]", "?"));
   }
 
   /** The body as text, of which a node sends little. */

@@ -64,7 +64,7 @@ final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
 
   private void refuse(Flow.Subscription source) {
     body.completeExceptionally(
-        NodeFault.of("its answer is longer than " + most + " bytes, the most that is allowed"));
+        NodeFault.of("the response exceeds the limit of " + most + " bytes"));
     source.cancel();
   }
 

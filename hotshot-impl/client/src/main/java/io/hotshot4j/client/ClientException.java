@@ -2,19 +2,19 @@ package io.hotshot4j.client;
 
 import java.net.URI;
 
-/** No node did what was asked; the message names the last one and why. */
+/** Signals that no node completed a request. The message names the last node and its failure. */
 public class ClientException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final URI node;
 
-  /** With the node that was asked last, what is wrong in words, and the cause. */
+  /** Creates an exception with the last node tried, a description of the problem and its cause. */
   public ClientException(URI node, String problem, Throwable cause) {
     super(node + ": " + problem, cause);
     this.node = node;
   }
 
-  /** The node that was asked last. */
+  /** Returns the last node that was tried. */
   public URI node() {
     return node;
   }

@@ -4,22 +4,22 @@ import java.net.URI;
 import java.time.Duration;
 
 /**
- * Told what a client finds out about its nodes, on the thread that uses the client or stream.
- * Without a listener it is logged through {@link System.Logger}.
+ * Receives notice of node failures, on the thread that uses the client or stream. Without a
+ * listener, they are logged through {@link System.Logger}.
  */
 @FunctionalInterface
 public interface ClientListener {
   /**
-   * A node was left for the next one. It is asked again when those after it have failed.
+   * Called when the client switches away from a node. It is retried once the later ones fail.
    *
-   * @param reason what it did, in words
+   * @param reason a description of the node's failure
    */
   void nodeLeft(URI node, String reason);
 
   /**
-   * All nodes have failed one after the other. A stream goes on trying.
+   * Called when all nodes have failed in a row. A stream keeps retrying.
    *
-   * @param pause until then; it grows each time
+   * @param pause the delay before the next attempt, which grows with each round of failures
    */
   default void allFailed(Duration pause) {}
 }

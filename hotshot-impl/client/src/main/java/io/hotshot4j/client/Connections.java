@@ -98,10 +98,10 @@ final class Connections implements AutoCloseable {
       return (RuntimeException) failure;
     }
     if (failure instanceof TimeoutException) {
-      return NodeFault.of("it is slow: no whole answer within " + patience.toMillis() + " ms");
+      return NodeFault.of("no complete response within " + patience.toMillis() + " ms");
     }
     if (failure instanceof ConnectException) {
-      return NodeFault.of("it cannot be connected to");
+      return NodeFault.of("cannot connect to the node");
     }
     if (failure instanceof IOException) {
       return NodeFault.of("the connection was lost: " + failure.getMessage());

@@ -17,11 +17,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 
 /**
- * A user of one network through the HTTP API of its nodes, none of which it trusts. It asks one of
- * them, and the next one after that fails, lies or lags.
+ * A client of one network's HTTP API that does not trust the nodes. It uses one node at a time and
+ * switches to the next if that node fails, lies or lags.
  *
- * <p>Threads: any. A method that asks a node waits for it; if the thread is interrupted meanwhile,
- * it fails with a {@link ClientException} and the thread stays interrupted.
+ * <p>This class is thread-safe. Methods that query a node block. If the calling thread is
+ * interrupted, they throw a {@link ClientException} and leave its interrupt status set.
  */
 public final class HotShotClient implements AutoCloseable {
   private final Network network;
@@ -52,12 +52,12 @@ public final class HotShotClient implements AutoCloseable {
   }
 
   /**
-   * A client of the network with a genesis.
+   * Creates a client for the network with this genesis.
    *
-   * @param nodes where nodes serve their API, such as {@code http://localhost:20001}; one or more,
-   *     the first one is asked first
-   * @throws IllegalArgumentException if a committee keeps the payloads of that network, or if a
-   *     node is no HTTP address
+   * @param nodes the base URLs of one or more nodes, such as {@code http://localhost:20001}, in the
+   *     order in which to try them
+   * @throws IllegalArgumentException if the network uses a data availability committee, or if an
+   *     address is not an HTTP or HTTPS URL
    */
   public static HotShotClient of(Genesis genesis, List<URI> nodes) {
     return of(genesis, nodes, Pace.DEFAULT);
@@ -70,10 +70,10 @@ public final class HotShotClient implements AutoCloseable {
   }
 
   /**
-   * Fetches the genesis from a node and believes it if it has this hash.
+   * Creates a client by fetching the genesis from the nodes and verifying it against this hash.
    *
-   * @throws ClientException if no node has such a genesis
-   * @throws IllegalArgumentException as {@link #of} does
+   * @throws ClientException if no node returns a genesis with this hash
+   * @throws IllegalArgumentException in the same cases as {@link #of}
    */
   public static HotShotClient connect(Hash genesis, List<URI> nodes) {
     List<URI> uris = checked(nodes);
@@ -105,12 +105,12 @@ public final class HotShotClient implements AutoCloseable {
     }
     URI asked = uris.get(uris.size() - 1);
     throw new ClientException(
-        asked, "no node gives the genesis " + wanted + ": " + String.join("; ", problems), last);
+        asked, "no node returned the genesis " + wanted + ": " + String.join("; ", problems), last);
   }
 
   private static List<URI> checked(List<URI> nodes) {
     if (nodes.isEmpty()) {
-      throw new IllegalArgumentException("a client needs the address of one node or more");
+      throw new IllegalArgumentException("a client needs the address of at least one node");
     }
     for (URI node : nodes) {
       boolean isHttp = "http".equals(node.getScheme()) || "https".equals(node.getScheme());
@@ -122,24 +122,22 @@ public final class HotShotClient implements AutoCloseable {
     return List.copyOf(nodes);
   }
 
-  /**
-   * The same client with a listener of its own. They share their connections: closing one closes
-   * both.
-   */
+  /** Returns a copy with this listener. They share connections, so closing one closes both. */
   public HotShotClient withListener(ClientListener listener) {
     return new HotShotClient(network, uris, connections, pace, listener, token);
   }
 
   /**
-   * The same client for nodes that take transactions only from who has a token. They share their
-   * connections: closing one closes both. Send a token over https only.
+   * Returns a copy that sends this bearer token with submissions. Both share their connections, so
+   * closing one closes both. Use tokens only over HTTPS.
    *
-   * @param token from the operator of the nodes
-   * @throws IllegalArgumentException if it is empty or has characters that no token has
+   * @param token a token issued by the operator of the nodes
+   * @throws IllegalArgumentException if the token is not printable ASCII without spaces, or is
+   *     empty
    */
   public HotShotClient withToken(String token) {
     if (!token.matches("[!-~]+")) {
-      throw new IllegalArgumentException("a token is printable ASCII without spaces");
+      throw new IllegalArgumentException("a token must be printable ASCII without spaces");
     }
     return new HotShotClient(network, uris, connections, pace, listener, Optional.of(token));
   }
@@ -153,17 +151,17 @@ public final class HotShotClient implements AutoCloseable {
     return new HotShotClient(other, uris, connections, pace, listener, token);
   }
 
-  /** What the network is. */
+  /** Returns the network's genesis. */
   public Genesis genesis() {
     return network.genesis();
   }
 
   /**
-   * Submits a transaction, which its node then proposes until it is decided. Submitting it again
-   * does no harm and gives the same hash.
+   * Submits a transaction and returns its hash. The node proposes it until it is decided.
+   * Resubmitting it is harmless and returns the same hash.
    *
-   * @param namespace whose it is, an unsigned number
-   * @throws ClientException if no node takes it
+   * @param namespace the transaction's namespace, an unsigned number
+   * @throws ClientException if no node accepts the transaction
    */
   public Hash submit(long namespace, Bytes payload) {
     Transaction transaction = new NamespacedTransaction(namespace, payload).toTransaction();
@@ -171,29 +169,29 @@ public final class HotShotClient implements AutoCloseable {
   }
 
   /**
-   * What has become of a transaction. That it is decided is checked; that it is pending or unknown
-   * is what the node in use says.
+   * Returns the status of a transaction. A status of decided is verified; pending and unknown are
+   * only the current node's claim.
    *
-   * @throws ClientException if no node answers
+   * @throws ClientException if no node responds
    */
   public TransactionStatus status(Hash transaction) {
     return ask(node -> node.status(transaction));
   }
 
   /**
-   * Height of the last block that the node in use has, as it says.
+   * Returns the height of the current node's latest block. The result is not verified.
    *
-   * @throws ClientException if no node answers
+   * @throws ClientException if no node responds
    */
   public long height() {
     return ask(Node::height);
   }
 
   /**
-   * What a namespace has from a height on.
+   * Opens a stream of a namespace's transactions.
    *
    * @param namespace an unsigned number
-   * @param from height of the first block, 0 for all; or the cursor of an earlier stream
+   * @param from the height of the first block: 0 for all blocks, or the cursor of an earlier stream
    */
   public NamespaceStream stream(long namespace, long from) {
     return new NamespaceStream(namespace, from, connections, ring, pace);
@@ -211,7 +209,8 @@ public final class HotShotClient implements AutoCloseable {
       try {
         T answer = await(node.uri(), question.apply(node));
         if (i > 0 && last.isRefusal()) {
-          ring.leave(order.get(i - 1), node, last.reason() + ", and " + node.uri() + " does not");
+          ring.leave(
+              order.get(i - 1), node, last.reason() + ", but " + node.uri() + " accepted it");
         }
         return answer;
       } catch (NodeFault e) {
@@ -230,19 +229,19 @@ public final class HotShotClient implements AutoCloseable {
     } catch (InterruptedException e) {
       answer.cancel(true);
       Thread.currentThread().interrupt();
-      throw new ClientException(node, "interrupted while it was asked", e);
+      throw new ClientException(node, "interrupted during the request", e);
     } catch (CancellationException e) {
-      throw new ClientException(node, "the client was closed while it was asked", e);
+      throw new ClientException(node, "the client was closed during the request", e);
     } catch (ExecutionException e) {
       Throwable cause = Connections.cause(e);
       if (cause instanceof NodeFault fault) {
         throw fault;
       }
-      throw new ClientException(node, "asking it failed: " + cause, cause);
+      throw new ClientException(node, "the request failed: " + cause, cause);
     }
   }
 
-  /** Ends all requests and streams of this client, and returns when its threads have ended. */
+  /** Cancels all requests and streams of this client and waits for its threads to end. */
   @Override
   public void close() {
     connections.close();

@@ -9,7 +9,7 @@ final class ListenerLog implements ClientListener {
 
   @Override
   public void nodeLeft(URI node, String reason) {
-    LOG.log(System.Logger.Level.WARNING, "left node {0}: {1}", node, reason);
+    LOG.log(System.Logger.Level.WARNING, "switching away from node {0}: {1}", node, reason);
   }
 
   @Override

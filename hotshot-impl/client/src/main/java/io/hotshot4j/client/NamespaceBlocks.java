@@ -3,15 +3,14 @@ package io.hotshot4j.client;
 import java.util.List;
 
 /**
- * All that the blocks from one height until another have of a namespace.
+ * All transactions of one namespace in a range of blocks.
  *
- * @param from the first height
- * @param until the height behind the last one: where a consumer that has dealt with this goes on,
- *     also after a restart
- * @param transactions in order; none if the blocks have none
+ * @param from the first height, inclusive
+ * @param until the end height, exclusive; the cursor from which to resume, even after a restart
+ * @param transactions the transactions in order; may be empty
  */
 public record NamespaceBlocks(long from, long until, List<OrderedTransaction> transactions) {
-  /** Copies the list. */
+  /** Creates a range with a copy of the list. */
   public NamespaceBlocks {
     transactions = List.copyOf(transactions);
   }

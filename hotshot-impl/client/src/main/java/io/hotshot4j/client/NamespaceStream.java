@@ -7,12 +7,12 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a namespace has from a height on, in order, without gap or repeat: final, complete and
- * checked, whichever nodes it came from. Keep {@link NamespaceBlocks#until} together with what was
- * made of the blocks, and begin there after a restart.
+ * A verified stream of a namespace's final transactions. It is complete, ordered and free of
+ * duplicates, even across node failovers. Store {@link NamespaceBlocks#until} together with the
+ * results of processing the blocks, and resume from it after a restart.
  *
- * <p>The next blocks are fetched while the consumer deals with the last ones. One thread at a time
- * may wait for them; any thread may close the stream, which ends the wait.
+ * <p>The next blocks are prefetched while the consumer processes the current ones. One thread at a
+ * time may wait for blocks. Any thread may close the stream, which ends the wait.
  */
 public final class NamespaceStream implements AutoCloseable {
   private static final long NANOS_BETWEEN_LOOKS = Duration.ofMillis(250).toNanos();
@@ -35,7 +35,8 @@ public final class NamespaceStream implements AutoCloseable {
 
   NamespaceStream(long namespace, long from, Connections connections, Ring ring, Pace pace) {
     if (from < 0) {
-      throw new IllegalArgumentException("a stream begins at height 0 or above, not at " + from);
+      throw new IllegalArgumentException(
+          "a stream must start at height 0 or above, not at " + from);
     }
     this.namespace = namespace;
     this.next = from;
@@ -46,9 +47,9 @@ public final class NamespaceStream implements AutoCloseable {
   }
 
   /**
-   * Waits until there are more blocks.
+   * Returns the next blocks, waiting for them if necessary.
    *
-   * @throws IllegalStateException if the stream or its client is closed, also while this waits
+   * @throws IllegalStateException if the stream or its client is closed, before or during the wait
    */
   public NamespaceBlocks next() throws InterruptedException {
     while (true) {
@@ -60,10 +61,9 @@ public final class NamespaceStream implements AutoCloseable {
   }
 
   /**
-   * Waits until there are more blocks, but not for longer than this.
+   * Returns the next blocks, or empty if none arrive within the given time.
    *
-   * @return empty if there are none in time
-   * @throws IllegalStateException if the stream or its client is closed, also while this waits
+   * @throws IllegalStateException if the stream or its client is closed, before or during the wait
    */
   public Optional<NamespaceBlocks> next(Duration most) throws InterruptedException {
     long begin = System.nanoTime();
@@ -163,7 +163,7 @@ public final class NamespaceStream implements AutoCloseable {
       ring.leave(
           used,
           other,
-          "it lags: %s has had block %d for more than %d ms"
+          "the node is lagging: %s has had block %d for more than %d ms"
               .formatted(other.uri(), next, lag.mostMillis()));
       cancelRequest();
       return Optional.of(take(answer.get()));

@@ -20,9 +20,9 @@ final class Network {
       throw new IllegalArgumentException(
           "the network with genesis "
               + genesis.hash()
-              + " has its payloads kept by a committee of "
+              + " stores its payloads with a committee of "
               + genesis.availability().committeeSize()
-              + ": what a namespace holds can be proven only where every member keeps them");
+              + "; the client can verify namespaces only if every member stores every payload");
     }
     this.genesis = genesis;
     this.finality = new FinalityVerifier(genesis, quorums);
@@ -47,9 +47,9 @@ final class Network {
   void requireSame(Genesis other) {
     if (!other.hash().equals(genesis.hash())) {
       throw NodeFault.of(
-          "it is of another network: its genesis is "
+          "the node belongs to another network: its genesis is "
               + other.hash()
-              + ", that of this one "
+              + ", expected "
               + genesis.hash());
     }
   }

@@ -86,7 +86,7 @@ final class Node {
               String taken = successful(answer).text();
               if (!taken.equals("\"" + transaction.hash() + "\"")) {
                 throw NodeFault.of(
-                    "it took another transaction than "
+                    "the node did not acknowledge transaction "
                         + transaction.hash()
                         + ": "
                         + new Answer(answer.status(), answer.body()).problem());
@@ -102,7 +102,7 @@ final class Node {
             answer -> {
               String height = successful(answer).text().strip();
               if (!height.matches("[0-9]{1,18}")) {
-                throw NodeFault.of("its height is no number: " + answer.problem());
+                throw NodeFault.of("the block height is not a number: " + answer.problem());
               }
               return Long.parseLong(height);
             });
@@ -139,7 +139,8 @@ final class Node {
     TransactionProof proof = TransactionProof.read(reader);
     if (!proof.verify(transaction, block.header().payloadCommitment())
         || !network.isFinal(block.leaf(), CommitProof.read(new CanonicalReader(finality)))) {
-      throw NodeFault.of("it cannot prove that transaction " + transaction + " is decided");
+      throw NodeFault.of(
+          "the node failed to prove that transaction " + transaction + " is decided");
     }
     return block.height().value();
   }
@@ -187,7 +188,7 @@ final class Node {
         .objection(range, namespace, from)
         .ifPresent(
             objection -> {
-              throw NodeFault.of("it does not tell the truth: " + objection);
+              throw NodeFault.of("the response failed verification: " + objection);
             });
     List<OrderedTransaction> transactions = new ArrayList<>();
     for (RangeProof.Content content : range.blocks()) {
@@ -245,7 +246,7 @@ final class Node {
     try {
       return decoder.decode(Bytes.wrap(answer.body()));
     } catch (DecodeException e) {
-      throw NodeFault.of("its answer cannot be read: " + e.getMessage());
+      throw NodeFault.of("the response is malformed: " + e.getMessage());
     }
   }
 }

@@ -4,13 +4,13 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 
 /**
- * A transaction at its final place.
+ * A decided transaction and its position in the chain.
  *
- * @param height height of its block
- * @param index its index among those of its namespace in that block
+ * @param height the height of its block
+ * @param index its index among the namespace's transactions in that block
  * @param timestampMillis when the block was proposed, by its leader's clock
- * @param payload what was submitted, without the namespace
- * @param hash what {@link HotShotClient#submit} gave
+ * @param payload the submitted bytes, without the namespace
+ * @param hash the hash that {@link HotShotClient#submit} returned
  */
 public record OrderedTransaction(
     long height, int index, long timestampMillis, Bytes payload, Hash hash) {}

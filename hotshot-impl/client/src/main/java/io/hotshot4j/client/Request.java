@@ -47,7 +47,8 @@ final class Request {
       if (cause instanceof NodeFault || cause instanceof CancellationException) {
         throw (RuntimeException) cause;
       }
-      throw new IllegalStateException("the client failed on an answer of " + node.uri(), cause);
+      throw new IllegalStateException(
+          "the client failed while processing a response from " + node.uri(), cause);
     }
   }
 

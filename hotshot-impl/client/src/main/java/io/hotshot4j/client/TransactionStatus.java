@@ -1,34 +1,34 @@
 package io.hotshot4j.client;
 
 /**
- * What has become of a transaction.
+ * The status of a transaction.
  *
- * @param state how far it is
- * @param height height of its block if it is decided, else 0
+ * @param state whether it is unknown, pending or decided
+ * @param height the height of its block if it is decided, otherwise 0
  */
 public record TransactionStatus(State state, long height) {
-  /** The node in use has never seen it, or does not keep its block any more. */
+  /** The current node has never seen the transaction, or has pruned its block. */
   public static final TransactionStatus UNKNOWN = new TransactionStatus(State.UNKNOWN, 0);
 
-  /** It waits in the pool of the node in use. */
+  /** The transaction is in the current node's pool. */
   public static final TransactionStatus PENDING = new TransactionStatus(State.PENDING, 0);
 
-  /** How far a transaction is. */
+  /** The stages of a transaction. */
   public enum State {
-    /** The node in use has never seen it, or does not keep its block any more. */
+    /** The current node has never seen the transaction, or has pruned its block. */
     UNKNOWN,
-    /** It waits in the pool of the node in use. */
+    /** The transaction is in the current node's pool. */
     PENDING,
-    /** It is in a block that is final. */
+    /** The transaction is in a final block. */
     DECIDED
   }
 
-  /** Final, in the block at a height. */
+  /** Returns the status of a transaction that was decided at this height. */
   public static TransactionStatus decided(long height) {
     return new TransactionStatus(State.DECIDED, height);
   }
 
-  /** Whether it is final. */
+  /** Returns whether the transaction is final. */
   public boolean isDecided() {
     return state == State.DECIDED;
   }

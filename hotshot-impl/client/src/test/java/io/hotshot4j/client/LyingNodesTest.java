@@ -108,19 +108,19 @@ class LyingNodesTest {
   @Test
   void oneThatLeavesOutATransaction() throws Exception {
     bad.lie = inOneBlock(all -> List.of());
-    requireFoundOut("the 0 transactions of block 4 are not all");
+    requireFoundOut("the 0 transactions of block 4 do not match");
   }
 
   @Test
   void oneThatAltersATransaction() throws Exception {
     bad.lie = inOneBlock(all -> List.of(transaction(MINE, "of block 5").toTransaction()));
-    requireFoundOut("the 1 transactions of block 4 are not");
+    requireFoundOut("the 1 transactions of block 4 do not match");
   }
 
   @Test
   void oneThatProvesAnotherNamespace() throws Exception {
     bad.lie = truth -> chain.range(1, truth.until(), MINE + 1);
-    requireFoundOut("of namespace 7");
+    requireFoundOut("for namespace 7");
   }
 
   @Test
@@ -131,13 +131,13 @@ class LyingNodesTest {
               all.remove(3);
               return all;
             });
-    requireFoundOut("block 5, which comes after block 3, is no child of it");
+    requireFoundOut("block 5 follows block 3 but is not its child");
   }
 
   @Test
   void oneThatSkipsTheFirstBlock() throws Exception {
     bad.lie = blocks(all -> all.subList(1, all.size()));
-    requireFoundOut("it begins with block 2, not with block 1");
+    requireFoundOut("the range starts at block 2 instead of block 1");
   }
 
   @Test
@@ -148,20 +148,20 @@ class LyingNodesTest {
               all.add(3, all.get(3));
               return all;
             });
-    requireFoundOut("block 4, which comes after block 4, is no child of it");
+    requireFoundOut("block 4 follows block 4 but is not its child");
   }
 
   @Test
   void oneOfAnotherNetwork() throws Exception {
     bad.genesis = chain.genesis().withChainId(5);
-    requireFoundOut("it is of another network: its genesis is " + bad.genesis.hash());
+    requireFoundOut("the node belongs to another network: its genesis is " + bad.genesis.hash());
   }
 
   @Test
   void oneThatSaysTheGenesisAndTellsAnotherNetworksBlocks() throws Exception {
     TestChain other = new TestChain(5, height -> true).grow(9, MINE);
     bad.lie = truth -> other.range(1, truth.until(), MINE);
-    requireFoundOut("no quorum of the network has decided block 9");
+    requireFoundOut("no proof that a quorum decided block 9");
   }
 
   @Test
@@ -172,7 +172,7 @@ class LyingNodesTest {
           return new RangeProof(
               truth.blocks(), truth.above(), Optional.of(chain.proof(last, 1, 2)));
         };
-    requireFoundOut("no quorum of the network has decided block 9");
+    requireFoundOut("no proof that a quorum decided block 9");
   }
 
   @Test
@@ -183,7 +183,8 @@ class LyingNodesTest {
       while (!told.contains("all: 1")) {
         assertEquals(Optional.empty(), stream.next(Duration.ofMillis(10)));
       }
-      assertTrue(told.get(1).matches("good: .*no quorum .* block 9"), told::toString);
+      assertTrue(
+          told.get(1).matches("good: .*no proof that a quorum decided block 9"), told::toString);
       requireTruth(client, 1); // The original client still has the default scheme.
     }
   }
@@ -191,13 +192,13 @@ class LyingNodesTest {
   @Test
   void oneThatCutsItsAnswersShort() throws Exception {
     bad.garble = bytes -> java.util.Arrays.copyOf(bytes, bytes.length - 5);
-    requireFoundOut("its answer cannot be read");
+    requireFoundOut("the response is malformed");
   }
 
   @Test
   void oneThatAnswersWithoutEnd() throws Exception {
     bad.garble = bytes -> new byte[11 << 20];
-    requireFoundOut("its answer is longer than 10485760 bytes");
+    requireFoundOut("the response exceeds the limit of 10485760 bytes");
   }
 
   @Test
@@ -225,7 +226,7 @@ class LyingNodesTest {
     try (HotShotClient client = client(pace(500, 60_000))) {
       requireTruth(client, 1);
     }
-    assertTrue(told.get(0).startsWith("bad: it is slow: no whole answer within"), told::toString);
+    assertTrue(told.get(0).startsWith("bad: no complete response within"), told::toString);
   }
 
   @Test
@@ -234,7 +235,7 @@ class LyingNodesTest {
     try (HotShotClient client = client(pace(20_000, 100))) {
       requireTruth(client, 1);
     }
-    assertTrue(told.get(0).startsWith("bad: it lags"), told::toString);
+    assertTrue(told.get(0).startsWith("bad: the node is lagging"), told::toString);
     assertTrue(told.get(0).contains("has had block 6"), told::toString);
   }
 
@@ -269,7 +270,7 @@ class LyingNodesTest {
       good.fails = false;
       assertEquals(10, stream.next().until());
     }
-    assertTrue(told.get(0).startsWith("bad: it answers 503 busy: as told"), told::toString);
+    assertTrue(told.get(0).startsWith("bad: the node returned 503 busy: as told"), told::toString);
     assertTrue(told.get(1).startsWith("good: "), told::toString);
     List<String> pauses = told.stream().filter(each -> each.startsWith("all")).toList();
     assertEquals(List.of("all: 1", "all: 2", "all: 4", "all: 8", "all: 16"), pauses.subList(0, 5));

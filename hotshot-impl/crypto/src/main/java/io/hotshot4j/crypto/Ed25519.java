@@ -11,11 +11,11 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 
-/** The Ed25519 suite; {@code doc/spec/ed25519.md} says exactly which signatures it accepts. */
+/** The Ed25519 suite. {@code doc/spec/ed25519.md} defines exactly which signatures it accepts. */
 public final class Ed25519 {
   private Ed25519() {}
 
-  /** A new key pair from the platform's secure random generator. */
+  /** Generates a key pair with the platform's secure random number generator. */
   public static KeyPair generate() {
     byte[] seed = new byte[KeyPair.SEED_LENGTH];
     new SecureRandom().nextBytes(seed);
@@ -24,37 +24,34 @@ public final class Ed25519 {
     return pair;
   }
 
-  /**
-   * The same key pair for the same number, on every machine. For tests and examples only: anyone
-   * can compute the private key.
-   */
+  /** Returns a deterministic key pair, for tests and examples only: anyone can compute it. */
   public static KeyPair insecureKeyPair(int seed) {
     return KeyPair.ofSeed(
         CanonicalWriter.tagged("hotshot4j/insecure-key", 4).i32(seed).sha256().toByteArray());
   }
 
-  /** The public halves, in the same order. */
+  /** Returns the public keys of these key pairs, in the same order. */
   public static List<PublicKey> publicKeys(List<KeyPair> pairs) {
     return pairs.stream().map(KeyPair::publicKey).toList();
   }
 
-  /** Signer, verifier and quorum scheme of a node with this key. */
+  /** Returns the signer, verifier and quorum scheme for a node with this key. */
   public static CryptoSuite suite(KeyPair pair) {
     KeyCache keys = new KeyCache();
     return new CryptoSuite(signer(pair), new Ed25519Verifier(keys), quorumScheme(keys));
   }
 
-  /** Signs at once, on the calling thread. */
+  /** Returns a signer that signs synchronously on the calling thread. */
   public static Signer signer(KeyPair pair) {
     return new Ed25519Signer(pair);
   }
 
-  /** Checks single signatures; keep it, since it remembers decoded keys and the last signatures. */
+  /** Returns a new verifier. Reuse it, since it caches decoded keys and recent signatures. */
   public static Verifier verifier() {
     return new Ed25519Verifier(new KeyCache());
   }
 
-  /** A proof is the signers' signatures, 64 bytes each, in ascending order of their indices. */
+  /** Returns a scheme whose proofs are the 64-byte signatures in ascending member order. */
   public static QuorumScheme quorumScheme() {
     return quorumScheme(new KeyCache());
   }

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A key file that cannot be used; the message names the file, what is wrong and what is allowed.
- */
+/** Signals an unusable key file. The message names the file, the problem and what is allowed. */
 public final class KeyFileException extends IOException {
   private static final long serialVersionUID = 1L;
 

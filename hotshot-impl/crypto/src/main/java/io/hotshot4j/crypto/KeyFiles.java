@@ -16,32 +16,32 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Private keys on disk: PKCS#8 in PEM (RFC 8410), encrypted (PBES2 with PBKDF2-HMAC-SHA256 and
- * AES-256-CBC) when there is a password. {@code openssl pkey} reads and writes the same files.
+ * Reads and writes private keys as PKCS#8 PEM files (RFC 8410), compatible with {@code openssl
+ * pkey}. With a password, they are encrypted using PBES2 with PBKDF2-HMAC-SHA256 and AES-256-CBC.
  */
 public final class KeyFiles {
-  /** Longest file that is read. */
+  /** The maximum size of a key file. */
   public static final int MAX_FILE_BYTES = 64 * 1024;
 
   private KeyFiles() {}
 
   /**
-   * Writes a new file that only its owner may read; it appears whole or not at all.
+   * Atomically creates a key file that only its owner can read.
    *
-   * @param password encrypts the key; the caller wipes it
-   * @throws KeyFileException if the file exists, the password is empty, or it cannot be written
+   * @param password encrypts the key if present; the caller is responsible for wiping it
+   * @throws KeyFileException if the file exists, the password is empty, or writing fails
    */
   public static void write(Path file, KeyPair pair, Optional<char[]> password)
       throws KeyFileException {
     if (password.isPresent() && password.get().length == 0) {
-      throw new KeyFileException(file, "the password is empty; give a longer one or none at all");
+      throw new KeyFileException(file, "the password is empty; use a non-empty password or none");
     }
     byte[] pem = encode(pair, password);
     try {
       writeNew(file.toAbsolutePath(), pem);
     } catch (FileAlreadyExistsException e) {
       throw new KeyFileException(
-          file, "it exists and is not overwritten; choose another name or move it away", e);
+          file, "it already exists and will not be overwritten; choose another name or move it", e);
     } catch (IOException e) {
       throw new KeyFileException(file, "it cannot be written: " + describe(e), e);
     } finally {
@@ -50,10 +50,10 @@ public final class KeyFiles {
   }
 
   /**
-   * Reads a key pair.
+   * Reads a key pair from a key file.
    *
-   * @param password needed if the file is encrypted and ignored if it is not; the caller wipes it
-   * @throws KeyFileException if that is not possible; the message says why
+   * @param password required for an encrypted file, otherwise ignored; the caller should wipe it
+   * @throws KeyFileException if the key cannot be read; the message gives the reason
    */
   public static KeyPair read(Path file, Optional<char[]> password) throws KeyFileException {
     byte[] content = content(file);
@@ -89,14 +89,17 @@ public final class KeyFiles {
       return pem.content().clone();
     }
     if (password.isEmpty() || password.get().length == 0) {
-      throw new Pkcs8Exception("it is encrypted and needs a password, none was given");
+      throw new Pkcs8Exception("it is encrypted and needs a password, but none was given");
     }
     try {
       return Pbes2.decrypt(pem.content(), password.get());
     } catch (Pkcs8Exception e) {
       throw e.getCause() instanceof GeneralSecurityException && hasSpaceAround(password.get())
           ? new Pkcs8Exception(
-              e.problem() + "; the password begins or ends with white space, which counts", e)
+              e.problem()
+                  + "; note that the password begins or ends with white space, which is"
+                  + " significant",
+              e)
           : e;
     }
   }
@@ -113,7 +116,7 @@ public final class KeyFiles {
       byte[] content = in.readNBytes(MAX_FILE_BYTES + 1);
       if (content.length > MAX_FILE_BYTES) {
         throw new KeyFileException(
-            file, "it is longer than " + MAX_FILE_BYTES + " bytes, which no key file is");
+            file, "it is longer than " + MAX_FILE_BYTES + " bytes, the limit for a key file");
       }
       return content;
     } catch (KeyFileException e) {

@@ -9,7 +9,7 @@ import org.bouncycastle.crypto.macs.HMac;
 import org.bouncycastle.crypto.params.KeyParameter;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** An Ed25519 key pair. The private half leaves it only into a key file and is never printed. */
+/** An Ed25519 key pair. The private key can be exported only to a key file and is never printed. */
 public final class KeyPair {
   static final int SEED_LENGTH = Ed25519.SECRET_KEY_SIZE;
 
@@ -27,12 +27,12 @@ public final class KeyPair {
   static KeyPair ofSeed(byte[] seed) {
     if (seed.length != SEED_LENGTH) {
       throw new IllegalArgumentException(
-          "an Ed25519 private key has " + SEED_LENGTH + " bytes, not " + seed.length);
+          "an Ed25519 private key must have " + SEED_LENGTH + " bytes, not " + seed.length);
     }
     return new KeyPair(seed.clone());
   }
 
-  /** The public half, 32 bytes. */
+  /** Returns the 32-byte public key. */
   public PublicKey publicKey() {
     return publicKey;
   }
@@ -45,9 +45,9 @@ public final class KeyPair {
   }
 
   /**
-   * 32 bytes that nobody can compute without this key pair, others for each purpose and the same
-   * each time: the private key of another scheme, which then needs no file of its own. They say
-   * nothing about the private key or about those for other purposes.
+   * Derives a 32-byte secret from the private key, for example a key for another scheme that then
+   * needs no file of its own. The result is deterministic and differs for each purpose. It reveals
+   * nothing about the private key or about the secrets for other purposes.
    */
   public byte[] deriveSecret(String purpose) {
     Bytes message =
@@ -65,7 +65,7 @@ public final class KeyPair {
     return seed.clone();
   }
 
-  /** The public key. */
+  /** Returns a description that contains only the public key. */
   @Override
   public String toString() {
     return "key pair of " + publicKey;

@@ -71,7 +71,7 @@ final class KeyTable {
       message.updateDigest(digest);
       return digest.digest();
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM has SHA-512", e);
+      throw new IllegalStateException("this Java platform lacks SHA-512", e);
     }
   }
 

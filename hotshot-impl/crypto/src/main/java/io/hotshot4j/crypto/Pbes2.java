@@ -68,7 +68,7 @@ final class Pbes2 {
               new AlgorithmIdentifier(PKCSObjectIdentifiers.id_PBES2, parameters), encrypted)
           .getEncoded(ASN1Encoding.DER);
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("every Java platform has PBKDF2-HMAC-SHA256 and AES", e);
+      throw new IllegalStateException("this Java platform lacks PBKDF2-HMAC-SHA256 or AES", e);
     }
   }
 
@@ -80,7 +80,7 @@ final class Pbes2 {
       // CBC has no check but its padding, which one wrong password in 256 passes.
       if (!Pkcs8.isPrivateKey(plain)) {
         Arrays.fill(plain, (byte) 0);
-        throw new GeneralSecurityException("what was decrypted is no private key");
+        throw new GeneralSecurityException("the decrypted data is not a private key");
       }
       return plain;
     } catch (GeneralSecurityException e) {
@@ -118,14 +118,15 @@ final class Pbes2 {
           ASN1OctetString.getInstance(scheme.getParameters()).getOctets());
     } catch (IOException | RuntimeException e) {
       // The parser reports malformed input by several unchecked exceptions.
-      throw new Pkcs8Exception("what it holds is damaged or no encrypted PKCS#8 key", e);
+      throw new Pkcs8Exception("its content is damaged or is not an encrypted PKCS#8 key", e);
     }
   }
 
   private static byte[] salt(PBKDF2Params parameters) throws Pkcs8Exception {
     byte[] salt = parameters.getSalt();
     if (salt.length == 0) {
-      throw new Pkcs8Exception("it is encrypted without a salt; at least 1 byte of it is needed");
+      throw new Pkcs8Exception(
+          "it is encrypted without a salt; the salt must have at least 1 byte");
     }
     return salt;
   }
@@ -134,7 +135,7 @@ final class Pbes2 {
     int iterations = parameters.getIterationCount().intValueExact();
     if (iterations < 1 || iterations > MAX_ITERATIONS) {
       throw new Pkcs8Exception(
-          "it asks for "
+          "it specifies "
               + iterations
               + " rounds of PBKDF2; 1 to "
               + MAX_ITERATIONS

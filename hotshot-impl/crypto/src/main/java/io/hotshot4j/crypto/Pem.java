@@ -18,7 +18,7 @@ record Pem(String label, byte[] content) {
   private static final String END = "-----END ";
   private static final String DASHES = "-----";
   private static final String EXPECTED =
-      "; expected is a PEM file with '" + PLAIN + "' or '" + ENCRYPTED + "' (PKCS#8)";
+      "; expected a PEM file with '" + PLAIN + "' or '" + ENCRYPTED + "' (PKCS#8)";
 
   byte[] encoded() {
     Base64.Encoder base64 = Base64.getMimeEncoder(64, new byte[] {'\n'});
@@ -42,17 +42,17 @@ record Pem(String label, byte[] content) {
     int begin = text.indexOf(BEGIN);
     int labelEnd = begin < 0 ? -1 : text.indexOf(DASHES, begin + BEGIN.length());
     if (labelEnd < 0) {
-      throw new Pkcs8Exception("it holds no PEM block" + EXPECTED);
+      throw new Pkcs8Exception("it contains no PEM block" + EXPECTED);
     }
     String label = text.substring(begin + BEGIN.length(), labelEnd);
     if (!label.equals(PLAIN) && !label.equals(ENCRYPTED)) {
-      throw new Pkcs8Exception("it holds '" + printable(label) + "'" + EXPECTED);
+      throw new Pkcs8Exception("it contains '" + printable(label) + "'" + EXPECTED);
     }
     int bodyStart = labelEnd + DASHES.length();
     int end = text.indexOf(END + label + DASHES, bodyStart);
     if (end < 0) {
       throw new Pkcs8Exception(
-          "it is cut off: the line '" + END + label + DASHES + "' is missing" + EXPECTED);
+          "it is truncated: the line '" + END + label + DASHES + "' is missing" + EXPECTED);
     }
     return new Pem(label, decode(text.substring(bodyStart, end)));
   }

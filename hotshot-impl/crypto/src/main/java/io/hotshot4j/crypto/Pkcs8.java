@@ -25,7 +25,7 @@ final class Pkcs8 {
     try {
       return new PrivateKeyInfo(ED25519, new DEROctetString(seed)).getEncoded(ASN1Encoding.DER);
     } catch (IOException e) {
-      throw new IllegalStateException("encoding into memory", e);
+      throw new IllegalStateException("cannot encode the private key", e);
     } finally {
       Arrays.fill(seed, (byte) 0);
     }
@@ -35,9 +35,9 @@ final class Pkcs8 {
     PrivateKeyInfo info = parse(der);
     if (!info.getPrivateKeyAlgorithm().equals(ED25519)) {
       throw new Pkcs8Exception(
-          "it holds a key of algorithm "
+          "it contains a key for algorithm "
               + info.getPrivateKeyAlgorithm().getAlgorithm()
-              + ", only Ed25519 (1.3.101.112) is allowed");
+              + "; only Ed25519 (1.3.101.112) is allowed");
     }
     KeyPair pair = KeyPair.ofSeed(seed(info));
     ASN1BitString publicKey = info.getPublicKeyData();
@@ -64,7 +64,7 @@ final class Pkcs8 {
       return Objects.requireNonNull(PrivateKeyInfo.getInstance(ASN1Primitive.fromByteArray(der)));
     } catch (IOException | RuntimeException e) {
       // The parser reports malformed input by several unchecked exceptions.
-      throw new Pkcs8Exception("what it holds is damaged or no PKCS#8 private key", e);
+      throw new Pkcs8Exception("its content is damaged or is not a PKCS#8 private key", e);
     }
   }
 

@@ -1,8 +1,8 @@
 /**
- * Ed25519 (RFC 8032) with BouncyCastle's lightweight API: signer, verifier, certificates that are
- * lists of signatures, and key files. No security provider is registered.
+ * Ed25519 (RFC 8032) on BouncyCastle's lightweight API: a signer, a verifier, signature-list
+ * certificates and key files. No security provider is registered.
  *
- * <p>Threads: everything here may be used by any thread at any time.
+ * <p>All types are thread-safe.
  */
 @NullMarked
 package io.hotshot4j.crypto;

@@ -75,14 +75,15 @@ class KeyFilesTest {
     Files.writeString(file(), "precious");
     String message = failure(() -> KeyFiles.write(file(), pair, NO_PASSWORD));
     assertEquals(
-        named("it exists and is not overwritten; choose another name or move it away"), message);
+        named("it already exists and will not be overwritten; choose another name or move it"),
+        message);
     assertEquals("precious", Files.readString(file()));
   }
 
   @Test
   void emptyPasswordIsRefused() throws IOException {
     assertEquals(
-        named("the password is empty; give a longer one or none at all"),
+        named("the password is empty; use a non-empty password or none"),
         failure(() -> KeyFiles.write(file(), pair, Optional.of(new char[0]))));
     assertFalse(Files.exists(file()));
   }
@@ -98,7 +99,7 @@ class KeyFilesTest {
   @Test
   void missingAndWrongPasswordsAreToldApart() throws IOException {
     KeyFiles.write(file(), pair, PASSWORD);
-    String missing = named("it is encrypted and needs a password, none was given");
+    String missing = named("it is encrypted and needs a password, but none was given");
     assertEquals(missing, failure(() -> KeyFiles.read(file(), NO_PASSWORD)));
     assertEquals(missing, failure(() -> KeyFiles.read(file(), Optional.of(new char[0]))));
     String wrong = failure(() -> KeyFiles.read(file(), Optional.of("other".toCharArray())));
@@ -124,7 +125,9 @@ class KeyFilesTest {
     KeyFiles.write(file(), pair, PASSWORD);
     String message =
         failure(() -> KeyFiles.read(file(), Optional.of("correct horse ".toCharArray())));
-    assertTrue(message.endsWith("; the password begins or ends with white space, which counts"));
+    assertTrue(
+        message.endsWith(
+            "; note that the password begins or ends with white space, which is significant"));
   }
 
   /** As editors of Windows save it. */
@@ -155,18 +158,18 @@ class KeyFilesTest {
   @Test
   void otherContentIsNamed() throws IOException {
     String expected =
-        "; expected is a PEM file with 'PRIVATE KEY' or 'ENCRYPTED PRIVATE KEY' (PKCS#8)";
-    assertEquals(named("it holds no PEM block" + expected), failureOf("hello"));
-    assertEquals(named("it holds no PEM block" + expected), failureOf("-----BEGIN "));
+        "; expected a PEM file with 'PRIVATE KEY' or 'ENCRYPTED PRIVATE KEY' (PKCS#8)";
+    assertEquals(named("it contains no PEM block" + expected), failureOf("hello"));
+    assertEquals(named("it contains no PEM block" + expected), failureOf("-----BEGIN "));
     assertEquals(
-        named("it holds 'RSA PRIVATE KEY'" + expected),
+        named("it contains 'RSA PRIVATE KEY'" + expected),
         failureOf("-----BEGIN RSA PRIVATE KEY-----\nAA==\n-----END RSA PRIVATE KEY-----\n"));
     assertEquals(
         named("the text between BEGIN and END is not Base64" + expected), failureOf(pem("$$$$")));
     String cut = "-----BEGIN PRIVATE KEY-----\nMC4CAQAwBQYD";
-    assertTrue(failureOf(cut).startsWith(named("it is cut off: the line '-----END")));
+    assertTrue(failureOf(cut).startsWith(named("it is truncated: the line '-----END")));
     assertEquals(
-        named("what it holds is damaged or no PKCS#8 private key"),
+        named("its content is damaged or is not a PKCS#8 private key"),
         failureOf(pem("MC4CAQAwBQYDK2VwBCIEINTuctv5E1hK1bbY8fdp")));
   }
 
@@ -174,7 +177,7 @@ class KeyFilesTest {
   void otherAlgorithmIsNamed() throws IOException {
     // The same file with the identifier of X25519, 1.3.101.110.
     assertEquals(
-        named("it holds a key of algorithm 1.3.101.110, only Ed25519 (1.3.101.112) is allowed"),
+        named("it contains a key for algorithm 1.3.101.110; only Ed25519 (1.3.101.112) is allowed"),
         failureOf(pem("MC4CAQAwBQYDK2VuBCIEINTuctv5E1hK1bbY8fdp+K06/nwoy/HU++CXqI9EdVhC")));
   }
 
@@ -194,7 +197,7 @@ class KeyFilesTest {
   @Test
   void longFileIsNotRead() throws IOException {
     assertEquals(
-        named("it is longer than 65536 bytes, which no key file is"),
+        named("it is longer than 65536 bytes, the limit for a key file"),
         failureOf("x".repeat(KeyFiles.MAX_FILE_BYTES + 1)));
     assertTrue(failureOf("x".repeat(KeyFiles.MAX_FILE_BYTES)).contains("no PEM block"));
   }

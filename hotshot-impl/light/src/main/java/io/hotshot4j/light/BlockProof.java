@@ -9,19 +9,19 @@ import io.hotshot4j.api.types.Leaf;
 import java.util.List;
 
 /**
- * That a block lies below another one on its chain: the path of its leaf in the {@link BlockTree}
- * whose root the other's header holds. Index and size are the two heights, which the leaves commit
- * to, so they need not be said.
+ * Proves that a block is an ancestor of a newer one. It is the audit path of the older leaf in the
+ * {@link BlockTree} whose root is in the newer header. The index and tree size are the two blocks'
+ * heights, which their leaves already commit to.
  *
- * @param path siblings of the older block
+ * @param path the older block's audit path
  */
 public record BlockProof(List<Hash> path) {
-  /** Copies the list. */
+  /** Makes an immutable copy of the list. */
   public BlockProof {
     path = List.copyOf(path);
   }
 
-  /** Whether this proves that a leaf is on the chain below a block. */
+  /** Returns whether this proves that the leaf is an ancestor of the block. */
   public boolean verify(Leaf older, Block newer) {
     return MerklePath.root(
             BlockTree.leafHash(older.commitment()),
@@ -32,13 +32,13 @@ public record BlockProof(List<Hash> path) {
         .isPresent();
   }
 
-  /** Appends the encoding. */
+  /** Writes the canonical encoding. */
   public CanonicalWriter write(CanonicalWriter writer) {
     MerklePath.write(writer, path);
     return writer;
   }
 
-  /** Reads what {@link #write} wrote; says nothing about validity. */
+  /** Reads a value written by {@link #write}, without verifying it. */
   public static BlockProof read(CanonicalReader reader) throws DecodeException {
     return new BlockProof(MerklePath.read(reader));
   }

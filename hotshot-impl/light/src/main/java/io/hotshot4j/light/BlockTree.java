@@ -6,31 +6,31 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An append-only RFC 6962 tree over the blocks of a chain: entry i is the commitment of the leaf at
- * height i. Holds the roots of its complete subtrees only, at most 63.
+ * An append-only RFC 6962 tree over a chain, in which entry i is the commitment of the leaf at
+ * height i. It stores only the roots of its complete subtrees, at most 63.
  */
 public final class BlockTree {
-  /** Of no block. */
+  /** The tree without entries. */
   public static final BlockTree EMPTY = new BlockTree(0, List.of());
 
   private final long size;
 
   private final List<Hash> peaks;
 
-  /** The roots of complete subtrees, wherever they are kept. */
+  /** Looks up the roots of complete subtrees in the caller's storage. */
   @FunctionalInterface
   public interface Nodes {
     /**
-     * The root over the {@code 2^level} entries from {@code index * 2^level}; of level 0, the leaf
-     * hash of entry {@code index}.
+     * Returns the root of the {@code 2^level} entries that start at {@code index * 2^level}. At
+     * level 0, this is the leaf hash of entry {@code index}.
      */
     Hash at(int level, long index);
   }
 
-  /** Takes the roots of the subtrees that an entry completes. */
+  /** Receives the roots of the subtrees that a new entry completes. */
   @FunctionalInterface
   public interface Completed {
-    /** The root over the {@code 2^level} entries from {@code index * 2^level}; level 1 or more. */
+    /** Receives a root at level 1 or above, addressed as in {@link Nodes#at}. */
     void add(int level, long index, Hash root);
   }
 
@@ -39,7 +39,7 @@ public final class BlockTree {
     this.peaks = List.copyOf(peaks);
   }
 
-  /** The tree of the first so many entries, out of one with at least as many. */
+  /** Returns the tree of the first {@code size} entries of a stored tree. */
   public static BlockTree of(long size, Nodes nodes) {
     List<Hash> peaks = new ArrayList<>();
     long done = 0;
@@ -53,9 +53,9 @@ public final class BlockTree {
   }
 
   /**
-   * The tree that has these {@link #peaks}.
+   * Returns the tree with this size and these {@link #peaks}.
    *
-   * @throws IllegalArgumentException if a tree of that size has another number of them
+   * @throws IllegalArgumentException if the number of peaks does not match the size
    */
   public static BlockTree ofPeaks(long size, List<Hash> peaks) {
     if (size < 0 || Long.bitCount(size) != peaks.size()) {
@@ -65,40 +65,37 @@ public final class BlockTree {
     return new BlockTree(size, peaks);
   }
 
-  /** Leaf hash of a block. */
+  /** Returns the Merkle leaf hash of a block. */
   public static Hash leafHash(Hash leafCommitment) {
     return new CanonicalWriter(1 + Hash.LENGTH).u8(0).hash(leafCommitment).sha256();
   }
 
-  /** The siblings of an entry in the tree of the first {@code size} entries. */
+  /** Returns the audit path of an entry in the tree of the first {@code size} entries. */
   public static List<Hash> path(long index, long size, Nodes nodes) {
     if (index < 0 || index >= size) {
-      throw new IndexOutOfBoundsException("entry " + index + " of " + size);
+      throw new IndexOutOfBoundsException("entry " + index + " is out of bounds for size " + size);
     }
     List<Hash> path = new ArrayList<>();
     collect(index, 0, size, nodes, path);
     return path;
   }
 
-  /**
-   * Roots of the complete subtrees that make up the tree, the largest first: one for each bit of
-   * its size.
-   */
+  /** Returns the roots of the complete subtrees, largest first, one per set bit of the size. */
   public List<Hash> peaks() {
     return peaks;
   }
 
-  /** Number of entries. */
+  /** Returns the number of entries. */
   public long size() {
     return size;
   }
 
-  /** The tree with one more entry: the commitment of the leaf at height {@link #size}. */
+  /** Returns this tree extended by the commitment of the leaf at height {@link #size}. */
   public BlockTree append(Hash leafCommitment) {
     return append(leafCommitment, (level, index, root) -> {});
   }
 
-  /** {@link #append(Hash)}, telling which subtrees are complete now. */
+  /** Like {@link #append(Hash)}, but also reports the subtrees that the entry completes. */
   public BlockTree append(Hash leafCommitment, Completed completed) {
     List<Hash> grown = new ArrayList<>(peaks);
     Hash node = leafHash(leafCommitment);
@@ -112,8 +109,8 @@ public final class BlockTree {
   }
 
   /**
-   * Its root: what the header of the block at height {@link #size} has as its state commitment. Of
-   * no block it is {@link Hash#ZERO}, as in the genesis header.
+   * Returns the root, which is the state commitment in the header at height {@link #size}. The root
+   * of the empty tree is {@link Hash#ZERO}, as in the genesis header.
    */
   public Hash root() {
     if (peaks.isEmpty()) {

@@ -11,14 +11,14 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.View;
 
-/** Tells final blocks of a network from others, given its genesis and its signature scheme. */
+/** Verifies that blocks are final, given a network's genesis and signature scheme. */
 public final class FinalityVerifier {
   private final Committee committee;
   private final SigningDomain domain;
   private final Leaf genesis;
   private final QuorumScheme quorums;
 
-  /** For one network. */
+  /** Creates a verifier for one network. */
   public FinalityVerifier(Genesis genesis, QuorumScheme quorums) {
     this.committee = genesis.committee();
     this.domain = genesis.domain();
@@ -26,17 +26,17 @@ public final class FinalityVerifier {
     this.quorums = quorums;
   }
 
-  /** Whether a leaf is that of the genesis block, which is final by definition. */
+  /** Returns whether this is the genesis leaf, which is final by definition. */
   public boolean isGenesis(Leaf leaf) {
     return leaf.equals(genesis);
   }
 
-  /** Whether a proof shows that a leaf is final. */
+  /** Returns whether the proof shows that the leaf is final. */
   public boolean isFinal(Leaf leaf, CommitProof proof) {
     return proof.isAbout(leaf.commitment()) && proof.isLinked() && isCertified(proof.childQc());
   }
 
-  /** Whether a leaf is final because it lies below a block that is. */
+  /** Returns whether the proofs show that the leaf is an ancestor of a final block. */
   public boolean isFinal(Leaf leaf, BlockProof below, Block newer, CommitProof proof) {
     return below.verify(leaf, newer) && isFinal(newer.leaf(), proof);
   }

@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Audit paths of RFC 6962, section 2.1.1. */
+/** Audit paths as defined in RFC 6962, section 2.1.1. */
 public final class MerklePath {
-  /** Most siblings: those of a leaf among as many as a long can count. */
+  /** The maximum path length, enough for any tree whose size fits in a long. */
   public static final int MAX_LENGTH = 63;
 
   private MerklePath() {}
 
-  /** The siblings from a leaf up to the root. */
+  /** Returns the audit path of a leaf: its siblings from the bottom up. */
   public static List<Hash> of(List<Hash> leaves, int index) {
     List<Hash> path = new ArrayList<>();
     collect(leaves, index, path);
@@ -24,11 +24,11 @@ public final class MerklePath {
   }
 
   /**
-   * The root that a leaf and its path lead to; empty if the path has a length that no leaf at this
-   * index of a tree of this size has.
+   * Returns the root computed from a leaf and its path, or empty if the path's length is wrong for
+   * this index and tree size.
    *
-   * <p>A root says nothing of the size of its tree. What is proven is where the leaf lies: first or
-   * last, beside which other, as far as index and size say so.
+   * <p>A root does not commit to the tree's size. It proves only the leaf's relative position as
+   * implied by index and size: whether the leaf is first or last, and which leaves are adjacent.
    */
   public static Optional<Hash> root(Hash leaf, long index, long size, List<Hash> path) {
     if (index < 0 || index >= size) {

@@ -6,16 +6,16 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 
 /**
- * A leaf of the tree over the namespaces of a payload.
+ * A leaf in the Merkle tree over a payload's namespaces.
  *
  * @param namespace an unsigned 64-bit number
- * @param count how many transactions it has, 1 or more in a payload
- * @param root RFC 6962 root over them
+ * @param count the number of its transactions; at least 1 in any payload
+ * @param root the RFC 6962 root of those transactions
  */
 public record NamespaceEntry(long namespace, int count, Hash root) {
   static final int ENCODED_LENGTH = 8 + 4 + Hash.LENGTH;
 
-  /** Its leaf hash. */
+  /** Returns this entry's Merkle leaf hash. */
   public Hash leafHash() {
     return write(new CanonicalWriter(1 + ENCODED_LENGTH).u8(0)).sha256();
   }

@@ -10,25 +10,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a payload holds of a namespace, all of it: the namespace's entry, which commits to the
- * number and the root of its transactions; or, if it has none, the entries it would lie between,
- * which are neighbours in a tree whose namespaces ascend.
+ * Proves the complete content of a namespace in a payload. For a present namespace, it contains the
+ * entry that commits to the count and root of its transactions. For an absent one, it contains the
+ * adjacent entries below and above it in the tree, which is sorted by namespace.
  *
  * @param namespace the namespace
- * @param namespaces number of namespaces of the payload; not proven, except that 0 means none
- * @param entries its own entry; or the neighbours below and above it, one of them missing at either
- *     end and both in the empty payload
+ * @param namespaces the number of namespaces in the payload; not proven, except that 0 means none
+ * @param entries the namespace's entry or its neighbours; there is only one neighbour at either end
+ *     of the tree, and none for the empty payload
  */
 public record NamespaceProof(long namespace, int namespaces, List<Located> entries) {
   /**
-   * An entry and where it lies in the tree.
+   * An entry and its position in the tree.
    *
-   * @param entry the leaf
+   * @param entry the entry
    * @param index its index
-   * @param path its siblings
+   * @param path its audit path
    */
   public record Located(NamespaceEntry entry, int index, List<Hash> path) {
-    /** Copies the list. */
+    /** Makes an immutable copy of the list. */
     public Located {
       path = List.copyOf(path);
     }
@@ -52,15 +52,15 @@ public record NamespaceProof(long namespace, int namespaces, List<Located> entri
     }
   }
 
-  /** Copies the list. */
+  /** Makes an immutable copy of the list. */
   public NamespaceProof {
     entries = List.copyOf(entries);
   }
 
   /**
-   * Whether this proves that the payload of a commitment has exactly these transactions, in this
-   * order, in the namespace; none for a namespace that is absent. Whether somebody has such a
-   * payload is another question: {@link PayloadVerifier}.
+   * Returns whether this proves that the namespace contains exactly these transactions, in this
+   * order; pass an empty list to verify absence. This does not prove that the committed payload is
+   * available: see {@link PayloadVerifier}.
    */
   public boolean verify(List<Transaction> transactions, Hash payloadCommitment) {
     for (Located located : entries) {
@@ -107,20 +107,20 @@ public record NamespaceProof(long namespace, int namespaces, List<Located> entri
         && Long.compareUnsigned(located.entry().namespace(), namespace) > 0;
   }
 
-  /** Appends the encoding. */
+  /** Writes the canonical encoding. */
   public CanonicalWriter write(CanonicalWriter writer) {
     writer.i64(namespace).i32(namespaces).u8(entries.size());
     entries.forEach(located -> located.write(writer));
     return writer;
   }
 
-  /** Reads what {@link #write} wrote; says nothing about validity. */
+  /** Reads a value written by {@link #write}, without verifying it. */
   public static NamespaceProof read(CanonicalReader reader) throws DecodeException {
     long namespace = reader.i64();
     int namespaces = reader.count(Integer.MAX_VALUE, "number of namespaces");
     int count = reader.u8();
     if (count > 2) {
-      throw new DecodeException("a namespace proof has at most 2 entries, not " + count);
+      throw new DecodeException("a namespace proof must have at most 2 entries, not " + count);
     }
     List<Located> entries = new ArrayList<>();
     for (int i = 0; i < count; i++) {

@@ -9,21 +9,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The namespaces of a payload that is in order, without its transactions: enough to prove what it
- * has of a namespace, and small enough to be kept beside it.
+ * The namespace entries of a well-ordered payload, without its transactions. The table is enough to
+ * create namespace proofs and small enough to store alongside the payload.
  *
- * @param entries ascending
+ * @param entries the entries in ascending order of namespace
  */
 public record NamespaceTable(List<NamespaceEntry> entries) {
-  /** Copies the list. */
+  /** Makes an immutable copy of the list. */
   public NamespaceTable {
     entries = List.copyOf(entries);
   }
 
-  /**
-   * That the transactions of a namespace's entry are all that the payload has of it; or, without an
-   * entry, that there are none.
-   */
+  /** Returns a proof of a namespace's complete content, or of its absence if it has no entry. */
   public NamespaceProof prove(long namespace) {
     List<Hash> leaves = entries.stream().map(NamespaceEntry::leafHash).toList();
     List<NamespaceProof.Located> located = new ArrayList<>();
@@ -45,7 +42,7 @@ public record NamespaceTable(List<NamespaceEntry> entries) {
     return new NamespaceProof.Located(entries.get(index), index, MerklePath.of(leaves, index));
   }
 
-  /** Where the transactions of a namespace lie in the payload; empty if it has none. */
+  /** Returns the range of a namespace's transactions in the payload, or empty if it has none. */
   public Optional<Run> run(long namespace) {
     int index = position(namespace);
     if (index < 0) {
@@ -56,10 +53,10 @@ public record NamespaceTable(List<NamespaceEntry> entries) {
   }
 
   /**
-   * Transactions that follow each other.
+   * A range of consecutive transactions.
    *
-   * @param first index of the first one in the payload
-   * @param count how many
+   * @param first the index of the first transaction in the payload
+   * @param count the number of transactions
    */
   public record Run(int first, int count) {}
 
@@ -79,14 +76,14 @@ public record NamespaceTable(List<NamespaceEntry> entries) {
     return -low - 1;
   }
 
-  /** Appends the encoding: a count, then the entries. */
+  /** Writes the canonical encoding: a count, then the entries. */
   public CanonicalWriter write(CanonicalWriter writer) {
     writer.i32(entries.size());
     entries.forEach(entry -> entry.write(writer));
     return writer;
   }
 
-  /** Reads what {@link #write} wrote. */
+  /** Reads a value written by {@link #write}. */
   public static NamespaceTable read(CanonicalReader reader) throws DecodeException {
     int count =
         reader.count(reader.remaining() / NamespaceEntry.ENCODED_LENGTH, "number of namespaces");

@@ -11,13 +11,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The namespaces of a payload: the RFC 6962 tree over their entries, whose root is the payload's
- * commitment, and the proofs in it.
+ * The RFC 6962 tree over a payload's namespace entries. Its root is the payload commitment.
  *
- * <p>Every payload has a commitment, and different payloads have different ones. One that is not in
- * order, whose namespaces do not ascend or which has a transaction too short to name one, is
- * committed to in another way, under which nothing can be proven: otherwise its tree would have
- * proofs that a namespace is absent which is only out of place.
+ * <p>Every payload has a distinct commitment. A payload is well-ordered if its namespaces ascend
+ * and every transaction is long enough to contain one. Any other payload gets a different form of
+ * commitment, against which nothing can be proven. Otherwise, a misplaced namespace could be proven
+ * absent.
  */
 public final class NamespaceTree {
   private final Payload payload;
@@ -32,7 +31,7 @@ public final class NamespaceTree {
     this.firsts = firsts;
   }
 
-  /** The tree of a payload, of runs of equal namespaces if it is not in order. */
+  /** Returns a payload's tree. If it is not well-ordered, each run of a namespace is an entry. */
   public static NamespaceTree of(Payload payload) {
     List<Transaction> all = payload.transactions();
     List<NamespaceEntry> entries = new ArrayList<>();
@@ -50,12 +49,12 @@ public final class NamespaceTree {
     return new NamespaceTree(payload, entries, firsts.stream().mapToInt(i -> i).toArray());
   }
 
-  /** The tree of any bytes: those that are no payload stand for the empty one. */
+  /** Returns the tree of arbitrary bytes, treating an invalid encoding as the empty payload. */
   public static NamespaceTree parse(Bytes bytes) {
     return of(Payload.parse(bytes));
   }
 
-  /** What is wrong with the order of a payload; empty if nothing is. */
+  /** Returns why a payload is not well-ordered, or an empty string if it is. */
   public static String orderError(Payload payload) {
     long previous = 0;
     for (Transaction transaction : payload.transactions()) {
@@ -68,29 +67,29 @@ public final class NamespaceTree {
             + Long.toUnsignedString(namespace)
             + " comes after namespace "
             + Long.toUnsignedString(previous)
-            + ", not before it";
+            + ", but namespaces must ascend";
       }
       previous = namespace;
     }
     return "";
   }
 
-  /** What is wrong with the order of this one's; empty if nothing is. */
+  /** Returns why this tree's payload is not well-ordered, or an empty string if it is. */
   public String orderError() {
     return orderError;
   }
 
-  /** The payload. */
+  /** Returns the payload. */
   public Payload payload() {
     return payload;
   }
 
-  /** The entries, ascending if the payload is in order. */
+  /** Returns the entries, which ascend if the payload is well-ordered. */
   public List<NamespaceEntry> entries() {
     return table.entries();
   }
 
-  /** The payload commitment. */
+  /** Returns the payload commitment. */
   public Hash commitment() {
     Hash root = MerkleTree.root(leaves());
     return orderError.isEmpty()
@@ -98,16 +97,16 @@ public final class NamespaceTree {
         : new CanonicalWriter(1 + Hash.LENGTH).u8(2).hash(root).sha256();
   }
 
-  /** The transactions of a namespace in order; none if it has none or the payload no order. */
+  /** Returns a namespace's transactions in order; empty if the payload is not well-ordered. */
   public List<Transaction> transactions(long namespace) {
     int index = orderError.isEmpty() ? table.position(namespace) : -1;
     return index >= 0 ? transactionsOf(index) : List.of();
   }
 
   /**
-   * That {@link #transactions} are all of a namespace, none included.
+   * Returns a proof that {@link #transactions}, even if empty, is the namespace's full content.
    *
-   * @throws IllegalStateException if the payload is not in order
+   * @throws IllegalStateException if the payload is not well-ordered
    */
   public NamespaceProof prove(long namespace) {
     requireOrder();
@@ -115,9 +114,9 @@ public final class NamespaceTree {
   }
 
   /**
-   * The namespaces without their transactions.
+   * Returns the namespace entries without their transactions.
    *
-   * @throws IllegalStateException if the payload is not in order
+   * @throws IllegalStateException if the payload is not well-ordered
    */
   public NamespaceTable table() {
     requireOrder();
@@ -125,10 +124,10 @@ public final class NamespaceTree {
   }
 
   /**
-   * That the transaction at an index of the payload is in it.
+   * Returns an inclusion proof for the transaction at this index of the payload.
    *
-   * @throws IllegalStateException if the payload is not in order
-   * @throws IndexOutOfBoundsException if there is none at this index
+   * @throws IllegalStateException if the payload is not well-ordered
+   * @throws IndexOutOfBoundsException if there is no transaction at this index
    */
   public TransactionProof proveTransaction(int index) {
     requireOrder();
@@ -150,7 +149,7 @@ public final class NamespaceTree {
 
   private void requireOrder() {
     if (!orderError.isEmpty()) {
-      throw new IllegalStateException("nothing can be proven: " + orderError);
+      throw new IllegalStateException("cannot create a proof: " + orderError);
     }
   }
 

@@ -6,17 +6,16 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Transaction;
 
 /**
- * A rollup's transaction. The engine orders eight bytes of namespace, big-endian, followed by the
- * payload.
+ * A rollup's transaction, encoded as an 8-byte big-endian namespace followed by the payload.
  *
- * @param namespace which rollup it belongs to, an unsigned 64-bit number
- * @param payload what the rollup makes of it
+ * @param namespace the rollup's namespace, an unsigned 64-bit number
+ * @param payload the rollup's own data
  */
 public record NamespacedTransaction(long namespace, Bytes payload) {
-  /** Bytes in front of the payload. */
+  /** The length of the namespace prefix in bytes. */
   public static final int PREFIX_LENGTH = Long.BYTES;
 
-  /** The form the engine orders. */
+  /** Returns the encoded transaction that the engine orders. */
   public Transaction toTransaction() {
     return Transaction.of(
         new CanonicalWriter(PREFIX_LENGTH + payload.length())
@@ -26,26 +25,26 @@ public record NamespacedTransaction(long namespace, Bytes payload) {
   }
 
   /**
-   * Reads what {@link #toTransaction} gave.
+   * Decodes the result of {@link #toTransaction}.
    *
-   * @throws DecodeException if there is no room for a namespace
+   * @throws DecodeException if the transaction is too short to contain a namespace
    */
   public static NamespacedTransaction of(Transaction transaction) throws DecodeException {
     Bytes bytes = transaction.bytes();
     if (!hasNamespace(transaction)) {
       throw new DecodeException(
-          "a transaction begins with 8 bytes of namespace, this one has " + bytes.length());
+          "a transaction must start with an 8-byte namespace, but its length is " + bytes.length());
     }
     return new NamespacedTransaction(
         namespaceOf(transaction), bytes.slice(PREFIX_LENGTH, bytes.length() - PREFIX_LENGTH));
   }
 
-  /** Whether a transaction is long enough to name its namespace. */
+  /** Returns whether a transaction is long enough to contain a namespace. */
   public static boolean hasNamespace(Transaction transaction) {
     return transaction.bytes().length() >= PREFIX_LENGTH;
   }
 
-  /** The namespace, and 0 where there is none. */
+  /** Returns a transaction's namespace, or 0 if it is too short to have one. */
   public static long namespaceOf(Transaction transaction) {
     return hasNamespace(transaction) ? transaction.bytes().asReadOnlyBuffer().getLong() : 0;
   }

@@ -10,24 +10,23 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Tells the payload of a final block from others, and whether proofs count without it.
+ * Verifies the payload of a final block, and reports whether proofs can be trusted without it.
  *
- * <p>Where every member keeps every payload, whoever votes has compared the payload with the
- * commitment in the header. Where payloads are dispersed most voters have seen a share of it only,
- * which says nothing about that commitment: it may be one to a payload that nobody has. The block
- * is empty for everybody then, and whatever is proven against the commitment alone is worth
- * nothing.
+ * <p>If every member stores every payload, each voter has checked the payload against the header's
+ * commitment. If payloads are dispersed, most voters have seen only a share, which does not verify
+ * that commitment, so it may refer to a payload that nobody has. All nodes then treat the block as
+ * empty, and a proof against the commitment alone is meaningless.
  */
 public final class PayloadVerifier {
   private final Genesis genesis;
   private final Function<Bytes, Hash> dispersal;
 
   /**
-   * For one network.
+   * Creates a verifier for one network.
    *
-   * @param dispersal commitment to the shares of a payload that is not empty, by {@code
-   *     hotshot-vid}: {@code bytes -> VidScheme.of(committee).commitment(bytes,
-   *     NamespaceRanges.NONE)}; not used where nothing is dispersed
+   * @param dispersal computes the share commitment of a non-empty payload; with {@code
+   *     hotshot-vid}, {@code bytes -> VidScheme.of(committee).commitment(bytes,
+   *     NamespaceRanges.NONE)}. Unused if payloads are not dispersed
    */
   public PayloadVerifier(Genesis genesis, Function<Bytes, Hash> dispersal) {
     this.genesis = genesis;
@@ -35,20 +34,20 @@ public final class PayloadVerifier {
   }
 
   /**
-   * Whether a final header vouches for its payload commitment. If not, a {@link TransactionProof}
-   * or {@link NamespaceProof} of transactions counts only if {@link #payload} gives the payload,
-   * too. That a namespace is absent is proven without it in any case.
+   * Returns whether a final header's payload commitment can be trusted on its own. If not, a {@link
+   * TransactionProof} or a non-empty {@link NamespaceProof} is valid only if {@link #payload} also
+   * succeeds. A proof that a namespace is absent never needs the payload.
    */
   public boolean isVouchedFor() {
     return !genesis.availability().isDispersed();
   }
 
   /**
-   * The namespaces of the payload of a final block.
+   * Verifies the payload of a final block and returns its namespace tree.
    *
-   * @param header of the block
-   * @param encoded what is said to be its payload
-   * @return empty if this is not the payload of that block
+   * @param header the block's header
+   * @param encoded the untrusted payload
+   * @return the tree, or empty if this is not the block's payload
    */
   public Optional<NamespaceTree> payload(BlockHeader header, Bytes encoded) {
     if (encoded.length() != header.payloadLength()) {

@@ -13,37 +13,37 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What consecutive blocks hold of a namespace, all of it, and that these blocks are final. Each is
- * the parent of the next, so one certificate serves them all: that of the first leaf, from the last
- * block on, which has a commit proof of its own.
+ * Proves the complete content of a namespace in consecutive blocks, and that they are final. Each
+ * block is the parent of the next, so one certificate covers them all: that of the first leaf at or
+ * above the last block that has its own commit proof.
  *
- * @param blocks one or more, ascending
- * @param above the leaves above the last block, up to the one that the commit proof is about; none
- *     if it is about the last block itself
- * @param finality the commit proof; absent if the only block is that of the genesis
+ * @param blocks one or more blocks in ascending order
+ * @param above the leaves after the last block, up to the subject of the commit proof; empty if the
+ *     subject is the last block itself
+ * @param finality the commit proof; empty if the only block is the genesis block
  */
 public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<CommitProof> finality) {
   /**
-   * What one block holds of the namespace.
+   * The content of the namespace in one block.
    *
-   * @param block leaf and header
-   * @param proof that the transactions are all of the namespace
-   * @param transactions in order
+   * @param block the leaf and header
+   * @param proof the proof that the transactions are the namespace's full content
+   * @param transactions the transactions in order
    */
   public record Content(Block block, NamespaceProof proof, List<Transaction> transactions) {
-    /** Copies the list. */
+    /** Makes an immutable copy of the list. */
     public Content {
       transactions = List.copyOf(transactions);
     }
 
-    /** Appends the encoding. */
+    /** Writes the canonical encoding. */
     public CanonicalWriter write(CanonicalWriter writer) {
       proof.write(block.write(writer)).i32(transactions.size());
       transactions.forEach(transaction -> writer.bytes(transaction.bytes()));
       return writer;
     }
 
-    /** Bytes of the encoding. */
+    /** Returns the length of the encoding in bytes. */
     public int encodedLength() {
       return write(new CanonicalWriter(1024)).toBytes().length();
     }
@@ -61,16 +61,16 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
     }
   }
 
-  /** Copies the lists. */
+  /** Makes an immutable copy of the lists. */
   public RangeProof {
     blocks = List.copyOf(blocks);
     above = List.copyOf(above);
     if (blocks.isEmpty()) {
-      throw new IllegalArgumentException("a range has at least one block");
+      throw new IllegalArgumentException("a range must have at least one block");
     }
   }
 
-  /** The height behind the last block. */
+  /** Returns the height after the last block. */
   public long until() {
     return last().height().value() + 1;
   }
@@ -80,15 +80,15 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
   }
 
   /**
-   * Why this does not prove what a namespace has from a height on, in words; empty if it does.
-   * Whether somebody has such payloads is another question: {@link PayloadVerifier}.
+   * Verifies this proof for a namespace, and returns the reason if it is invalid. This does not
+   * prove that the committed payloads are available: see {@link PayloadVerifier}.
    *
-   * @param from height of the first block
+   * @param from the expected height of the first block
    */
   public Optional<String> objection(long namespace, long from, FinalityVerifier verifier) {
     long first = blocks.get(0).block().height().value();
     if (first != from) {
-      return Optional.of("it begins with block " + first + ", not with block " + from);
+      return Optional.of("the range starts at block " + first + " instead of block " + from);
     }
     return linkage()
         .or(() -> isFinal(verifier) ? Optional.empty() : Optional.of(notFinal()))
@@ -96,7 +96,7 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
   }
 
   private String notFinal() {
-    return "no quorum of the network has decided block " + last().height();
+    return "there is no proof that a quorum decided block " + last().height();
   }
 
   /** What is wrong with the way from the first block to the last leaf. */
@@ -106,14 +106,14 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
       Leaf leaf = content.block().leaf();
       if (!leaf.isChildOf(parent)) {
         return Optional.of(
-            "block %s, which comes after block %s, is no child of it"
+            "block %s follows block %s but is not its child"
                 .formatted(leaf.height(), parent.height()));
       }
       parent = leaf;
     }
     for (Leaf leaf : above) {
       if (!leaf.isChildOf(parent)) {
-        return Optional.of("the leaf above block %s is no child of it".formatted(parent.height()));
+        return Optional.of("the leaf above block %s is not its child".formatted(parent.height()));
       }
       parent = leaf;
     }
@@ -137,7 +137,7 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
                   .verify(content.transactions(), content.block().header().payloadCommitment());
       if (!holds) {
         return Optional.of(
-            "the %d transactions of block %s are not all that it has of namespace %s, or not as it has them"
+            "the %d transactions of block %s do not match the block's content for namespace %s"
                 .formatted(
                     content.transactions().size(),
                     content.block().height(),
@@ -147,7 +147,7 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
     return Optional.empty();
   }
 
-  /** Appends the encoding. */
+  /** Writes the canonical encoding. */
   public CanonicalWriter write(CanonicalWriter writer) {
     writer.i32(blocks.size());
     blocks.forEach(content -> content.write(writer));
@@ -159,11 +159,11 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
             .orElse(Bytes.EMPTY));
   }
 
-  /** Reads what {@link #write} wrote; says nothing about validity. */
+  /** Reads a value written by {@link #write}, without verifying it. */
   public static RangeProof read(CanonicalReader reader) throws DecodeException {
     int count = reader.count(reader.remaining() / Leaf.ENCODED_LENGTH, "number of blocks");
     if (count == 0) {
-      throw new DecodeException("a range has at least one block");
+      throw new DecodeException("a range must have at least one block");
     }
     List<Content> blocks = new ArrayList<>();
     for (int i = 0; i < count; i++) {

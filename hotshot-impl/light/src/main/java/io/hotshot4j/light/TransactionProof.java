@@ -7,32 +7,32 @@ import io.hotshot4j.api.types.Hash;
 import java.util.List;
 
 /**
- * That a transaction is in a payload: its path in the tree of its namespace, and that of the
- * namespace's entry in the tree over the namespaces.
+ * Proves that a payload contains a transaction. It has the transaction's audit path within its
+ * namespace, and the namespace entry's audit path in the tree over all namespaces.
  *
- * @param position index of the transaction among those of the namespace
- * @param path siblings of the transaction
- * @param namespaces number of namespaces of the payload; not proven
+ * @param position the transaction's index within its namespace
+ * @param path the transaction's audit path
+ * @param namespaces the number of namespaces in the payload; not proven
  * @param located the namespace's entry
  */
 public record TransactionProof(
     int position, List<Hash> path, int namespaces, NamespaceProof.Located located) {
-  /** Copies the list. */
+  /** Makes an immutable copy of the list. */
   public TransactionProof {
     path = List.copyOf(path);
   }
 
-  /** The namespace it is in. */
+  /** Returns the transaction's namespace. */
   public long namespace() {
     return located.entry().namespace();
   }
 
   /**
-   * Whether this proves that a transaction is in the payload of a commitment, at {@link #position}
-   * of its namespace. Whether somebody has such a payload is another question: {@link
+   * Returns whether this proves that the committed payload has the transaction at {@link #position}
+   * in its namespace. This does not prove that the payload is available: see {@link
    * PayloadVerifier}.
    *
-   * @param transaction hash of the transaction
+   * @param transaction the transaction's hash
    */
   public boolean verify(Hash transaction, Hash payloadCommitment) {
     NamespaceEntry entry = located.entry();
@@ -42,13 +42,13 @@ public record TransactionProof(
         && located.leadsTo(payloadCommitment, namespaces);
   }
 
-  /** Appends the encoding. */
+  /** Writes the canonical encoding. */
   public CanonicalWriter write(CanonicalWriter writer) {
     MerklePath.write(writer.i32(position), path);
     return located.write(writer.i32(namespaces));
   }
 
-  /** Reads what {@link #write} wrote; says nothing about validity. */
+  /** Reads a value written by {@link #write}, without verifying it. */
   public static TransactionProof read(CanonicalReader reader) throws DecodeException {
     return new TransactionProof(
         reader.count(Integer.MAX_VALUE, "position of a transaction"),

@@ -18,11 +18,11 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node is doing, as meters that begin with {@code hotshot.}: {@code
- * HotShotMeters.of(node).bindTo(registry)}. Gauges are not a number while there is no node.
+ * A node's metrics, with the prefix {@code hotshot.}. Register them with {@code
+ * HotShotMeters.of(node).bindTo(registry)}. Gauges report NaN while there is no node.
  *
- * <p>Views that failed are counted by their leader, and contradictions by who signed them, from the
- * node's events: a few of the most there are may be missing under great load.
+ * <p>Failed views are counted per leader and equivocations per member. Both counts come from the
+ * node's lossy event stream, so they may miss a few events under heavy load.
  */
 public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEvent> {
   private final Supplier<Optional<NodeStatus>> status;
@@ -33,15 +33,15 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   private @Nullable PublicKey leader;
 
   /**
-   * Of a node that may come and go. Subscribe this to the events of each.
+   * Creates metrics for a node that may be replaced. Subscribe them to each new node's events.
    *
-   * @param status the node now, if there is one
+   * @param status supplies the current node's status, or empty if there is no node
    */
   public HotShotMeters(Supplier<Optional<NodeStatus>> status) {
     this.status = status;
   }
 
-  /** Of a node, subscribed to its events. */
+  /** Returns metrics for a node, already subscribed to its events. */
   public static HotShotMeters of(HotShotNode node) {
     HotShotMeters meters = new HotShotMeters(() -> Optional.of(node.status()));
     node.events().subscribe(meters);
@@ -52,33 +52,31 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   public void bindTo(MeterRegistry target) {
     registry = target;
     gauge("height.decided", "Height of the last decided block.", s -> s.decidedHeight().value());
-    gauge("height.applied", "Last block that the application has.", s -> s.appliedHeight().value());
+    gauge("height.applied", "Height of the last applied block.", s -> s.appliedHeight().value());
     gauge(
         "height.certified",
-        "Highest certified block that this node knows of: how far the network is at least.",
+        "Height of the highest known certified block; a lower bound for the network's progress.",
         s -> s.certifiedHeight().value());
-    gauge("view", "The view that the node is in.", s -> s.view().value());
+    gauge("view", "The node's current view.", s -> s.view().value());
     gauge(
         "views.failed.consecutively",
-        "Views given up since the last decision.",
+        "Views that timed out since the last decided block.",
         NodeStatus::consecutiveTimeouts);
-    gauge("running", "1 while the node runs.", s -> flag(s.state() == NodeState.RUNNING));
+    gauge("running", "1 while the node is running.", s -> flag(s.state() == NodeState.RUNNING));
     gauge(
-        "member",
-        "1 for a member that votes, 0 for an observer.",
-        s -> flag(s.role() == Role.MEMBER));
-    gauge("connected", "1 while a quorum of members is within reach.", s -> flag(s.connected()));
-    gauge("peers", "Peers within reach.", NodeStatus::peersPresent);
+        "member", "1 for a voting member, 0 for an observer.", s -> flag(s.role() == Role.MEMBER));
+    gauge("connected", "1 while a quorum of members is reachable.", s -> flag(s.connected()));
+    gauge("peers", "Number of reachable peers.", NodeStatus::peersPresent);
     gauge("pool.transactions", "Transactions in the pool.", NodeStatus::poolTransactions);
     gauge(
         "pool.waiting",
-        "Transactions in the pool that wait to be decided.",
+        "Transactions in the pool that are waiting to be decided.",
         NodeStatus::waitingTransactions);
-    gauge("pool.bytes", "Bytes of the transactions in the pool.", NodeStatus::poolBytes);
-    count("views.given.up", "Views that this node gave up on.", NodeStatus::viewsTimedOut);
+    gauge("pool.bytes", "Total size of the pool's transactions, in bytes.", NodeStatus::poolBytes);
+    count("views.given.up", "Views in which this node timed out.", NodeStatus::viewsTimedOut);
     count(
         "frames.rejected",
-        "Frames of others that were malformed, lying or too many.",
+        "Inbound frames rejected as malformed, invalid or over a limit.",
         NodeStatus::framesRejected);
   }
 
@@ -107,7 +105,7 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   private MeterRegistry registered() {
     MeterRegistry target = registry;
     if (target == null) {
-      throw new IllegalStateException("bindTo comes first");
+      throw new IllegalStateException("bindTo must be called first");
     }
     return target;
   }

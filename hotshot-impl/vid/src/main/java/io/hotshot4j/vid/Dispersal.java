@@ -3,7 +3,7 @@ package io.hotshot4j.vid;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.vid.internal.Codeword;
 
-/** A payload made into shares. It keeps the payload's bytes and about twice as many of its own. */
+/** A payload encoded into shares. It retains the payload and about twice that size in addition. */
 public final class Dispersal {
   private final VidShape shape;
   private final Codeword codeword;
@@ -19,18 +19,18 @@ public final class Dispersal {
     this.commitment = common.commitment(shape);
   }
 
-  /** What a header carries: commits to the payload, its namespaces and every share. */
+  /** Returns the header's commitment to the payload, its namespaces and every share. */
   public Hash commitment() {
     return commitment;
   }
 
-  /** What goes with every share. */
+  /** Returns the data that accompanies every share. */
   public VidCommon common() {
     return common;
   }
 
   /**
-   * The shares of a member with their proof.
+   * Returns a member's shares with their proof.
    *
    * @throws IndexOutOfBoundsException if there is no such member
    */

@@ -8,24 +8,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The namespace table of a payload: which of its bytes belong to which namespace. Namespaces ascend
- * (unsigned), ranges ascend and do not overlap; bytes between them belong to none.
+ * A payload's namespace table, which maps namespaces to byte ranges. Namespaces ascend as unsigned
+ * numbers. Ranges ascend and do not overlap; bytes between them belong to no namespace.
  */
 public final class NamespaceRanges {
-  /** Most entries. */
+  /** The maximum number of entries. */
   public static final int MAX_ENTRIES = 65_536;
 
-  /** No namespaces. */
+  /** The empty table. */
   public static final NamespaceRanges NONE = new NamespaceRanges(List.of());
 
   private static final int ENTRY_BYTES = 16;
 
   /**
-   * The bytes of one namespace.
+   * The byte range of one namespace.
    *
-   * @param namespace its number, unsigned
-   * @param offset of its first byte in the payload
-   * @param length in bytes, at least 1
+   * @param namespace the namespace, an unsigned number
+   * @param offset the offset of its first byte in the payload
+   * @param length its length in bytes, at least 1
    */
   public record Range(long namespace, int offset, int length) {}
 
@@ -36,9 +36,9 @@ public final class NamespaceRanges {
   }
 
   /**
-   * A table with these entries.
+   * Returns a table with these entries.
    *
-   * @throws IllegalArgumentException if there are too many or they are not as described above
+   * @throws IllegalArgumentException if there are too many, or any is empty or out of order
    */
   public static NamespaceRanges of(List<Range> ranges) {
     String error = errorIn(ranges);
@@ -50,30 +50,33 @@ public final class NamespaceRanges {
 
   private static String errorIn(List<Range> ranges) {
     if (ranges.size() > MAX_ENTRIES) {
-      return "a namespace table has at most " + MAX_ENTRIES + " entries, not " + ranges.size();
+      return "a namespace table must have at most "
+          + MAX_ENTRIES
+          + " entries, not "
+          + ranges.size();
     }
     Range previous = new Range(0, 0, 0);
     for (int i = 0; i < ranges.size(); i++) {
       Range range = ranges.get(i);
       if (i > 0 && Long.compareUnsigned(range.namespace(), previous.namespace()) <= 0) {
-        return "namespace table: entry " + i + " has a namespace that is not above the one before";
+        return "namespace table: entry " + i + " must have a higher namespace than the previous";
       }
       if (range.length() < 1
           || range.offset() < previous.offset() + previous.length()
           || range.length() > Integer.MAX_VALUE - range.offset()) {
-        return "namespace table: entry " + i + " has no range of one byte or more behind the last";
+        return "namespace table: entry " + i + " must have a non-empty range after the previous";
       }
       previous = range;
     }
     return "";
   }
 
-  /** The entries in order. */
+  /** Returns the entries in order. */
   public List<Range> ranges() {
     return ranges;
   }
 
-  /** The range of a namespace, if the payload has one. */
+  /** Returns the range of a namespace, if the payload has one. */
   public Optional<Range> of(long namespace) {
     int low = 0;
     int high = ranges.size() - 1;
@@ -89,7 +92,7 @@ public final class NamespaceRanges {
     return Optional.empty();
   }
 
-  /** Bytes a payload must have for all ranges to lie in it. */
+  /** Returns the minimum payload length that contains all ranges. */
   public int end() {
     Range last = ranges.isEmpty() ? new Range(0, 0, 0) : ranges.get(ranges.size() - 1);
     return last.offset() + last.length();
@@ -105,7 +108,7 @@ public final class NamespaceRanges {
   static NamespaceRanges read(CanonicalReader reader) throws DecodeException {
     int count = reader.count(MAX_ENTRIES, "entries of the namespace table");
     if (count > reader.remaining() / ENTRY_BYTES) {
-      throw new DecodeException(count + " entries in " + reader.remaining() + " bytes");
+      throw new DecodeException(count + " entries do not fit in " + reader.remaining() + " bytes");
     }
     List<Range> ranges = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {

@@ -2,26 +2,23 @@ package io.hotshot4j.vid;
 
 import io.hotshot4j.api.types.Bytes;
 
-/** What shares gave. */
+/** The result of reconstructing a payload from shares. */
 public sealed interface Recovery {
   /**
-   * The payload; its commitment has been computed anew and is the one asked for.
+   * The payload was reconstructed, and its recomputed commitment matches.
    *
-   * @param bytes all of it
+   * @param bytes the complete payload
    */
   record Recovered(Bytes bytes) implements Recovery {}
 
-  /**
-   * There is no payload with this commitment: its shares are not those of any. Every sufficient set
-   * of shares gives this result for this commitment.
-   */
+  /** The committed shares encode no payload. Any sufficient set of them gives this result. */
   record Inconsistent() implements Recovery {}
 
   /**
-   * Not enough valid shares to tell.
+   * There are too few valid shares.
    *
-   * @param valid how many were
-   * @param needed how many are needed
+   * @param valid the number of valid shares
+   * @param needed the number of shares required
    */
   record TooFew(int valid, int needed) implements Recovery {}
 }

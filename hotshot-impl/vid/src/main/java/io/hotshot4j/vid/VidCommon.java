@@ -7,30 +7,33 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 
 /**
- * What all shares of a payload have in common; with the shape of the committee it is what the
- * commitment commits to.
+ * The data common to all shares of a payload. The commitment covers this data and the committee's
+ * {@link VidShape}.
  *
- * @param payloadLength bytes of the payload, 1 to {@link #MAX_PAYLOAD_BYTES}
- * @param namespaces which of them belong to which namespace
- * @param sharesRoot Merkle root over the members' shares
+ * @param payloadLength the payload size, 1 to {@link #MAX_PAYLOAD_BYTES} bytes
+ * @param namespaces the byte range of each namespace
+ * @param sharesRoot the Merkle root of the members' shares
  */
 public record VidCommon(int payloadLength, NamespaceRanges namespaces, Hash sharesRoot) {
-  /** Longest payload. */
+  /** The maximum payload size: 64 MiB. */
   public static final int MAX_PAYLOAD_BYTES = 1 << 26;
 
-  /** Checks the length and that the namespaces lie in the payload. */
+  /** Checks the length, and that the namespace ranges lie within the payload. */
   public VidCommon {
     if (payloadLength < 1 || payloadLength > MAX_PAYLOAD_BYTES) {
       throw new IllegalArgumentException(
-          "a dispersed payload has 1 to " + MAX_PAYLOAD_BYTES + " bytes, not " + payloadLength);
+          "a dispersed payload must have 1 to "
+              + MAX_PAYLOAD_BYTES
+              + " bytes, not "
+              + payloadLength);
     }
     if (namespaces.end() > payloadLength) {
       throw new IllegalArgumentException(
-          "the namespaces end at " + namespaces.end() + " in a payload of " + payloadLength);
+          "the namespaces end at " + namespaces.end() + ", past the length " + payloadLength);
     }
   }
 
-  /** The commitment of a dispersal to a committee of this shape. */
+  /** Returns the commitment of a dispersal to a committee of this shape. */
   public Hash commitment(VidShape shape) {
     CanonicalWriter writer =
         CanonicalWriter.tagged("hotshot/vid", Hash.LENGTH + encodedLength()).hash(shape.hash());
@@ -44,14 +47,14 @@ public record VidCommon(int payloadLength, NamespaceRanges namespaces, Hash shar
     namespaces.write(writer);
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding. */
   public Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(encodedLength());
     write(writer);
     return writer.toBytes();
   }
 
-  /** Reads what {@link #write} wrote. */
+  /** Reads a value written by {@link #write}. */
   public static VidCommon read(CanonicalReader reader) throws DecodeException {
     int length = reader.count(MAX_PAYLOAD_BYTES, "payload length");
     Hash root = reader.hash();
@@ -63,7 +66,7 @@ public record VidCommon(int payloadLength, NamespaceRanges namespaces, Hash shar
     }
   }
 
-  /** Reads a whole encoding. */
+  /** Decodes a complete encoding; trailing bytes are rejected. */
   public static VidCommon decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
     VidCommon common = read(reader);

@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Verifiable information dispersal to one committee. Making one costs tables of some hundred
- * kilobytes; keep it for the life of the committee.
+ * Verifiable information dispersal for one committee. An instance builds tables of a few hundred
+ * kilobytes, so reuse it for the life of the committee.
  */
 public final class VidScheme {
   private final VidShape shape;
@@ -24,23 +24,23 @@ public final class VidScheme {
     this.code = new ErasureCode(shape.dataShares(), shape.shares());
   }
 
-  /** The scheme of a committee. */
+  /** Creates the scheme for a committee. */
   public static VidScheme of(Committee committee) {
     return new VidScheme(VidShape.of(committee));
   }
 
-  /** Who gets how many shares. */
+  /** Returns the allocation of shares to members. */
   public VidShape shape() {
     return shape;
   }
 
   /**
-   * Makes the shares of a payload.
+   * Encodes a payload into shares.
    *
    * @param payload 1 to {@link VidCommon#MAX_PAYLOAD_BYTES} bytes; an empty payload is not
    *     dispersed
-   * @param namespaces which of them belong to which namespace
-   * @throws IllegalArgumentException for another length, or namespaces that end behind the payload
+   * @param namespaces the byte range of each namespace
+   * @throws IllegalArgumentException if the length is out of range or a namespace extends past it
    */
   public Dispersal disperse(Bytes payload, NamespaceRanges namespaces) {
     // Lengths are checked before the work.
@@ -56,9 +56,9 @@ public final class VidScheme {
   }
 
   /**
-   * The commitment of a payload: that of its dispersal, or {@link Hash#ZERO} if it is empty.
+   * Returns the commitment of a payload's dispersal, or {@link Hash#ZERO} if it is empty.
    *
-   * @throws IllegalArgumentException as {@link #disperse} does
+   * @throws IllegalArgumentException in the same cases as {@link #disperse}
    */
   public Hash commitment(Bytes payload, NamespaceRanges namespaces) {
     if (payload.isEmpty() && namespaces.ranges().isEmpty()) {
@@ -67,14 +67,14 @@ public final class VidScheme {
     return disperse(payload, namespaces).commitment();
   }
 
-  /** Whether this is what the commitment commits to, for this committee. */
+  /** Returns whether the common data matches the commitment for this committee. */
   public boolean verify(Hash commitment, VidCommon common) {
     return common.commitment(shape).equals(commitment);
   }
 
   /**
-   * Whether these are the shares of their member under a commitment. The member is the one named in
-   * the share: comparing it with the expected one is the caller's.
+   * Returns whether a member's shares match the commitment. The caller must check that the member
+   * named in the share is the expected one.
    */
   public boolean verify(Hash commitment, VidCommon common, VidShare share) {
     return verify(commitment, common) && isProven(common, share);
@@ -96,9 +96,9 @@ public final class VidScheme {
   }
 
   /**
-   * Gives the payload back. Shares are verified first; those that are not valid count for nothing.
-   * The payload is dispersed again and the commitments compared, so the result depends on the
-   * commitment alone, not on whose shares were there.
+   * Reconstructs a payload, ignoring invalid shares. The payload is then dispersed again and the
+   * commitments are compared, so the result depends only on the commitment and not on which
+   * members' shares were used.
    */
   public Recovery recover(Hash commitment, VidCommon common, Collection<VidShare> shares) {
     SortedMap<Integer, Bytes> known = new TreeMap<>();

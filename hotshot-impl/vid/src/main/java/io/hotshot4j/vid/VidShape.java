@@ -8,13 +8,13 @@ import io.hotshot4j.vid.internal.ErasureCode;
 import java.math.BigInteger;
 
 /**
- * How many shares each member of a committee gets, and how many give the payload back. Stakes are
- * divided by their greatest common divisor; if their sum S is then above 1,000 and above the number
- * of members n, they are scaled to S = max(n, 1,000), rounding up. {@code floor(S/3) + 1} shares
- * are data, so any members with {@link Committee#oneHonest} weight hold enough.
+ * The number of shares that each member gets, and the number needed to reconstruct a payload.
+ * Stakes are divided by their greatest common divisor. If their sum S then exceeds both 1,000 and
+ * the member count n, they are scaled to S = max(n, 1,000), rounding up. Reconstruction needs
+ * {@code floor(S/3) + 1} shares, so any members with {@link Committee#oneHonest} stake have enough.
  */
 public final class VidShape {
-  /** The sum of stakes beyond which they are scaled down, unless there are more members. */
+  /** The total stake above which stakes are scaled down, unless the member count is higher. */
   public static final int UNSCALED_STAKE = 1000;
 
   private final int[] firstShares;
@@ -30,7 +30,7 @@ public final class VidShape {
     this.hash = hash(counts, dataShares);
   }
 
-  /** The shape for a committee. */
+  /** Returns the shape for a committee. */
   public static VidShape of(Committee committee) {
     BigInteger divisor = BigInteger.ZERO;
     for (Member member : committee.members()) {
@@ -54,32 +54,32 @@ public final class VidShape {
     return quotient[0].intValueExact() + quotient[1].signum();
   }
 
-  /** Number of members. */
+  /** Returns the number of members. */
   public int members() {
     return firstShares.length - 1;
   }
 
-  /** Number of shares of all members. */
+  /** Returns the total number of shares. */
   public int shares() {
     return firstShares[members()];
   }
 
-  /** Number of shares that give the payload back. */
+  /** Returns the number of shares needed to reconstruct a payload. */
   public int dataShares() {
     return dataShares;
   }
 
-  /** Number of the first share of a member. */
+  /** Returns the index of a member's first share. */
   public int firstShare(int member) {
     return firstShares[member];
   }
 
-  /** Number of shares of a member. */
+  /** Returns the number of shares that a member gets. */
   public int sharesOf(int member) {
     return firstShares[member + 1] - firstShares[member];
   }
 
-  /** Bytes of each share of a payload of so many bytes. */
+  /** Returns the size of each share, in bytes, for a payload of this length. */
   public int shareLength(int payloadLength) {
     return ErasureCode.shareLength(payloadLength, dataShares, shares());
   }

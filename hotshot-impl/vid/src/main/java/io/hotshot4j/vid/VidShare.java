@@ -10,17 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * All shares of one member, one behind the other, and the Merkle path that proves them.
+ * All shares of one member, with the Merkle path that proves them.
  *
- * @param member index of the member in its committee
- * @param data its shares
- * @param path siblings from its leaf to the root
+ * @param member the member's index in its committee
+ * @param data its shares, concatenated
+ * @param path the audit path from its leaf to the root
  */
 public record VidShare(int member, Bytes data, List<Hash> path) {
-  /** Longest path: that of a committee of 4,096. */
+  /** The maximum path length, reached by a committee of 4,096 members. */
   public static final int MAX_PATH = 12;
 
-  /** Copies the path. */
+  /** Creates a share with a copy of the path. */
   public VidShare {
     path = List.copyOf(path);
   }
@@ -32,19 +32,19 @@ public record VidShare(int member, Bytes data, List<Hash> path) {
     writer.bytes(data);
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding. */
   public Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(9 + Hash.LENGTH * path.size() + data.length());
     write(writer);
     return writer.toBytes();
   }
 
-  /** Reads what {@link #write} wrote; the shares are a view of the input. */
+  /** Reads a value written by {@link #write}. The share data is a slice of the input. */
   public static VidShare read(CanonicalReader reader) throws DecodeException {
     int member = reader.count(Committee.MAX_MEMBERS - 1, "member of a share");
     int length = reader.u8();
     if (length > MAX_PATH) {
-      throw new DecodeException("a path has at most " + MAX_PATH + " hashes, not " + length);
+      throw new DecodeException("a path must have at most " + MAX_PATH + " hashes, not " + length);
     }
     List<Hash> path = new ArrayList<>();
     for (int i = 0; i < length; i++) {
@@ -53,7 +53,7 @@ public record VidShare(int member, Bytes data, List<Hash> path) {
     return new VidShare(member, reader.bytes(Integer.MAX_VALUE, "length of the shares"), path);
   }
 
-  /** Reads a whole encoding. */
+  /** Decodes a complete encoding; trailing bytes are rejected. */
   public static VidShare decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
     VidShare share = read(reader);

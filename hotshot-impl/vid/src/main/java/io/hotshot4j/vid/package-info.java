@@ -1,10 +1,11 @@
 /**
- * Verifiable information dispersal in the manner of AVID-M: a payload becomes Reed-Solomon shares,
- * one set for each member by its stake, under one Merkle commitment. Any members with more than a
- * third of the stake can give the payload back, or find, all of them alike, that there is none.
+ * Verifiable information dispersal (VID) in the style of AVID-M. A payload is encoded into
+ * Reed-Solomon shares under one Merkle commitment, and each member gets shares in proportion to its
+ * stake. Any members with more than a third of the stake can either reconstruct the payload or all
+ * reach the same conclusion that the shares encode none.
  *
- * <p>Entry: {@link io.hotshot4j.vid.VidScheme}. Threads: everything here may be used by any thread
- * at any time; the work is done by the calling thread.
+ * <p>Start with {@link io.hotshot4j.vid.VidScheme}. All types are thread-safe and do their work on
+ * the calling thread.
  */
 @NullMarked
 package io.hotshot4j.vid;

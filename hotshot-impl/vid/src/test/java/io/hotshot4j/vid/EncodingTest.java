@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 class EncodingTest {
   @Test
   void aNamespaceTableAscends() {
-    refused("entry 1 has a namespace", range(2, 0, 1), range(2, 1, 1));
-    refused("entry 1 has a namespace", range(-1, 0, 1), range(1, 1, 1));
-    refused("entry 1 has no range", range(1, 0, 2), range(2, 1, 1));
-    refused("entry 0 has no range", range(1, 0, 0));
-    refused("entry 0 has no range", range(1, -1, 1));
-    refused("entry 0 has no range", range(1, 1, Integer.MAX_VALUE));
-    refused("entry 0 has no range", range(1, 1, Integer.MIN_VALUE));
+    refused("entry 1 must have a higher namespace", range(2, 0, 1), range(2, 1, 1));
+    refused("entry 1 must have a higher namespace", range(-1, 0, 1), range(1, 1, 1));
+    refused("entry 1 must have a non-empty range", range(1, 0, 2), range(2, 1, 1));
+    refused("entry 0 must have a non-empty range", range(1, 0, 0));
+    refused("entry 0 must have a non-empty range", range(1, -1, 1));
+    refused("entry 0 must have a non-empty range", range(1, 1, Integer.MAX_VALUE));
+    refused("entry 0 must have a non-empty range", range(1, 1, Integer.MIN_VALUE));
   }
 
   @Test
@@ -42,9 +42,9 @@ class EncodingTest {
   void lengthsAreBounded() {
     refusedCommon("payload length: 67108865", common((1 << 26) + 1, 0));
     refusedCommon("payload length: 4294967295", common(-1, 0));
-    refusedCommon("has 1 to 67108864 bytes, not 0", common(0, 0));
+    refusedCommon("must have 1 to 67108864 bytes, not 0", common(0, 0));
     refusedCommon("65537", common(9, 65537));
-    refusedCommon("60000 entries in 0 bytes", common(9, 60000));
+    refusedCommon("60000 entries do not fit in 0 bytes", common(9, 60000));
     refusedCommon("end at 10", common(9, 1).i64(1).i32(0).i32(10));
     refusedCommon("1 bytes too many", common(9, 0).u8(0));
   }

@@ -40,7 +40,7 @@ public final class ErasureCode {
           dataShares
               + " data shares of "
               + shares
-              + ", where 1 <= data shares <= shares <= "
+              + " violate 1 <= data shares <= shares <= "
               + MAX_SHARES);
     }
     this.dataShares = dataShares;
@@ -103,7 +103,8 @@ public final class ErasureCode {
     }
     int length = used.firstEntry().getValue().length();
     if (length % bits != 0 || used.values().stream().anyMatch(share -> share.length() != length)) {
-      throw new IllegalArgumentException("shares are of one length, a multiple of " + bits);
+      throw new IllegalArgumentException(
+          "all shares must have the same length, a multiple of " + bits);
     }
     byte[] data = new byte[Math.multiplyExact(dataShares, length)];
     used.headMap(dataShares).forEach((i, share) -> share.copyTo(data, i * length));
