@@ -81,7 +81,7 @@ final class MemoryEndpoint implements Transport {
     return best;
   }
 
-  private static void check(ByteBuffer frame) {
+  private void check(ByteBuffer frame) {
     if (!frame.hasArray()) {
       throw new IllegalArgumentException("a frame must be a heap buffer that is not read-only");
     }
