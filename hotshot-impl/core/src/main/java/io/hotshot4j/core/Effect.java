@@ -36,12 +36,10 @@ public sealed interface Effect
         Effect.NextProposer,
         Effect.Trace,
         CarriedEffect {
-  /** Calls the method of the visitor that fits. */
+  /** Calls the visitor's method for this effect. */
   void accept(Visitor visitor);
 
-  /**
-   * One method for each effect: a new one does not compile until every interpreter carries it out.
-   */
+  /** Executes effects, with one method for each public effect. */
   interface Visitor {
     /** See {@link Attest}. */
     void onAttest(Attest effect);
@@ -67,10 +65,10 @@ public sealed interface Effect
     /** See {@link Decide}. */
     void onDecide(Decide effect);
 
-    /** See {@link SeekSnapshot}. By default no snapshot is found. */
+    /** See {@link SeekSnapshot}. The default does nothing, so no snapshot is found. */
     default void onSeekSnapshot(SeekSnapshot effect) {}
 
-    /** See {@link Redeliver}. By default the input is lost, which only slows catch-up. */
+    /** See {@link Redeliver}. The default drops the input, which only slows catch-up. */
     default void onRedeliver(Redeliver effect) {}
 
     /** See {@link SetTimer}. */
@@ -87,13 +85,13 @@ public sealed interface Effect
   }
 
   /**
-   * The only road to a signature over a proposal, vote, DA vote, timeout or report: ask the guard,
-   * make the record durable, sign, send, and hand the signed message back as {@link
-   * Input.Attested}. Strictly in the order of the attest effects. A report makes no record.
+   * Signs a proposal, vote, DA vote, timeout or report; no other effect signs. The caller consults
+   * the safety guard, persists the record (except for a report), signs, sends, and returns the
+   * signed message as {@link Input.Attested}, strictly in the order of these effects.
    *
-   * @param after the safety record that holds the statement
-   * @param statement what to sign
-   * @param to who gets it
+   * @param after the safety record that includes the statement
+   * @param statement the statement to sign
+   * @param to the recipients
    */
   record Attest(SafetyRecord after, Unsigned statement, Recipients to) implements Effect {
     @Override
@@ -103,13 +101,13 @@ public sealed interface Effect
   }
 
   /**
-   * A member without a record may sign: ask the guard, make the record durable, and say so by
-   * {@link Input.Returned}. There is at most one, and no attest but of blank reports before it is
-   * answered.
+   * Lets a member without a safety record sign. The caller consults the safety guard, persists the
+   * record and replies with {@link Input.Returned}. A replica emits this at most once, and attests
+   * only blank reports until it gets the reply.
    *
-   * @param after a record that holds the floor and no statement
-   * @param reports verified ones that answer the nonce this replica was given: a quorum's, or blank
-   *     ones of members that are a quorum with this one
+   * @param after a record with the signing floor and no statement
+   * @param reports verified replies to this replica's nonce: either reports from a quorum, or blank
+   *     reports from members that form a quorum together with this one
    */
   record Return(SafetyRecord after, List<Report> reports) implements Effect {
     /** Copies the list. */
@@ -124,10 +122,10 @@ public sealed interface Effect
   }
 
   /**
-   * Sends something that needs no new signature: certificates, requests, statements said before.
+   * Sends a message that needs no new signature: a certificate, request or retransmission.
    *
-   * @param to who gets it
-   * @param message what
+   * @param to the recipients
+   * @param message the message
    */
   record Send(Recipients to, Message message) implements Effect {
     @Override
@@ -137,12 +135,11 @@ public sealed interface Effect
   }
 
   /**
-   * Sends the payload of an own block to those who keep it: to everybody or, where payloads are
-   * dispersed, to the members of the data availability committee, and to every other member its
-   * share.
+   * Sends the payload of a block that this node built to all nodes. If payloads are dispersed,
+   * sends it to the DA committee instead, and sends every other member its share.
    *
    * @param view the block's view
-   * @param payload its commitment
+   * @param payload the payload's commitment
    */
   record Disseminate(View view, Hash payload) implements Effect {
     @Override
@@ -152,18 +149,18 @@ public sealed interface Effect
   }
 
   /**
-   * Appends a block and its payload, which the caller holds and keeps at least until that block is
-   * decided and applied or passed over. It need not be durable before the next attest or decide is.
+   * Appends a block and its payload to the log. The caller holds the payload, and keeps it at least
+   * until the block is applied or abandoned. The write need not be durable before the next attest
+   * or decide is.
    *
-   * <p>Where payloads are dispersed: a block and what the caller holds of its payload, if it has
-   * said that this is available: the payload on members of the data availability committee and the
-   * own share on the other members. A certified block is stored without as well; then it comes a
-   * second time once what is kept of its payload is available, and the caller adds that.
+   * <p>If payloads are dispersed, the block is stored with the data that the caller has reported as
+   * available: the payload on DA committee members, the member's own share elsewhere. A certified
+   * block is stored even without that data; the effect is then repeated once the data is available,
+   * and the caller adds it.
    *
-   * @param block leaf and header
-   * @param justify certifies the parent; absent for a block that came with a commit proof instead
-   * @param complete whether what this node keeps of the payload goes with it; always where payloads
-   *     are not dispersed
+   * @param block the leaf and header
+   * @param justify the parent's certificate; empty if the block came with a commit proof instead
+   * @param complete whether the payload or share is included; always true without dispersal
    */
   record StoreBlock(Block block, Optional<QuorumCertificate> justify, boolean complete)
       implements Effect {
@@ -174,12 +171,12 @@ public sealed interface Effect
   }
 
   /**
-   * Asks the application for a block; answered by exactly one {@link Input.Built}, unless another
-   * block is asked for meanwhile, which takes its place.
+   * Asks the application to build a block. The caller replies with exactly one {@link Input.Built},
+   * unless a later {@code Build} supersedes this one.
    *
-   * @param view the view it is for
+   * @param view the block's view
    * @param parent the block to extend
-   * @param budgetNanos how long it may take
+   * @param budgetNanos the time allowed
    */
   record Build(View view, Block parent, long budgetNanos) implements Effect {
     @Override
@@ -189,13 +186,13 @@ public sealed interface Effect
   }
 
   /**
-   * Asks the application to judge a block whose payload the caller holds, unless payloads are
-   * dispersed and blocks judged by their headers, and whose parent it has accepted or decided;
-   * answered by exactly one {@link Input.Validated}. The clock is checked there too, for a block of
-   * the current view only.
+   * Asks the application to validate a block whose parent it has accepted or decided. The caller
+   * holds the payload, unless payloads are dispersed and only headers are validated. It replies
+   * with exactly one {@link Input.Validated}.
    *
-   * @param block leaf and header
-   * @param checkClock whether the block is about to be voted for
+   * @param block the leaf and header
+   * @param checkClock whether to check the timestamp against the clock too; true only for a block
+   *     of the current view that is about to be voted for
    */
   record Validate(Block block, boolean checkClock) implements Effect {
     @Override
@@ -205,9 +202,9 @@ public sealed interface Effect
   }
 
   /**
-   * Blocks became final; every one has been stored or is held by the caller.
+   * Decides blocks, each of which is already stored or held by the caller.
    *
-   * @param blocks ascending, the first right above the last decided one
+   * @param blocks in ascending order, starting directly above the last decided block
    */
   record Decide(List<Decided> blocks) implements Effect {
     /** Copies the list. */
@@ -222,19 +219,19 @@ public sealed interface Effect
   }
 
   /**
-   * One final block.
+   * A decided block.
    *
-   * @param block leaf and header
-   * @param proof why it is final; of a descendant if its own would be longer than a proof may be
+   * @param block the leaf and header
+   * @param proof its commit proof, or a descendant's if its own would exceed the length limit
    */
   record Decided(Block block, CommitProof proof) {}
 
   /**
-   * No member that can be reached keeps the next decided blocks any more, so only the application's
-   * state after a later one helps. Said again every few seconds as long as that is so; answered by
-   * {@link Input.SnapshotRestored}, or not at all.
+   * Asks for a snapshot, because every reachable member has pruned the next decided blocks.
+   * Repeated every few seconds while that holds. The caller may reply with {@link
+   * Input.SnapshotRestored}.
    *
-   * @param decided the last block that is decided here
+   * @param decided the height of this node's last decided block
    */
   record SeekSnapshot(BlockHeight decided) implements Effect {
     @Override
@@ -244,11 +241,10 @@ public sealed interface Effect
   }
 
   /**
-   * A range of blocks came before its turn, which is now: the replica wants it once more, as an
-   * input of its own. The payloads are in the range. If the input is lost, the range is asked for
-   * again.
+   * Asks the caller to deliver again a range of blocks that arrived too early and can now be used.
+   * The range includes its payloads. If the input is lost, the replica requests the range again.
    *
-   * @param input what came
+   * @param input the input to deliver again
    */
   record Redeliver(Input.Received input) implements Effect {
     @Override
@@ -258,10 +254,10 @@ public sealed interface Effect
   }
 
   /**
-   * Wakes the replica up later.
+   * Sets a timer, replacing its earlier setting.
    *
-   * @param timer which timer; an earlier setting is forgotten
-   * @param atNanos when, on the clock of {@code step}
+   * @param timer the timer
+   * @param atNanos the expiry time, on the clock passed to {@code step}
    */
   record SetTimer(TimerKind timer, long atNanos) implements Effect {
     @Override
@@ -271,9 +267,9 @@ public sealed interface Effect
   }
 
   /**
-   * Forgets a timer.
+   * Cancels a timer.
    *
-   * @param timer which
+   * @param timer the timer
    */
   record CancelTimer(TimerKind timer) implements Effect {
     @Override
@@ -283,10 +279,10 @@ public sealed interface Effect
   }
 
   /**
-   * Who will propose next: transactions are forwarded there.
+   * Names the next proposer, to which transactions are forwarded.
    *
-   * @param view the view of that proposal
-   * @param member index of its leader
+   * @param view the view of its proposal
+   * @param member the index of that view's leader
    */
   record NextProposer(View view, int member) implements Effect {
     @Override
@@ -296,9 +292,9 @@ public sealed interface Effect
   }
 
   /**
-   * Something worth telling an operator.
+   * Reports an event for logs, metrics and subscribers.
    *
-   * @param event what
+   * @param event the event
    */
   record Trace(TraceEvent event) implements Effect {
     @Override

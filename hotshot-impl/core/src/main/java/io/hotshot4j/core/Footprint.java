@@ -1,22 +1,22 @@
 package io.hotshot4j.core;
 
 /**
- * How much a replica remembers, for tests of bounds and for those who watch a node. With n members:
+ * The sizes of a replica's collections, for monitoring and for testing their limits. Below, n is
+ * the number of members.
  *
- * @param blocks undecided blocks; those that do not stand on the decided one at most {@link
- *     Limits#DETACHED_BLOCKS}
- * @param payloads payloads whose arrival is remembered
+ * @param blocks undecided blocks, of which at most {@link Limits#DETACHED_BLOCKS} are not connected
+ *     to the last decided block
+ * @param payloads payloads recorded as available
  * @param proposals at most one for each of {@link Limits#VIEW_MEMORY} + 1 views
  * @param votes at most n for each of {@link Limits#VIEW_MEMORY} + {@link Limits#VIEW_WINDOW} + 1
  *     views
  * @param timeouts at most n for each of {@link Limits#VIEW_WINDOW} + 1 views
- * @param daVotes at most one of each member of the data availability committee for each of {@link
- *     Limits#VIEW_WINDOW} + 1 views
+ * @param daVotes at most one per DA committee member for each of {@link Limits#VIEW_WINDOW} + 1
+ *     views
  * @param daCertificates at most one for each of {@link Limits#VIEW_WINDOW} + 1 views
- * @param fetches blocks asked for, at most {@link Limits#OUTSTANDING_FETCHES}
- * @param laggards peers told lately that they are behind, at most {@link Limits#LAGGARDS}
- * @param earlyBytes of ranges of blocks that came before their turn, at most {@link
- *     Limits#EARLY_BYTES}
+ * @param fetches outstanding block requests, at most {@link Limits#OUTSTANDING_FETCHES}
+ * @param laggards peers recently told that they are behind, at most {@link Limits#LAGGARDS}
+ * @param earlyBytes size of the block ranges that arrived early, at most {@link Limits#EARLY_BYTES}
  */
 public record Footprint(
     int blocks,
@@ -29,7 +29,7 @@ public record Footprint(
     int fetches,
     int laggards,
     long earlyBytes) {
-  /** Without early ranges; for programs that do not know of them. */
+  /** Sets {@code earlyBytes} to 0. Kept for compatibility. */
   @Deprecated
   public Footprint(
       int blocks,

@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far a member that has lost its record has come on its way back.
+ * The progress of a member that is rejoining after losing its safety record.
  *
- * @param reported indices of the members whose reports it holds, ascending
- * @param unaware indices of the others that have answered and know of no start of the network: they
- *     have no record either
- * @param weight stake of those who have reported
- * @param quorum the stake it takes
- * @param reachable the stake of all other members; below {@code quorum} there is no way back
- * @param floor once the reports are in: the network has to pass this view without the member
+ * @param reported indices of the members whose reports it holds, in ascending order
+ * @param unaware indices of the members that replied but have no record either, and no evidence
+ *     that the network has started
+ * @param weight the total stake of the members in {@code reported}
+ * @param quorum the stake required
+ * @param reachable the stake of all other members; rejoining is impossible if below {@code quorum}
+ * @param floor the signing floor, once enough reports have arrived; the network must pass this view
+ *     without the member
  */
 public record Homecoming(
     List<Integer> reported,
@@ -28,7 +29,7 @@ public record Homecoming(
     unaware = List.copyOf(unaware);
   }
 
-  /** Without unaware members; for programs that do not know of them. */
+  /** Leaves {@code unaware} empty. Kept for compatibility. */
   @Deprecated
   public Homecoming(
       List<Integer> reported, long weight, long quorum, long reachable, Optional<View> floor) {

@@ -10,12 +10,12 @@ import io.hotshot4j.core.tree.PayloadKey;
 import io.hotshot4j.core.verify.Verified;
 import io.hotshot4j.transport.PeerId;
 
-/** Everything that can happen to a replica. */
+/** An event that the caller passes to {@link Replica#step}. */
 public sealed interface Input {
-  /** Calls the method of the visitor that fits. */
+  /** Calls the visitor's method for this input. */
   void accept(Visitor visitor);
 
-  /** One method for each input: a new one does not compile until everybody handles it. */
+  /** Handles inputs, with one method for each. */
   interface Visitor {
     /** See {@link Started}. */
     void onStarted(Started input);
@@ -23,7 +23,7 @@ public sealed interface Input {
     /** See {@link Received}. */
     void onReceived(Received input);
 
-    /** See {@link SnapshotRestored}. Only a caller that seeks snapshots makes this input. */
+    /** See {@link SnapshotRestored}. Only a caller that fetches snapshots creates this input. */
     default void onSnapshotRestored(SnapshotRestored input) {}
 
     /** See {@link Stale}. */
@@ -63,7 +63,7 @@ public sealed interface Input {
     void onPeerChanged(PeerChanged input);
   }
 
-  /** First input: storage is recovered and the transport listens. */
+  /** The first input: storage is recovered and the transport is listening. */
   record Started() implements Input {
     @Override
     public void accept(Visitor visitor) {
@@ -72,9 +72,9 @@ public sealed interface Input {
   }
 
   /**
-   * A verified message. Payloads that a response brought are held by the caller already.
+   * A verified message arrived. The caller already holds any payloads that a response contains.
    *
-   * @param message what was said and which peer brought it
+   * @param message the message and the peer that delivered it
    */
   record Received(Verified message) implements Input {
     @Override
@@ -84,11 +84,11 @@ public sealed interface Input {
   }
 
   /**
-   * The application has the state after a block that may lie far above the last decided one: an
-   * answer to {@link Effect.SeekSnapshot}. What this member has signed stays as it is.
+   * The application restored a snapshot, possibly far above the last decided block, in reply to
+   * {@link Effect.SeekSnapshot}. The record of what this member has signed is unaffected.
    *
-   * @param block the block; the caller keeps it as decided
-   * @param proof why it is final, verified; about this very block
+   * @param block the snapshot's block, which the caller stores as decided
+   * @param proof the verified commit proof of that same block
    */
   record SnapshotRestored(Block block, CommitProof proof) implements Input {
     @Override
@@ -98,11 +98,10 @@ public sealed interface Input {
   }
 
   /**
-   * A vote that was not worth verifying, since its view is certified already. Its sender may be
-   * behind.
+   * A vote was dropped unverified because its view is already certified. Its sender may be behind.
    *
-   * @param from the peer that brought it
-   * @param view the view it was for
+   * @param from the peer that delivered it
+   * @param view the vote's view
    */
   record Stale(PeerId from, View view) implements Input {
     @Override
@@ -112,9 +111,9 @@ public sealed interface Input {
   }
 
   /**
-   * An own statement is durable, signed and on its way.
+   * A statement of this member has been persisted, signed and sent.
    *
-   * @param message a proposal, vote, DA vote, timeout or report of this member
+   * @param message the proposal, vote, DA vote, timeout or report
    */
   record Attested(Message message) implements Input {
     @Override
@@ -132,9 +131,9 @@ public sealed interface Input {
   }
 
   /**
-   * A timer's moment has come.
+   * A timer expired.
    *
-   * @param timer which one
+   * @param timer the timer
    */
   record TimerFired(TimerKind timer) implements Input {
     @Override
@@ -144,19 +143,20 @@ public sealed interface Input {
   }
 
   /**
-   * A payload arrived apart from its block, and the caller holds it. Where payloads are dispersed
-   * only the members of the data availability committee are told.
+   * A payload arrived separately from its block, and the caller holds it. If payloads are
+   * dispersed, only DA committee members receive this input.
    *
-   * @param view the view it is meant for
-   * @param commitment its commitment
-   * @param vid the commitment to its shares, recomputed from the payload by this very node; {@link
-   *     Hash#ZERO} where payloads are not dispersed
-   * @param length its bytes when encoded. Neither commitment need say them, so a header may lie
-   * @param transactions their number
+   * @param view the view that the payload is for
+   * @param commitment the payload's commitment
+   * @param vid the commitment to its shares, recomputed from the payload by this node; {@link
+   *     Hash#ZERO} without dispersal
+   * @param length its encoded size in bytes; the commitments need not cover it, so a header may
+   *     misstate it
+   * @param transactions the number of transactions
    */
   record PayloadAvailable(View view, Hash commitment, Hash vid, int length, int transactions)
       implements Input {
-    /** Of a payload whose size is compared with the header's when the block is judged. */
+    /** Omits the sizes, which are then compared with the header when the block is validated. */
     public PayloadAvailable(View view, Hash commitment, Hash vid) {
       this(view, commitment, vid, PayloadKey.ANY, PayloadKey.ANY);
     }
@@ -168,10 +168,10 @@ public sealed interface Input {
   }
 
   /**
-   * This member's own share of a dispersed payload arrived and is proven against the commitment,
-   * and the caller holds it. Only members outside of the data availability committee are told.
+   * This member's share of a dispersed payload arrived and matches the commitment, and the caller
+   * holds it. Only members outside the DA committee receive this input.
    *
-   * @param view the view it is meant for
+   * @param view the view that the share is for
    * @param vid the commitment to all shares
    */
   record ShareAvailable(View view, Hash vid) implements Input {
@@ -182,11 +182,11 @@ public sealed interface Input {
   }
 
   /**
-   * A payload, or the own share of one, that was available had to make room before a block came for
-   * it. The caller says so before anything else: a block that comes may be stored and decided in
-   * one step. Blocks that are known were stored with it.
+   * An available payload or share was evicted before its block arrived. The caller must report this
+   * before any other input, because an arriving block may be stored and decided in one step. Known
+   * blocks are unaffected, since they were stored with their data.
    *
-   * @param header what headers say of the payload; the rest of it does not matter
+   * @param header a header that describes the payload; its other fields are ignored
    */
   record PayloadDropped(BlockHeader header) implements Input {
     @Override
@@ -196,10 +196,9 @@ public sealed interface Input {
   }
 
   /**
-   * The log does not give back the payload of a block, so what a {@link Effect.Validate} asked for
-   * has not been done.
+   * A block's payload cannot be read from the log, so an {@link Effect.Validate} was not executed.
    *
-   * @param leaf the block
+   * @param leaf the block's leaf commitment
    */
   record PayloadLost(Hash leaf) implements Input {
     @Override
@@ -209,12 +208,12 @@ public sealed interface Input {
   }
 
   /**
-   * The application has built a block, or has failed to and this is the empty one. The caller holds
-   * the payload and, where payloads are dispersed, the shares; the header commits to both.
+   * The application built a block, or failed to and an empty block replaces it. The caller holds
+   * the payload and, with dispersal, the shares; the header commits to both.
    *
-   * @param view as in the {@link Effect.Build} this answers
-   * @param parent as there
-   * @param header of the new block
+   * @param view the view of the {@link Effect.Build}
+   * @param parent the commitment of its parent block
+   * @param header the new block's header
    */
   record Built(View view, Hash parent, BlockHeader header) implements Input {
     @Override
@@ -224,10 +223,10 @@ public sealed interface Input {
   }
 
   /**
-   * The application has judged a block.
+   * The application validated a block.
    *
-   * @param leaf as in the {@link Effect.Validate} this answers
-   * @param accepted its verdict
+   * @param leaf the leaf commitment of the block in the {@link Effect.Validate}
+   * @param accepted whether the block is valid
    */
   record Validated(Hash leaf, boolean accepted) implements Input {
     @Override
@@ -237,9 +236,9 @@ public sealed interface Input {
   }
 
   /**
-   * The pool of pending transactions has changed. The caller may merge several into the last.
+   * The transaction pool changed. The caller may report only the last of several changes.
    *
-   * @param transactions how many are pending
+   * @param transactions the number of pending transactions
    */
   record PoolChanged(int transactions) implements Input {
     @Override
@@ -249,10 +248,10 @@ public sealed interface Input {
   }
 
   /**
-   * The transport's belief about a peer has changed.
+   * The transport reported that a peer became reachable or unreachable.
    *
-   * @param peer who
-   * @param present whether it can be reached
+   * @param peer the peer
+   * @param present whether it is reachable
    */
   record PeerChanged(PeerId peer, boolean present) implements Input {
     @Override

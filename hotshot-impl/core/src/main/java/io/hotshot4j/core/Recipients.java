@@ -2,22 +2,22 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.transport.PeerId;
 
-/** Who gets a message. */
+/** The recipients of a message. */
 public sealed interface Recipients {
-  /** Every node of the network, observers included. */
+  /** All nodes of the network, including observers. */
   Recipients EVERYONE = new Everyone();
 
-  /** Every node of the network but this one. */
+  /** All nodes of the network except this one. */
   record Everyone() implements Recipients {}
 
   /**
-   * One node.
+   * A single node.
    *
-   * @param peer who
+   * @param peer the node
    */
   record Only(PeerId peer) implements Recipients {}
 
-  /** One node. */
+  /** Returns a single recipient. */
   static Recipients only(PeerId peer) {
     return new Only(peer);
   }

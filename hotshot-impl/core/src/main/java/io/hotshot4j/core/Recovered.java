@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a replica resumes.
+ * The stored state from which a replica resumes.
  *
  * @param record the durable safety record, or an initial one
  * @param decided the last decided block
- * @param proof why it is final; absent for the genesis block
- * @param undecided stored blocks above it
- * @param wayBack what to ask the others with, for a member that has lost its record: drawn in this
- *     very start and never before. Absent for everybody else
+ * @param proof its commit proof; empty for the genesis block
+ * @param undecided the stored blocks above it
+ * @param wayBack the nonce for report requests, which must be new at every start; empty unless the
+ *     member has lost its safety record
  */
 public record Recovered(
     SafetyRecord record,
@@ -26,7 +26,7 @@ public record Recovered(
     Optional<CommitProof> proof,
     List<Undecided> undecided,
     Optional<Hash> wayBack) {
-  /** Of a node that has its record, or never had a right to sign, and has decided nothing. */
+  /** Creates the state of a node that has decided nothing and does not need to rejoin. */
   public Recovered(SafetyRecord record, Block genesis, List<Undecided> undecided) {
     this(record, genesis, Optional.empty(), undecided, Optional.empty());
   }
@@ -34,10 +34,10 @@ public record Recovered(
   /**
    * A stored block that may still be decided.
    *
-   * @param block leaf and header
-   * @param justify certifies the parent
-   * @param available whether it was stored with what this node keeps of payloads, which is always
-   *     so unless payloads are dispersed
+   * @param block the leaf and header
+   * @param justify the parent's certificate
+   * @param available whether it was stored with its payload or this node's share; always true
+   *     without dispersal
    */
   public record Undecided(Block block, QuorumCertificate justify, boolean available) {}
 
@@ -56,7 +56,7 @@ public record Recovered(
     return proof.map(last -> record.learning(last.childQc())).orElse(record);
   }
 
-  /** A node of a network that has not begun. */
+  /** Returns the state of a node in a network that has not started. */
   public static Recovered fresh(Genesis genesis) {
     return new Recovered(
         SafetyRecord.initial(genesis.quorumCertificate()), genesis.block(), List.of());

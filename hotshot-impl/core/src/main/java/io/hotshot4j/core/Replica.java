@@ -31,11 +31,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * HotShot, the whole protocol: propose ({@link Leader}), vote ({@link Voter}), certify and lock,
- * decide ({@link Committer}), time out. A pure state machine; {@code doc/spec/protocol.md} states
- * the same in words.
+ * The HotShot protocol as a pure state machine: propose ({@link Leader}), vote ({@link Voter}),
+ * certify and lock, decide ({@link Committer}), time out. {@code doc/spec/protocol.md} is the
+ * specification.
  *
- * <p>Threads: one at a time.
+ * <p>Not thread-safe.
  */
 public final class Replica implements Input.Visitor {
   private final Ruleset rules;
@@ -56,7 +56,7 @@ public final class Replica implements Input.Visitor {
   private final SafetyRecovery safetyRecovery;
   private boolean certified;
 
-  /** Resumes where the storage left off. */
+  /** Creates a replica that resumes from stored state. */
   public Replica(ReplicaConfig config, Recovered recovered) {
     Genesis genesis = config.genesis();
     rules = config.rules();
@@ -81,9 +81,9 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
-   * Takes one input and says what is to be done, in order.
+   * Processes one input and returns the effects to execute, in order.
    *
-   * @param nowNanos a clock that never goes back; only differences count
+   * @param nowNanos the time on a monotonic clock; only differences matter
    */
   public List<Effect> step(long nowNanos, Input input) {
     state.now = nowNanos;
@@ -101,7 +101,7 @@ public final class Replica implements Input.Visitor {
     return state.takeEffects();
   }
 
-  /** The replica at this moment. */
+  /** Returns the current status. */
   public ReplicaStatus status() {
     return new ReplicaStatus(
         state.view(),
@@ -115,7 +115,7 @@ public final class Replica implements Input.Visitor {
         safetyRecovery.progress());
   }
 
-  /** How much the replica remembers. */
+  /** Returns the current sizes of the replica's collections. */
   public Footprint footprint() {
     return new Footprint(
         state.tree.size(),
@@ -392,7 +392,7 @@ public final class Replica implements Input.Visitor {
     hear(state.config.self().toPeerId(), input.message());
   }
 
-  /** The member signs again, from the first view on that is above its floor. */
+  /** Resumes signing, starting with the first view above the signing floor. */
   @Override
   public void onReturned(Input.Returned input) {
     state.self = state.config.memberIndex();

@@ -9,15 +9,15 @@ import io.hotshot4j.core.rules.Ruleset;
 import java.util.OptionalInt;
 
 /**
- * Everything a replica is told once.
+ * The fixed configuration of a replica.
  *
- * @param genesis the network
+ * @param genesis the network's genesis
  * @param self this node's key
- * @param votes whether it may sign from the beginning; a member that has lost its record may not
- * @param timing when it proposes and times out
+ * @param votes whether it may sign from the start; false for a member that has lost its record
+ * @param timing the proposal times and the upper limit of the adaptive view timeout
  * @param rules the protocol's rules
- * @param leaders who leads which view; the genesis says, unless leaders are scripted
- * @param quorums folds signatures into certificates
+ * @param leaders the leader schedule; that of the genesis, unless a test scripts it
+ * @param quorums the scheme that combines signatures into certificates
  */
 public record ReplicaConfig(
     Genesis genesis,
@@ -27,7 +27,7 @@ public record ReplicaConfig(
     Ruleset rules,
     LeaderSchedule leaders,
     QuorumScheme quorums) {
-  /** With the leaders the genesis asks for. */
+  /** Uses the leader schedule of the genesis. */
   public ReplicaConfig(
       Genesis genesis,
       PublicKey self,
@@ -38,12 +38,12 @@ public record ReplicaConfig(
     this(genesis, self, votes, timing, rules, LeaderSchedule.of(genesis), quorums);
   }
 
-  /** Index of this node if it is a member. */
+  /** Returns this node's index if it is a member. */
   public OptionalInt memberIndex() {
     return genesis.committee().indexOf(self);
   }
 
-  /** Index of this node if it is a member that may sign from the beginning. */
+  /** Returns this node's index if it is a member that may sign from the start. */
   public OptionalInt votingIndex() {
     return votes ? memberIndex() : OptionalInt.empty();
   }

@@ -7,18 +7,19 @@ import io.hotshot4j.core.safety.SafetyRecord;
 import java.util.Optional;
 
 /**
- * A replica at one moment.
+ * The status of a replica at one moment.
  *
- * @param view the view it is in
- * @param leader index of that view's leader
- * @param record what it has said last and the certificates it holds
+ * @param view the current view
+ * @param leader the index of that view's leader
+ * @param record its latest signed statements and highest certificates
  * @param decided the last decided block
- * @param certifiedHeight height of the highest block known to be certified, decided or not: how far
- *     the network is at least
- * @param failedViews consecutive views that failed since the last decide
- * @param gaveUp whether it has given up the view it is in
- * @param signs whether it may sign in this view
- * @param homecoming present while it has lost its record and the floor is not behind it
+ * @param certifiedHeight the height of the highest block known to be certified, decided or not; a
+ *     lower bound on the network's progress
+ * @param failedViews the number of failed views since the last decide
+ * @param gaveUp whether it has timed out in the current view
+ * @param signs whether it may sign in the current view
+ * @param homecoming its progress in rejoining; present from the loss of the safety record until the
+ *     signing floor is passed
  */
 public record ReplicaStatus(
     View view,
@@ -30,7 +31,7 @@ public record ReplicaStatus(
     boolean gaveUp,
     boolean signs,
     Optional<Homecoming> homecoming) {
-  /** Without what it gave up and how far the network is. */
+  /** Uses the decided height as {@code certifiedHeight}, and sets {@code gaveUp} to false. */
   public ReplicaStatus(
       View view,
       int leader,

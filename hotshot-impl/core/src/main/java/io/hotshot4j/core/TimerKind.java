@@ -1,19 +1,19 @@
 package io.hotshot4j.core;
 
-/** The timers of a replica, at most one of each. Setting one again moves it. */
+/** The timers of a replica. Each has at most one setting, which a new one replaces. */
 public enum TimerKind {
-  /** The view has taken too long. */
+  /** The adaptive view timeout has expired. */
   VIEW,
-  /** A leader's wait for transactions is over. */
+  /** The leader's wait for transactions has ended. */
   PROPOSE,
-  /** Say the statements of the current view again. */
+  /** The statements of the current view are due for retransmission. */
   RESEND,
-  /** The leader of the current view has been gone for long enough. */
+  /** The current leader has been unreachable long enough to time out its view. */
   LEADER_GONE,
-  /** Ask for missing blocks, again or for the first time. */
+  /** Missing blocks are due to be requested, or requested again. */
   FETCH,
-  /** Ask another peer for decided blocks. */
+  /** Decided blocks are due to be requested from another peer. */
   CATCH_UP,
-  /** Ask those for a report who have not given one. */
+  /** Report requests are due to be repeated to members that have not replied. */
   REPORTS
 }

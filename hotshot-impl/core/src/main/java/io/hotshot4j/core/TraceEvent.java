@@ -11,98 +11,98 @@ import io.hotshot4j.core.message.ViewMessage;
 /** A report for logs, metrics and subscribers. Dropping it does not change what the node does. */
 public sealed interface TraceEvent {
   /**
-   * A view began.
+   * The replica entered a view.
    *
-   * @param view which
-   * @param leader index of its leader
-   * @param reason why
+   * @param view the view
+   * @param leader the index of its leader
+   * @param reason the cause
    */
   record ViewEntered(View view, int leader, EntryReason reason) implements TraceEvent {}
 
   /**
-   * This member gave up on a view.
+   * This member timed out in a view.
    *
-   * @param view which
+   * @param view the view
    */
   record ViewTimedOut(View view) implements TraceEvent {}
 
   /**
-   * A certificate was formed here from votes.
+   * This replica formed a quorum certificate from votes.
    *
    * @param qc the certificate
    */
   record QcFormed(QuorumCertificate qc) implements TraceEvent {}
 
   /**
-   * A certificate was formed here from data availability votes.
+   * This replica formed a DA certificate from DA votes.
    *
    * @param certificate the certificate
    */
   record DaCertificateFormed(DaCertificate certificate) implements TraceEvent {}
 
   /**
-   * A certificate was formed here from timeouts.
+   * This replica formed a timeout certificate from timeouts.
    *
    * @param tc the certificate
    */
   record TcFormed(TimeoutCertificate tc) implements TraceEvent {}
 
   /**
-   * A member signed two statements of which it may sign one.
+   * A member signed two conflicting statements.
    *
-   * @param member index of the member
-   * @param first one of them
-   * @param second the other
+   * @param member the member's index
+   * @param first the first statement
+   * @param second the conflicting statement
    */
   record Equivocation(int member, Message first, Message second) implements TraceEvent {
-    /** The view that both are about. */
+    /** Returns the view of both statements. */
     public View view() {
       return first instanceof ViewMessage signed ? signed.view() : View.GENESIS;
     }
   }
 
   /**
-   * A proposal was not voted for.
+   * The replica did not vote for a proposal.
    *
-   * @param view its view
-   * @param leaf its leaf
-   * @param why the rule it broke
+   * @param view the proposal's view
+   * @param leaf its leaf commitment
+   * @param why the rule that it broke
    */
   record NotVoted(View view, Hash leaf, String why) implements TraceEvent {}
 
   /**
-   * A member that has lost its record asks for reports.
+   * This member has lost its safety record and is requesting reports.
    *
-   * @param progress how far it has come
+   * @param progress its progress
    */
   record ReportsAwaited(Homecoming progress) implements TraceEvent {}
 
   /**
-   * A member that had lost its record signs again.
+   * This member has rejoined and signs again.
    *
-   * @param floor in views above this one
+   * @param floor the signing floor; it signs only in later views
    */
   record Returned(View floor) implements TraceEvent {}
 
   /**
-   * A signature of this very member that its record does not know of: its storage has been rolled
-   * back, or another node signs with its key. It must not go on.
+   * The replica saw its own signature on a statement that its safety record lacks. Either storage
+   * was rolled back or another node signs with the same key, so the node must stop.
    *
-   * @param what vote, DA vote or timeout
-   * @param view the view it is for
-   * @param known the last one on record
+   * @param what "vote", "DA vote" or "timeout"
+   * @param view the statement's view
+   * @param known the view of the last recorded statement of that kind
    */
   record Forgotten(String what, View view, View known) implements TraceEvent {}
 
-  /** Why a view began. */
+  /** The cause of entering a view. */
   enum EntryReason {
-    /** A quorum certificate of the view before, or a later one. */
+    /** A quorum certificate for the preceding view. */
     QC,
-    /** A timeout certificate of the view before, or a later one. */
+    /** A timeout certificate for the preceding view. */
     TC,
-    /** Members that include an honest one have given up on this view. */
+    /** Enough members to include an honest one have timed out in this view. */
     JOIN,
-    /** The node came back. */
+    /** The node started or restarted. */
     RESTART
   }
 }

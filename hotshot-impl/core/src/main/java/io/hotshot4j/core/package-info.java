@@ -1,8 +1,8 @@
 /**
- * The deterministic replica: {@code step(now, input)} gives effects. State in, input in, effects
- * out; no thread, clock, logger, randomness or I/O. Begin with {@link io.hotshot4j.core.Replica}.
+ * The deterministic replica: {@code step(now, input)} returns effects, and uses no threads, clocks,
+ * logging, randomness or I/O. Start reading at {@link io.hotshot4j.core.Replica}.
  *
- * <p>Threads: one at a time; the caller serialises.
+ * <p>Threads: one at a time; the caller serialises calls.
  */
 @NullMarked
 package io.hotshot4j.core;

@@ -16,9 +16,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the parts of a node. Not thread-safe; good for one node. */
+/**
+ * Configures and starts one node. The crypto suite, transport, storage and application are
+ * required. Not thread-safe.
+ */
 public final class NodeBuilder {
-  /** The most that {@link #spinWait} takes. */
+  /** The maximum value for {@link #spinWait}. */
   public static final Duration LONGEST_SPIN_WAIT = Duration.ofMillis(10);
 
   private final Genesis genesis;
@@ -34,42 +37,42 @@ public final class NodeBuilder {
     this.genesis = genesis;
   }
 
-  /** Signs as this node and verifies everybody; the same suite on every member. Needed. */
+  /** Sets the suite that signs and verifies. All members must use the same scheme. */
   public NodeBuilder crypto(CryptoSuite suite) {
     crypto = suite;
     return this;
   }
 
-  /** Moves frames; not started yet. The node starts it and closes it. Needed. */
+  /** Sets the transport, which must not be started yet. The node starts and closes it. */
   public NodeBuilder transport(Transport frames) {
     transport = frames;
     return this;
   }
 
-  /** Remembers; not recovered yet. The node recovers it and closes it. Needed. */
+  /** Sets the storage, which must not be recovered yet. The node recovers and closes it. */
   public NodeBuilder storage(ConsensusStorage memory) {
     storage = memory;
     return this;
   }
 
-  /** The replicated state machine. Needed. */
+  /** Sets the application, which is the replicated state machine. */
   public NodeBuilder application(Application stateMachine) {
     application = stateMachine;
     return this;
   }
 
-  /** The node's own settings; {@link NodeOptions#defaults} unless given. */
+  /** Sets this node's local options. The default is {@link NodeOptions#defaults}. */
   public NodeBuilder options(NodeOptions settings) {
     options = Objects.requireNonNull(settings, "options");
     return this;
   }
 
   /**
-   * How long the replica's thread stays awake for the next message before it parks; zero unless
-   * given. It trades processor time for latency, most of all in a virtual machine: up to one
-   * processor is busy for as long as messages follow each other within this time. The thread gives
-   * way to others meanwhile. It begins to spin after several such waits in a row and stops after
-   * one or two longer ones, so an idle network costs nothing.
+   * Sets how long the replica's thread spins for the next message before it parks (default zero).
+   * Spinning trades CPU time for latency, especially in a virtual machine: it keeps up to one
+   * processor busy while messages arrive within this limit, yielding to other threads. It starts
+   * after several consecutive short waits and stops after one or two longer ones, so an idle
+   * network costs nothing.
    *
    * @param limit from zero to {@link #LONGEST_SPIN_WAIT}
    */
@@ -83,13 +86,13 @@ public final class NodeBuilder {
   }
 
   /**
-   * Starts the node; returns once it has recovered, the application has caught up with its storage
-   * and the transport listens. If that fails, transport and storage are closed and no thread is
-   * left.
+   * Starts the node. Returns once the node has recovered, the application has caught up with the
+   * stored blocks and the transport is listening. If startup fails, the transport and storage are
+   * closed and no thread remains.
    *
-   * @throws IllegalStateException if parts are missing, the message lists them all, or if this
-   *     builder has started a node before
-   * @throws io.hotshot4j.api.HotShotException if the node cannot start with these parts
+   * @throws IllegalStateException if required components are missing (the message lists them), or
+   *     if this builder has already started a node
+   * @throws io.hotshot4j.api.HotShotException if the node cannot start with these components
    */
   public HotShotNode start() {
     CryptoSuite suite = crypto;

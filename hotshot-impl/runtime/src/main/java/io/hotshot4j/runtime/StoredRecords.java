@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What nodes hand to their storage, for tools that look at a storage or fill a new one; {@code
- * doc/spec/records.md} describes it. Stateless, any thread.
+ * Decodes and creates the records that nodes store, for tools that inspect a storage or populate a
+ * new one. {@code doc/spec/records.md} specifies the formats. Thread-safe.
  */
 public final class StoredRecords {
   private StoredRecords() {}
@@ -28,47 +28,47 @@ public final class StoredRecords {
   private static final PublicKey NOBODY = new PublicKey(Bytes.wrap(new byte[1]));
 
   /**
-   * A block as it is stored.
+   * A stored block.
    *
-   * @param block leaf and header
-   * @param payload the encoded payload; absent where the node does not have it
-   * @param own the record, in pieces, that this node goes on with: without the certificate of the
-   *     parent, which a final block needs no more
-   * @param common the same for any node: without the own share of the payload
+   * @param block the leaf and header
+   * @param payload the encoded payload; empty if the node does not have it
+   * @param own the parts of the record to store for the same node; it omits the parent's
+   *     certificate, which a decided block does not need
+   * @param common the parts of the record to store for any node; it also omits this node's share
    */
   public record Kept(Block block, Optional<Bytes> payload, List<Bytes> own, List<Bytes> common) {}
 
   /**
-   * What a member has signed, or may not sign any more.
+   * A node's stored signing state.
    *
-   * @param genesis hash of the network's genesis
-   * @param key the node it belongs to; absent in a storage that was filled for any
-   * @param votes absent if the node has never been allowed to sign, or has lost its record
-   * @param lost whether it has lost it
+   * @param genesis the hash of the network's genesis
+   * @param key the node's key; empty if the storage was populated for any node
+   * @param votes empty if the node has never been allowed to sign, or has lost its safety record
+   * @param lost whether the node has lost its safety record
    */
   public record Signed(
       Hash genesis, Optional<PublicKey> key, Optional<Votes> votes, boolean lost) {}
 
   /**
-   * The last views of each kind, the genesis view for none.
+   * The views in a safety record. Each is the genesis view if there is no such entry.
    *
-   * @param vote of the last vote
-   * @param timeout of the last timeout
-   * @param proposal of the last proposal
-   * @param lock of the highest certificate
-   * @param floor nothing is signed in it or a lower one
+   * @param vote the view of the last vote
+   * @param timeout the view of the last timeout
+   * @param proposal the view of the last proposal
+   * @param lock the view of the highest quorum certificate
+   * @param floor the signing floor: the member signs nothing at or below this view
    */
   public record Votes(View vote, View timeout, View proposal, View lock, View floor) {}
 
   /**
-   * A state of the application.
+   * A snapshot of the application's state.
    *
    * @param block the block after which it was taken
-   * @param state what the application gave
+   * @param state the bytes that the application produced
    */
   public record Snapshot(Block block, Bytes state) {}
 
-  /** Reads a block record. */
+  /** Decodes a block record. */
   public static Kept block(Bytes encoded) throws DecodeException {
     BlockRecord stored = BlockRecord.decode(encoded);
     Block block = stored.block();
@@ -79,12 +79,12 @@ public final class StoredRecords {
         new BlockRecord(block, Optional.empty(), stored.payload()).parts());
   }
 
-  /** Reads a proof record. */
+  /** Decodes a proof record. */
   public static CommitProof proof(Bytes encoded) throws DecodeException {
     return ProofRecord.decode(encoded);
   }
 
-  /** Reads what a storage has as its safety record. */
+  /** Decodes a stored safety record. */
   public static Signed signed(Bytes encoded) throws DecodeException {
     StoredSafety stored = StoredSafety.decode(encoded);
     return new Signed(
@@ -103,18 +103,18 @@ public final class StoredRecords {
         record.floor());
   }
 
-  /** Reads a snapshot record. */
+  /** Decodes a snapshot record. */
   public static Snapshot snapshot(Bytes encoded) throws DecodeException {
     SnapshotRecord stored = SnapshotRecord.decode(encoded);
     return new Snapshot(stored.block(), stored.state());
   }
 
   /**
-   * What a storage begins with that is filled from a copy. The node that starts on it does not know
-   * what it has signed since: if it is a member, it asks the others how far they are, and signs
-   * nothing before a quorum of them has answered.
+   * Returns the first write for a storage that is populated from a copy. It marks the safety record
+   * as lost, since the node may have signed more after the copy was made. A member that starts on
+   * this storage rejoins: it signs nothing until a quorum of the other members has reported.
    *
-   * @param key of the node, if it is known
+   * @param key the node's key, if known
    */
   public static WriteBatch withoutMemory(Genesis genesis, Optional<PublicKey> key) {
     return WriteBatch.ofSafetyRecord(

@@ -1,6 +1,6 @@
 /**
- * Starts nodes. {@link io.hotshot4j.runtime.HotShot#node} is the way in; everything a node uses is
- * given to its builder, and nothing is discovered.
+ * Starts nodes, through {@link io.hotshot4j.runtime.HotShot#node}. Every component is passed to the
+ * builder explicitly; none is discovered automatically.
  */
 @NullMarked
 package io.hotshot4j.runtime;

@@ -3,9 +3,9 @@ package io.hotshot4j.core.message;
 import io.hotshot4j.api.types.Hash;
 
 /**
- * Asks for one block.
+ * Requests one block.
  *
- * @param leaf commitment of its leaf
- * @param withPayload whether its payload is wanted too; always where every member keeps it
+ * @param leaf the block's leaf commitment
+ * @param withPayload whether to include the payload; always true without dispersal
  */
 public record BlockRequest(Hash leaf, boolean withPayload) implements Message {}

@@ -5,12 +5,11 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.QuorumCertificate;
 
 /**
- * Answers a {@link BlockRequest}. Authenticated by the commitment that was asked for.
+ * The reply to a {@link BlockRequest}, authenticated by the requested commitment.
  *
- * @param block leaf and header
- * @param justify certifies the parent
- * @param payload the encoded payload; where payloads are dispersed it may be left out, which is no
- *     bytes
+ * @param block the leaf and header
+ * @param justify the parent's certificate
+ * @param payload the encoded payload; with dispersal, empty if omitted
  */
 public record BlockResponse(Block block, QuorumCertificate justify, Bytes payload)
     implements Message {}

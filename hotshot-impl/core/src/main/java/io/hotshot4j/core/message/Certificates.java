@@ -5,10 +5,10 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import java.util.Optional;
 
 /**
- * The highest certificates of the sender: moves whoever is behind.
+ * The sender's highest certificates, which let a lagging replica advance.
  *
  * @param highQc its highest quorum certificate
- * @param highTc its highest timeout certificate, if that is of use
+ * @param highTc its highest timeout certificate, if still relevant
  */
 public record Certificates(QuorumCertificate highQc, Optional<TimeoutCertificate> highTc)
     implements Message {}

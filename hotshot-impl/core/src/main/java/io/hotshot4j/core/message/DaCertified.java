@@ -4,9 +4,9 @@ import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.View;
 
 /**
- * Tells that the payload of a view's proposal is stored by a quorum of those who store payloads.
+ * Announces that a quorum of the DA committee stores the payload of a view's proposal.
  *
- * @param certificate the proof
+ * @param certificate the DA certificate
  */
 public record DaCertified(DaCertificate certificate) implements ViewMessage {
   @Override

@@ -8,24 +8,24 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 
 /**
- * A member of the data availability committee stores a payload that matches both commitments.
+ * A DA committee member's statement that it stores a payload that matches both commitments.
  *
- * @param view the view of the proposal
+ * @param view the proposal's view
  * @param epoch its epoch
  * @param payload the payload's commitment
  * @param vid the commitment to its shares
- * @param signer index of the member
- * @param signature the member's
+ * @param signer the member's index
+ * @param signature the member's signature
  */
 public record DaVote(
     View view, Epoch epoch, Hash payload, Hash vid, int signer, Signature signature)
     implements ViewMessage {
-  /** What the member signed. */
+  /** Returns the signed statement. */
   public Statement statement(SigningDomain domain) {
     return Statement.daVote(domain, epoch, view, payload, vid);
   }
 
-  /** Whether two votes say the same, whoever signed them. */
+  /** Returns whether both votes make the same statement, regardless of signer. */
   public boolean saysSameAs(DaVote other) {
     return view.equals(other.view)
         && epoch.equals(other.epoch)

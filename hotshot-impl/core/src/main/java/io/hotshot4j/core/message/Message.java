@@ -1,6 +1,6 @@
 package io.hotshot4j.core.message;
 
-/** Anything one node sends another. */
+/** A message between nodes. */
 public sealed interface Message
     permits ViewMessage,
         DaProposal,

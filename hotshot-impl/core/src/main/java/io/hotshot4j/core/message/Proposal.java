@@ -10,14 +10,14 @@ import io.hotshot4j.api.types.View;
 import java.util.Optional;
 
 /**
- * The leader of a view proposes a block. The signature covers the view and the leaf; the
- * certificates are evidence that is verified for itself.
+ * A leader's proposal of a block. The signature covers the view and the leaf; the certificates are
+ * verified separately.
  *
- * @param view the view it is proposed in; honest leaders put the same into the leaf
- * @param block leaf and header; the payload comes as {@link DaProposal}
- * @param justify certifies the block's parent
- * @param timeoutCertificate of the view before, needed unless {@code justify} is of the view before
- * @param signature the leader's
+ * @param view the proposal's view; an honest leader puts the same view in the leaf
+ * @param block the leaf and header; the payload travels in a {@link DaProposal}
+ * @param justify the parent's certificate
+ * @param timeoutCertificate for the previous view; required unless {@code justify} is for that view
+ * @param signature the leader's signature
  */
 public record Proposal(
     View view,
@@ -27,8 +27,8 @@ public record Proposal(
     Signature signature)
     implements ViewMessage {
   /**
-   * The least view that the timeouts it brings allow its justification to have; the last view there
-   * is if it brings none of the view before.
+   * Returns the lowest view of {@code justify} that the timeout certificate allows, or the maximum
+   * view if the proposal has no timeout certificate for the previous view.
    */
   public View leastJustification() {
     return timeoutCertificate
@@ -37,7 +37,7 @@ public record Proposal(
         .orElse(new View(View.MAX_VALUE));
   }
 
-  /** What the leader signed. */
+  /** Returns the signed statement. */
   public Statement statement(SigningDomain domain) {
     return Statement.proposal(domain, block.leaf().epoch(), view, block.commitment());
   }

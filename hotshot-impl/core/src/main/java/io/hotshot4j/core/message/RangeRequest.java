@@ -3,8 +3,8 @@ package io.hotshot4j.core.message;
 import io.hotshot4j.api.types.BlockHeight;
 
 /**
- * Asks for decided blocks.
+ * Requests decided blocks.
  *
- * @param from the first height wanted
+ * @param from the first height requested
  */
 public record RangeRequest(BlockHeight from) implements Message {}

@@ -10,25 +10,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Answers a {@link RangeRequest} with consecutive decided blocks and why the last of them is final.
+ * The reply to a {@link RangeRequest}: consecutive decided blocks and the last one's commit proof.
  *
  * @param decided the sender's last decided height
- * @param blocks ascending from the height asked for; empty if the sender has none to give
- * @param proof commit proof of the last block; absent exactly if there are no blocks
+ * @param blocks in ascending order from the requested height; empty if the sender has none
+ * @param proof the last block's commit proof; empty if and only if there are no blocks
  */
 public record RangeResponse(BlockHeight decided, List<Entry> blocks, Optional<CommitProof> proof)
     implements Message {
-  /** Most blocks in one response. */
+  /** The maximum number of blocks in a response. */
   public static final int MAX_BLOCKS = 64;
 
   /**
-   * One decided block.
+   * A decided block.
    *
-   * @param block leaf and header
+   * @param block the leaf and header
    * @param payload the encoded payload
    */
   public record Entry(Block block, Bytes payload) {
-    /** The payload, which whoever verified the response has read before. */
+    /** Decodes the payload, which verification of the response has shown to be well formed. */
     public Payload verifiedPayload() {
       try {
         return Payload.decode(payload, payload.length() / 4);

@@ -11,22 +11,23 @@ import io.hotshot4j.api.types.View;
 import java.util.Optional;
 
 /**
- * Answers a {@link ReportRequest}: how far the signer has gone. The certificates prove that it is
- * possible to have gone that far, so a liar cannot name a view in the distant future.
+ * The reply to a {@link ReportRequest}: the latest views in which the signer has signed. The
+ * certificates prove that those views were reachable, so a faulty member cannot claim a view far in
+ * the future.
  *
- * <p>A member that knows of no start of the network answers with a blank report: it has no record
- * either, or one that holds at most a timeout of view 1.
+ * <p>A member with no evidence that the network has started replies with a blank report. It has no
+ * safety record, or one that holds at most a timeout of view 1.
  *
  * @param epoch the epoch of the views
- * @param nonce the request's
- * @param requester index of the member that asked
- * @param signer index of the member that answers
- * @param votedView view of its last vote
- * @param timeoutView view of its last timeout, or the last one it may not sign in if that is higher
+ * @param nonce the request's nonce
+ * @param requester the index of the requesting member
+ * @param signer the index of the replying member
+ * @param votedView the view of its last vote
+ * @param timeoutView the view of its last timeout, or its signing floor if that is higher
  * @param highQc its highest quorum certificate
  * @param highTc its highest timeout certificate, if any
- * @param signature over all of it, the certificates by their views
- * @param blank whether the signer may have no record at all
+ * @param signature covers all other fields, with the certificates represented by their views
+ * @param blank whether the signer may have no safety record at all
  */
 public record Report(
     Epoch epoch,
@@ -42,7 +43,7 @@ public record Report(
     implements Message {
   private static final View FIRST = View.GENESIS.next();
 
-  /** Of a member that has a record. */
+  /** Creates the report of a member that has a safety record. */
   public Report(
       Epoch epoch,
       Hash nonce,
@@ -56,32 +57,32 @@ public record Report(
     this(epoch, nonce, requester, signer, votedView, timeoutView, highQc, highTc, signature, false);
   }
 
-  /** The same with its certificates as they were verified. */
+  /** Returns a copy with these verified certificates. */
   public Report with(QuorumCertificate qc, Optional<TimeoutCertificate> tc) {
     return new Report(
         epoch, nonce, requester, signer, votedView, timeoutView, qc, tc, signature, blank);
   }
 
-  /** The same with its signature. */
+  /** Returns a copy with this signature. */
   public Report with(Signature signed) {
     return new Report(
         epoch, nonce, requester, signer, votedView, timeoutView, highQc, highTc, signed, blank);
   }
 
-  /** The highest view it speaks of. */
+  /** Returns the highest view in the report. */
   public View highestView() {
     return View.max(View.max(votedView, timeoutView), certifiedView());
   }
 
-  /** The view of the highest certificate. */
+  /** Returns the view of the highest certificate. */
   public View certifiedView() {
     return View.max(highQc.view(), highTcView());
   }
 
   /**
-   * Whether the certificates account for what was signed: nobody honest gets further than one view
-   * above a certificate. A member that followed others there by their timeouts alone reports once
-   * it holds one.
+   * Returns whether the certificates justify the reported views, which may be at most one above a
+   * certificate's. A member that joined a view on others' timeouts alone waits for a certificate
+   * before it reports.
    */
   public boolean isPlausible() {
     return blank
@@ -90,8 +91,8 @@ public record Report(
   }
 
   /**
-   * Whether nothing that it says shows that the network has begun: no vote, no certificate but one
-   * of timeouts of view 1, and no later timeout.
+   * Returns whether the report has no evidence that the network has started: no vote, no
+   * certificate except a timeout certificate for view 1, and no later timeout.
    */
   public boolean knowsNoStart() {
     return votedView.equals(View.GENESIS)
@@ -103,7 +104,7 @@ public record Report(
     return highTc.map(TimeoutCertificate::view).orElse(View.GENESIS);
   }
 
-  /** What the member signed. */
+  /** Returns the signed statement. */
   public Statement statement(SigningDomain domain) {
     if (blank) {
       return Statement.blankReport(domain, epoch, nonce, requester, timeoutView);

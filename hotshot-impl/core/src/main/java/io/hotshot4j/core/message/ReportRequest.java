@@ -3,8 +3,8 @@ package io.hotshot4j.core.message;
 import io.hotshot4j.api.types.Hash;
 
 /**
- * A member that has lost its record asks another one for a {@link Report}.
+ * Requests a {@link Report}. Sent by a member that has lost its safety record.
  *
- * @param nonce drawn in this very start, so that no report of an earlier one answers it
+ * @param nonce new at every start, so that reports from an earlier start cannot be replayed
  */
 public record ReportRequest(Hash nonce) implements Message {}

@@ -3,10 +3,10 @@ package io.hotshot4j.core.message;
 import io.hotshot4j.api.types.Hash;
 
 /**
- * Asks for a member's share of the payload of a block. A node answers with a {@link VidShare} if it
- * holds that share, or the payload to make it of.
+ * Requests a member's share of a block's payload. A node replies with a {@link VidShare} if it
+ * holds that share, or the payload from which to compute it.
  *
- * @param leaf commitment of the block's leaf
- * @param member index of the member whose share is wanted
+ * @param leaf the block's leaf commitment
+ * @param member the index of the member whose share is requested
  */
 public record ShareRequest(Hash leaf, int member) implements Message {}

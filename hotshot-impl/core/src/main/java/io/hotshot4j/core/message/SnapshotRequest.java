@@ -3,16 +3,16 @@ package io.hotshot4j.core.message;
 import io.hotshot4j.api.types.Hash;
 
 /**
- * A node without a chain asks for the application's state.
+ * Requests a snapshot of the application's state, for a node that lacks the chain.
  *
- * @param snapshot SHA-256 of the content wanted; {@link Hash#ZERO} asks what there is
- * @param chunk which part of it, from 0
+ * @param snapshot the SHA-256 of the requested content, or {@link Hash#ZERO} to request an offer
+ * @param chunk the index of the requested chunk, from 0
  */
 public record SnapshotRequest(Hash snapshot, int chunk) implements Message {
-  /** What does a peer have? */
+  /** Asks which snapshot a peer offers. */
   public static final SnapshotRequest OFFER = new SnapshotRequest(Hash.ZERO, 0);
 
-  /** Whether this asks for no content yet. */
+  /** Returns whether this requests an offer rather than content. */
   public boolean isForOffer() {
     return snapshot.equals(Hash.ZERO);
   }

@@ -7,29 +7,29 @@ import io.hotshot4j.api.types.Hash;
 import java.util.Optional;
 
 /**
- * Answers a {@link SnapshotRequest}: with what there is, and with the chunk asked for if it belongs
- * to that. Chunks have {@link #MAX_CHUNK_BYTES}, or what fits a frame if that is less, but the
- * last.
+ * The reply to a {@link SnapshotRequest}: the sender's offer, and the requested chunk if it belongs
+ * to that snapshot. Every chunk but the last has {@link #MAX_CHUNK_BYTES}, or as many as fit in a
+ * frame if that is fewer.
  *
- * @param offer the latest snapshot; absent if there is none
- * @param chunk which part of the content
- * @param bytes the part, empty if none was asked for
+ * @param offer the latest snapshot, if any
+ * @param chunk the chunk's index
+ * @param bytes the chunk; empty if none was requested
  */
 public record SnapshotResponse(Optional<Offer> offer, int chunk, Bytes bytes) implements Message {
-  /** Most bytes of content in one response. */
+  /** The maximum number of content bytes in a response. */
   public static final int MAX_CHUNK_BYTES = 256 * 1024;
 
-  /** There is no snapshot. */
+  /** The reply of a node that has no snapshot. */
   public static final SnapshotResponse NONE =
       new SnapshotResponse(Optional.empty(), 0, Bytes.EMPTY);
 
   /**
-   * A snapshot.
+   * Describes a snapshot.
    *
-   * @param block the block it was taken after
-   * @param proof why that block is final
-   * @param length bytes of the content
-   * @param hash SHA-256 of the content
+   * @param block the block after which it was taken
+   * @param proof that block's commit proof
+   * @param length the content's size in bytes
+   * @param hash the content's SHA-256
    */
   public record Offer(Block block, CommitProof proof, int length, Hash hash) {}
 }

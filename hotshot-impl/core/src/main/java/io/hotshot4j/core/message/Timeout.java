@@ -10,17 +10,17 @@ import io.hotshot4j.api.types.View;
 import java.util.Optional;
 
 /**
- * A member gives up on a view. It signs the view of its highest certificate and brings that
- * certificate along; what else it brings lets a laggard follow and saves a block whose collector
- * died.
+ * A member's statement that it timed out in a view. It signs the view of its highest quorum
+ * certificate and attaches that certificate. The attached timeout certificate lets a lagging
+ * replica follow, and the attached vote saves a block whose vote collector failed.
  *
- * @param view the view given up
+ * @param view the view that timed out
  * @param epoch its epoch
- * @param signer index of the member
- * @param highQc the member's highest certificate; its view is the signed one
- * @param timeoutCertificate of the view before, if that opened this view
- * @param vote the member's vote in this view, if it cast one
- * @param signature over view and {@code highQc.view()}
+ * @param signer the member's index
+ * @param highQc the member's highest quorum certificate
+ * @param timeoutCertificate for the previous view, if it opened this view
+ * @param vote the member's vote in this view, if any
+ * @param signature covers {@code view} and {@code highQc.view()}
  */
 public record Timeout(
     View view,
@@ -31,7 +31,7 @@ public record Timeout(
     Optional<Vote> vote,
     Signature signature)
     implements ViewMessage {
-  /** What the member signed. */
+  /** Returns the signed statement. */
   public Statement statement(SigningDomain domain) {
     return Statement.timeout(domain, epoch, view, highQc.view());
   }

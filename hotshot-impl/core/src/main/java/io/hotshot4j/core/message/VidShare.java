@@ -5,16 +5,16 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 
 /**
- * A member's share of a dispersed payload: on its way from the leader to that member, or in answer
- * to a {@link ShareRequest}. It needs no signature: it is proven against the commitment, and the
- * leaf that the leader signs contains that. Until the leaf is known, a share that nobody asked for
- * is kept only if it comes from the view's leader and is the receiver's.
+ * A member's share of a dispersed payload, sent by the leader or in reply to a {@link
+ * ShareRequest}. It needs no signature, because it is verified against a commitment in the leaf
+ * that the leader signs. Until that leaf is known, an unrequested share is kept only if it is the
+ * receiver's own and the view's leader sent it.
  *
- * @param view the view of the block
+ * @param view the block's view
  * @param vid the commitment to all shares
- * @param member index of the member whose share it is
- * @param common what all shares of a payload have in common, as encoded by the VID scheme
- * @param share the share with its proof, as encoded by the VID scheme
+ * @param member the index of the member that the share belongs to
+ * @param common the data common to all shares of the payload, as encoded by the VID scheme
+ * @param share the share and its proof, as encoded by the VID scheme
  */
 public record VidShare(View view, Hash vid, int member, Bytes common, Bytes share)
     implements Message {}

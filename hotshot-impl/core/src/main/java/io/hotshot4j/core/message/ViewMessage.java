@@ -2,9 +2,9 @@ package io.hotshot4j.core.message;
 
 import io.hotshot4j.api.types.View;
 
-/** A message that is about one view and of no use long after it. */
+/** A message that concerns one view and becomes obsolete soon after it. */
 public sealed interface ViewMessage extends Message
     permits Proposal, Vote, DaVote, DaCertified, Timeout {
-  /** The view. */
+  /** Returns the view. */
   View view();
 }

@@ -8,17 +8,17 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 
 /**
- * A member votes for a leaf.
+ * A member's vote for a leaf.
  *
- * @param view the view of the proposal
+ * @param view the proposal's view
  * @param epoch its epoch
- * @param leaf commitment of the leaf
- * @param signer index of the member
- * @param signature the member's
+ * @param leaf the leaf's commitment
+ * @param signer the member's index
+ * @param signature the member's signature
  */
 public record Vote(View view, Epoch epoch, Hash leaf, int signer, Signature signature)
     implements ViewMessage {
-  /** What the member signed. */
+  /** Returns the signed statement. */
   public Statement statement(SigningDomain domain) {
     return Statement.vote(domain, epoch, view, leaf);
   }

@@ -1,4 +1,4 @@
-/** What replicas say to each other. Immutable values; encoding is the runtime's business. */
+/** The messages between replicas, as immutable values. The runtime encodes them. */
 @NullMarked
 package io.hotshot4j.core.message;
 

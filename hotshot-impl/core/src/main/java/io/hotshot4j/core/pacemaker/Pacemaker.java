@@ -6,8 +6,9 @@ import io.hotshot4j.api.types.View;
 import java.math.BigInteger;
 
 /**
- * The current view and how long it may take: the base timeout, grown by the ratio for each
- * consecutive failed view up to a cap, back to the base at a decide.
+ * Tracks the current view and the upper limit of its adaptive timeout ({@link Patience}). The limit
+ * starts at the configured view timeout, grows by the timeout ratio with each failed view up to a
+ * cap, and is reset by a decide.
  */
 public final class Pacemaker {
   private final long baseNanos;
@@ -19,7 +20,7 @@ public final class Pacemaker {
   private long timeoutNanos;
   private int failedViews;
 
-  /** Before the first view. */
+  /** Creates a pacemaker that has not entered a view yet. */
   public Pacemaker(Timing timing) {
     Ratio ratio = timing.timeoutRatio();
     baseNanos = timing.viewTimeout().toNanos();
@@ -29,40 +30,40 @@ public final class Pacemaker {
     timeoutNanos = baseNanos;
   }
 
-  /** The current view. */
+  /** Returns the current view. */
   public View view() {
     return view;
   }
 
-  /** When it was entered. */
+  /** Returns the time at which the current view was entered. */
   public long enteredNanos() {
     return enteredNanos;
   }
 
-  /** How long it may take. */
+  /** Returns the upper limit of the current view's timeout. */
   public long timeoutNanos() {
     return timeoutNanos;
   }
 
-  /** Consecutive views that failed since the last decide. */
+  /** Returns the number of failed views since the last decide. */
   public int failedViews() {
     return failedViews;
   }
 
-  /** Moves to a view. */
+  /** Enters a view. */
   public void enter(View next, long nowNanos) {
     view = next;
     enteredNanos = nowNanos;
   }
 
-  /** The view before the next one failed. */
+  /** Records a failed view. Called before the next view is entered. */
   public void failed() {
     failedViews++;
     BigInteger grown = BigInteger.valueOf(timeoutNanos).multiply(numerator).divide(denominator);
     timeoutNanos = grown.min(BigInteger.valueOf(capNanos)).longValueExact();
   }
 
-  /** A block was decided. */
+  /** Records that a block was decided. */
   public void decided() {
     failedViews = 0;
     timeoutNanos = baseNanos;

@@ -3,17 +3,17 @@ package io.hotshot4j.core.pacemaker;
 import java.util.Arrays;
 
 /**
- * How long a leader is waited for once it has something to do. To give up early is always safe.
+ * The adaptive view timeout: how long to wait for a leader once it has something to propose. Timing
+ * out early is always safe.
  *
  * <ul>
- *   <li>Everybody gets three times what views take, going by the quickest third of the latest ones.
- *       Those have needed a quorum, too, and leaders that are late on purpose cannot change them.
- *   <li>A leader whose last view did not fail gets a second at least, in large committees half of
- *       it, and again half for each view that has failed since the last decide: where one member is
- *       down, others are.
- *   <li>If more views have failed than members can be faulty, views need longer than was measured.
- *       Then everybody gets two seconds, four when as many have failed again, and so on until a
- *       block is decided. So whatever views need, in the end all leaders are waited for that long.
+ *   <li>Every leader gets 3 times the view duration, measured over the fastest third of recent
+ *       views. Those views needed a quorum too, and deliberately slow leaders cannot affect them.
+ *   <li>A leader whose last view did not fail gets at least 1 second (0.5 in large committees),
+ *       halved for each failed view since the last decide, because failures are correlated.
+ *   <li>If more views have failed than members can be faulty, views take longer than measured.
+ *       Every leader then gets 2 seconds, 4 after as many failures again, and so on until a block
+ *       is decided. The timeout therefore eventually exceeds any view duration.
  * </ul>
  */
 public final class Patience {
@@ -44,7 +44,7 @@ public final class Patience {
   private int next;
   private long needed = LEAST_NANOS;
 
-  /** Every member of a committee of this size is trusted to lead. */
+  /** Creates the timeout for a committee of this size, with no leader marked as failed. */
   public Patience(int members) {
     tooManyToBeFaulty = members / 3 + 1;
     trustedNanos = members <= FEW_MEMBERS ? TRUSTED_NANOS : TRUSTED_NANOS / 2;
@@ -54,9 +54,9 @@ public final class Patience {
   }
 
   /**
-   * How long to wait for a leader, and for the certificate of its view.
+   * Returns how long to wait for a leader and for the certificate of its view.
    *
-   * @param failedViews views that failed since the last decide
+   * @param failedViews the number of failed views since the last decide
    */
   public long nanos(int leader, int failedViews) {
     int doublings = Math.min(failedViews / tooManyToBeFaulty, MOST_DOUBLINGS);
@@ -67,28 +67,28 @@ public final class Patience {
     return Math.max(needed, failed[leader] ? Math.min(ROOM * took[leader], trusted) : trusted);
   }
 
-  /** Whether the last view that a member led failed. */
+  /** Returns whether the last view that this member led failed. */
   public boolean hasFailed(int leader) {
     return failed[leader];
   }
 
-  /** The view of a leader ended without a certificate. */
+  /** Records that this leader's view ended without a quorum certificate. */
   public void failed(int leader) {
     failed[leader] = true;
   }
 
-  /** The view of a leader was certified. */
+  /** Records that this leader's view was certified. */
   public void succeeded(int leader) {
     failed[leader] = false;
   }
 
-  /** A member has just appeared and deserves another chance. */
+  /** Clears the failure of a member that has just become reachable. */
   public void trust(int leader) {
     failed[leader] = false;
   }
 
   /**
-   * A view was certified so long after its leader had something to do.
+   * Records the time from when a leader had something to propose until its view was certified.
    *
    * @param failedViews as in {@link #nanos}
    */

@@ -14,13 +14,13 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * Which members are there: those the transport reports, and those of whom something fresh was heard
- * since it reported them gone. Whoever was heard counts until a view it leads is waited for in
- * vain, so a message that outlives its sender costs one view. A node that sees less than a quorum
- * takes itself for the one that is cut off and draws no conclusion.
+ * Tracks which members are online: those that the transport reports as reachable, and those with a
+ * fresh message since it reported them unreachable. The latter count as online until a view that
+ * they lead times out, so a message that outlives its sender costs one view. A node that sees less
+ * than a quorum assumes that it is itself cut off, and does not time out early.
  */
 public final class Presence {
-  /** How long a leader must be gone before its view is given up. */
+  /** How long a leader must be offline before its view times out. */
   public static final long PATIENCE_NANOS = 500_000_000L;
 
   private static final long PRESENT = Long.MIN_VALUE;
@@ -32,7 +32,7 @@ public final class Presence {
   private final long[] absentSince;
   private final long[] heard;
 
-  /** Everybody but oneself is absent until reported present or heard. */
+  /** Creates a tracker in which other members are offline until reported or heard from. */
   public Presence(Committee committee, OptionalInt self, Ruleset rules) {
     this.committee = committee;
     this.self = self;
@@ -42,13 +42,13 @@ public final class Presence {
     Arrays.fill(heard, UNHEARD);
   }
 
-  /** The clock begins: absences count from here. */
+  /** Sets the time from which absences are measured. */
   public void start(long nowNanos) {
     Arrays.fill(absentSince, nowNanos);
     self.ifPresent(index -> absentSince[index] = PRESENT);
   }
 
-  /** The transport's belief about a member. */
+  /** Records the transport's report about a member. */
   public void report(int member, boolean present, long nowNanos) {
     boolean isSelf = self.isPresent() && self.getAsInt() == member;
     if (present || isSelf) {
@@ -59,7 +59,7 @@ public final class Presence {
     }
   }
 
-  /** A verified message, whoever brought it: what counts is who signed it, and for which view. */
+  /** Records a verified message. Its signer and view matter, not the peer that delivered it. */
   public void hear(Message message, LeaderSchedule leaders, View current) {
     if (message instanceof Proposal proposal) {
       hear(leaders.leader(proposal.view()), proposal.view(), current);
@@ -79,19 +79,19 @@ public final class Presence {
     }
   }
 
-  /** A view is given up. If its leader has not been heard in it, the transport is right. */
+  /** Records a timeout. A leader not heard from in that view reverts to the transport's report. */
   public void waitedInVain(int leader, View view) {
     if (heard[leader] < view.value()) {
       heard[leader] = UNHEARD;
     }
   }
 
-  /** Whether the transport has said that a member can be reached, or the member itself has. */
+  /** Returns whether the transport or a fresh message shows that a member is online. */
   public boolean isPresent(int member) {
     return absentSince[member] == PRESENT || heard[member] != UNHEARD;
   }
 
-  /** When a view led by this member is given up; empty if it is not to be given up for that. */
+  /** Returns when to time out a view because this leader is offline, or empty if not applicable. */
   public OptionalLong giveUpNanos(int leader) {
     return isPresent(leader) || !quorumPresent()
         ? OptionalLong.empty()

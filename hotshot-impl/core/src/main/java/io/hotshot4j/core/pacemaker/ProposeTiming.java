@@ -3,10 +3,10 @@ package io.hotshot4j.core.pacemaker;
 import io.hotshot4j.api.Timing;
 
 /**
- * When a leader proposes: with enough transactions once the least wait is over; with fewer, at once
- * if the chain it extends holds undecided transactions, so that they become final; else after the
- * longest wait. Both waits, with the delay behind them, are cut to half of the view timeout, or the
- * view could only time out.
+ * Determines when a leader proposes. With enough transactions, it waits for the minimum propose
+ * time. With fewer, it proposes immediately if the chain holds undecided transactions, so that they
+ * get decided, and otherwise waits for the maximum propose time. Either wait plus the round start
+ * delay is capped at half the configured view timeout, so that the view can still succeed.
  */
 public final class ProposeTiming {
   private final long leastNanos;
@@ -15,7 +15,7 @@ public final class ProposeTiming {
   private final long delayNanos;
   private final long halfNanos;
 
-  /** From the node's timing. */
+  /** Uses the node's timing settings. */
   public ProposeTiming(Timing timing) {
     halfNanos = timing.viewTimeout().toNanos() / 2;
     leastNanos = Math.min(timing.minProposeTime().toNanos(), halfNanos);
@@ -25,11 +25,11 @@ public final class ProposeTiming {
   }
 
   /**
-   * When to propose, which may be past.
+   * Returns the time at which to propose, which may be in the past.
    *
-   * @param enteredNanos when the view was entered
-   * @param pending transactions waiting
-   * @param undecidedTransactions whether the chain to extend holds transactions not yet decided
+   * @param enteredNanos the time at which the view was entered
+   * @param pending the number of pending transactions
+   * @param undecidedTransactions whether the chain to extend holds undecided transactions
    */
   public long dueNanos(long enteredNanos, int pending, boolean undecidedTransactions) {
     if (pending >= minTransactions) {
@@ -39,10 +39,10 @@ public final class ProposeTiming {
   }
 
   /**
-   * When the delay before a proposal is over, which may be past.
+   * Returns the time at which the round start delay ends, which may be in the past.
    *
-   * @param enteredNanos when the view was entered
-   * @param nowNanos when the proposal became due
+   * @param enteredNanos the time at which the view was entered
+   * @param nowNanos the time at which the proposal became due
    */
   public long delayedUntilNanos(long enteredNanos, long nowNanos) {
     return Math.min(nowNanos + delayNanos, enteredNanos + halfNanos);

@@ -1,4 +1,4 @@
-/** When views begin and end. */
+/** View timing: when to propose and when to time out. */
 @NullMarked
 package io.hotshot4j.core.pacemaker;
 

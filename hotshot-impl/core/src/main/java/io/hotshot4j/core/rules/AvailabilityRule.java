@@ -1,17 +1,17 @@
 package io.hotshot4j.core.rules;
 
 /**
- * V6: who may vote for a block, and vouch for its payload, as far as the payload is concerned.
- * {@code doc/spec/protocol.md} says why that makes it available for ever.
+ * Rule V6: the payload data that a member needs before it casts a vote or DA vote. {@code
+ * doc/spec/protocol.md} explains why this keeps the payload available permanently.
  */
 public interface AvailabilityRule {
-  /** The rule of HotShot; nodes follow no other. */
+  /** HotShot's rule, the only one that nodes use. */
   AvailabilityRule V6 = new AvailabilityRule() {};
 
   /**
-   * Whether the block may be voted for: the payload is empty; or it is held and this member is one
-   * of those who store payloads; or the own share is held, and a certificate of this very view
-   * tells that a quorum of those others stores the payload the share is of.
+   * Returns whether the member may vote: the payload is empty; or the member stores payloads and
+   * holds this one; or it holds its share, and a DA certificate for the same view covers the
+   * payload.
    */
   default boolean allowsVote(Custody custody) {
     return custody.isEmpty()
@@ -26,7 +26,7 @@ public interface AvailabilityRule {
                     .isPresent());
   }
 
-  /** Whether to vouch for the payload, which says that it is held and matches both commitments. */
+  /** Returns whether the member may attest that it holds a payload matching both commitments. */
   default boolean allowsDaVote(Custody custody) {
     return custody.storesPayloads() && custody.held() && !custody.isEmpty();
   }

@@ -7,17 +7,17 @@ import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.safety.SafetyRecord;
 
 /**
- * What a vote is decided on. Signatures and certificates of the proposal are verified already.
+ * The inputs to the voting rules. The proposal's signature and certificates are already verified.
  *
  * @param proposal the proposal, signed by the leader of its view
- * @param parent the leaf its block names as parent
- * @param currentView the view the replica is in
+ * @param parent the parent leaf of its block
+ * @param currentView the replica's view
  * @param currentEpoch the epoch of that view
- * @param record what the replica has signed so far
+ * @param record the replica's safety record
  */
 public record Ballot(
     Proposal proposal, Leaf parent, View currentView, Epoch currentEpoch, SafetyRecord record) {
-  /** The proposed leaf. */
+  /** Returns the proposed leaf. */
   public Leaf leaf() {
     return proposal.block().leaf();
   }

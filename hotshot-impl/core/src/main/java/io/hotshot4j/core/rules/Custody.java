@@ -6,14 +6,14 @@ import io.hotshot4j.api.types.View;
 import java.util.Optional;
 
 /**
- * What a member knows of the payload of a proposed block.
+ * A member's knowledge of a proposed block's payload.
  *
- * @param view the view of the proposal
- * @param header what commits to the payload
- * @param storesPayloads whether this member is one of those who store payloads whole
- * @param held whether it holds what it keeps of this one: the payload, seen to match both
- *     commitments, or else its own share, proven against the commitment
- * @param certificate of the data availability committee in this view, if one is known
+ * @param view the proposal's view
+ * @param header the header that commits to the payload
+ * @param storesPayloads whether this member stores whole payloads
+ * @param held whether it holds the payload, verified against both commitments, or else its own
+ *     share, verified against the VID commitment
+ * @param certificate the DA certificate for this view, if known
  */
 public record Custody(
     View view,
@@ -21,7 +21,7 @@ public record Custody(
     boolean storesPayloads,
     boolean held,
     Optional<DaCertificate> certificate) {
-  /** Whether there is nothing to keep. */
+  /** Returns whether the payload is empty. */
   public boolean isEmpty() {
     return header.payloadLength() == 0;
   }

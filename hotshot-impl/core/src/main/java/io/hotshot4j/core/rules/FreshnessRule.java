@@ -2,15 +2,17 @@ package io.hotshot4j.core.rules;
 
 import io.hotshot4j.api.types.View;
 
-/** Which signed messages show that their signer is there now, whatever the transport reports. */
+/**
+ * Determines which signed messages show that their signer is online, whatever the transport says.
+ */
 @FunctionalInterface
 public interface FreshnessRule {
   /**
-   * Of the current view, a later one or the last. What an honest member that is gone has signed
-   * grows old with the next views, so repeating it shows nothing.
+   * Accepts the previous view, the current view and later ones. An offline honest member's messages
+   * become stale as views advance, so replaying them has no effect.
    */
   FreshnessRule CURRENT_OR_LAST_VIEW = (said, current) -> current.value() - said.value() <= 1;
 
-  /** Whether something said in a view and received in the current one is fresh. */
+  /** Returns whether a statement for view {@code said} is fresh in view {@code current}. */
   boolean isFresh(View said, View current);
 }

@@ -5,13 +5,13 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.View;
 import java.util.Arrays;
 
-/** Who leads a view: the same answer on every node. */
+/** Assigns a leader to each view, identically on every node. */
 @FunctionalInterface
 public interface LeaderSchedule {
-  /** Index of the member that leads a view. */
+  /** Returns the index of the member that leads a view. */
   int leader(View view);
 
-  /** The schedule a genesis asks for. */
+  /** Returns the schedule that a genesis specifies. */
   static LeaderSchedule of(Genesis genesis) {
     return switch (genesis.leaders()) {
       case ROUND_ROBIN -> inTurn(genesis.committee());

@@ -3,13 +3,12 @@ package io.hotshot4j.core.rules;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
 
-/** In which view a node comes back. */
+/** Determines the view in which a node resumes after a restart. */
 @FunctionalInterface
 public interface RestartRule {
   /**
-   * Where the others can be: never past the last voted view for the vote's sake, since nobody
-   * follows a node into a view without a certificate, and once f more are dead the network would
-   * halt for ever.
+   * Resumes in a view that the others can reach. A vote alone never advances the view: no node
+   * follows without a certificate, so the network would halt permanently if f more members failed.
    */
   RestartRule WHERE_THE_OTHERS_ARE =
       record ->
@@ -17,6 +16,6 @@ public interface RestartRule {
               record.lastTimeoutView(),
               View.max(record.highQc().view().next(), record.highTcView().next()));
 
-  /** The view to resume in. */
+  /** Returns the view in which to resume. */
   View resume(SafetyRecord record);
 }

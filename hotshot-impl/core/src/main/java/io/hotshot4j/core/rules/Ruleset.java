@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rules a replica follows. Nodes use {@link #of}; anything else is for showing that a rule is
- * needed.
+ * The rules that a replica follows. Nodes use {@link #of}; tests use variants to show that each
+ * rule is necessary.
  *
- * @param voting all must agree before a vote
- * @param commit when a block is final
- * @param availability what has to be known of the payload before a vote
- * @param restart where a node comes back
- * @param thresholds the weights that count
- * @param freshness when a member counts as present because it has been heard
- * @param viewWindow views ahead of the current one for which votes and timeouts are kept
+ * @param voting the rules that must all allow a vote
+ * @param commit the rule that decides blocks
+ * @param availability the rule for the payload data required before a vote
+ * @param restart the rule for the view in which a node resumes
+ * @param thresholds the stake thresholds
+ * @param freshness the rule for messages that show a member to be online
+ * @param viewWindow the number of future views for which votes and timeouts are kept
  */
 public record Ruleset(
     List<VoteRule> voting,
@@ -24,7 +24,7 @@ public record Ruleset(
     Thresholds thresholds,
     FreshnessRule freshness,
     long viewWindow) {
-  /** Views ahead of the current one for which votes and timeouts are kept. */
+  /** The number of views ahead of the current one for which votes and timeouts are kept. */
   public static final int VIEW_WINDOW = 32;
 
   /** Copies the list. */
@@ -32,7 +32,7 @@ public record Ruleset(
     voting = List.copyOf(voting);
   }
 
-  /** With the usual freshness and window. */
+  /** Uses the standard availability rule, freshness rule and view window. */
   public Ruleset(
       List<VoteRule> voting, CommitRule commit, RestartRule restart, Thresholds thresholds) {
     this(
@@ -45,7 +45,7 @@ public record Ruleset(
         VIEW_WINDOW);
   }
 
-  /** HotShot's rules in their HotStuff-2 form. */
+  /** Returns HotShot's rules in their HotStuff-2 form. */
   public static Ruleset of(Committee committee) {
     return new Ruleset(
         VoteRule.ALL,
@@ -54,7 +54,7 @@ public record Ruleset(
         Thresholds.of(committee));
   }
 
-  /** The first objection to a vote, if any. */
+  /** Returns the first reason not to vote, if any. */
   public Optional<String> objectionToVote(Ballot ballot) {
     return voting.stream().flatMap(rule -> rule.objection(ballot).stream()).findFirst();
   }

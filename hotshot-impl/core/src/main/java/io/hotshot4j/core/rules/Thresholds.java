@@ -3,13 +3,13 @@ package io.hotshot4j.core.rules;
 import io.hotshot4j.api.types.Committee;
 
 /**
- * The weights that count.
+ * The stake thresholds of a committee.
  *
- * @param quorum any two sets of this weight share an honest member
- * @param oneHonest any set of this weight holds an honest member
+ * @param quorum any two sets with this stake have an honest member in common
+ * @param oneHonest any set with this stake contains an honest member
  */
 public record Thresholds(long quorum, long oneHonest) {
-  /** Those of a committee. */
+  /** Returns the thresholds of a committee. */
   public static Thresholds of(Committee committee) {
     return new Thresholds(committee.quorum(), committee.oneHonest());
   }

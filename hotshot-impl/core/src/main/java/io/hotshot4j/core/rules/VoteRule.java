@@ -6,10 +6,10 @@ import io.hotshot4j.api.types.View;
 import java.util.List;
 import java.util.Optional;
 
-/** One condition of a vote. {@code doc/spec/protocol.md} has the same names. */
+/** A condition for voting. {@code doc/spec/protocol.md} uses the same names. */
 @FunctionalInterface
 public interface VoteRule {
-  /** V1: the proposal is for the view the replica is in. */
+  /** V1: the proposal is for the replica's current view. */
   VoteRule V1_CURRENT_VIEW =
       ballot ->
           require(
@@ -17,8 +17,8 @@ public interface VoteRule {
               "V1: the proposal is not for the current view");
 
   /**
-   * V2: nothing was voted for in this view or a later one, and none of them was given up; nor is
-   * the view one that a lost record may have held.
+   * V2: the member has neither voted nor timed out in this view or a later one, and the view is
+   * above its signing floor.
    */
   VoteRule V2_FIRST_ACT =
       ballot -> {
@@ -31,7 +31,7 @@ public interface VoteRule {
                 + " lost");
       };
 
-  /** V3: the leaf is of this view and epoch and sits right on the leaf that is certified. */
+  /** V3: the leaf has this view and epoch, and directly extends the certified leaf. */
   VoteRule V3_WELL_FORMED =
       ballot -> {
         Leaf leaf = ballot.leaf();
@@ -49,13 +49,13 @@ public interface VoteRule {
       };
 
   /**
-   * V4: the justification is as high as the view before demands: of that view itself, or at least
-   * what the highest of a quorum of timeouts had signed; without those timeouts there is no vote.
+   * V4: the justification is for the previous view, or is at least as high as the highest
+   * certificate view signed in a timeout certificate for the previous view.
    *
-   * <p>This enforces the lock: a block is committed by votes for its child, and whoever votes for
-   * the child has the block's certificate. Every quorum that gave up includes an honest one of
-   * them, so no separate test of the own lock is needed. Such a test would let an adversary block
-   * an honest leader by showing a higher certificate to some voters only.
+   * <p>This enforces the lock. A block is decided by votes for its child, and each of those voters
+   * holds the block's certificate. Every quorum of timeouts includes an honest one of them, so a
+   * voter need not check its own lock. Such a check would let an adversary block an honest leader
+   * by showing a higher certificate to only some voters.
    */
   VoteRule V4_SAFE_JUSTIFICATION =
       ballot -> {
@@ -66,11 +66,11 @@ public interface VoteRule {
             "V4: the justification is older than the view before allows");
       };
 
-  /** All of them, in order. V5 and V6 are the application's verdict and the payload at hand. */
+  /** V1 to V4, in order. V5 (validation by the application) and V6 (availability) are separate. */
   List<VoteRule> ALL =
       List.of(V1_CURRENT_VIEW, V2_FIRST_ACT, V3_WELL_FORMED, V4_SAFE_JUSTIFICATION);
 
-  /** Why not to vote; empty if this rule has nothing against it. */
+  /** Returns the reason not to vote, or empty if this rule allows the vote. */
   Optional<String> objection(Ballot ballot);
 
   private static Optional<String> require(boolean holds, String otherwise) {

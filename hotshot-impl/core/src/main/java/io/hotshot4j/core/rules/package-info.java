@@ -1,4 +1,4 @@
-/** The protocol's rules as side-effect-free predicates, one per sentence of the specification. */
+/** The protocol's rules as pure predicates, one for each rule of the specification. */
 @NullMarked
 package io.hotshot4j.core.rules;
 

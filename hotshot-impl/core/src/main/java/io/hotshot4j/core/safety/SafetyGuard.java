@@ -16,22 +16,22 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Stands in front of the key and trusts the replica with nothing: from the last record and the next
- * one alone it tells whether signing a statement could contradict what was signed before. Signing
- * the very same statement again is allowed, for a node that comes back.
+ * Protects the signing key independently of the replica. From the last safety record and the next
+ * one alone, it determines whether a statement could conflict with an earlier signature. It allows
+ * an identical statement to be signed again, as a restarted node must.
  */
 public final class SafetyGuard {
   private SafetyRecord last;
   private boolean recordLost;
 
-  /** Resumes from the durable record. */
+  /** Creates a guard that resumes from the durable record. */
   public SafetyGuard(SafetyRecord last) {
     this.last = last;
   }
 
   /**
-   * Of a member that has no record: nothing but blank reports is signed before {@link
-   * #objectionToReturn} had no objection.
+   * Returns a guard for a member without a safety record. It allows only blank reports until {@link
+   * #objectionToReturn} succeeds.
    */
   public static SafetyGuard withoutRecord(SafetyRecord initial) {
     SafetyGuard guard = new SafetyGuard(initial);
@@ -40,9 +40,9 @@ public final class SafetyGuard {
   }
 
   /**
-   * Why a member that has lost its record must not sign again on the strength of these reports,
-   * which are verified and answer this start's nonce; empty if it may, above the floor of {@code
-   * next}, which must be made durable before anything is signed.
+   * Returns the reason why these reports do not let a member without a safety record sign again.
+   * The reports must be verified replies to this start's nonce. If the result is empty, the member
+   * may sign above the floor of {@code next}, once that record is durable.
    */
   public Optional<String> objectionToReturn(
       SafetyRecord next, Collection<Report> reports, Committee committee, int self) {
@@ -76,8 +76,8 @@ public final class SafetyGuard {
   }
 
   /**
-   * Why the statement must not be signed; empty if it may be, in which case {@code next} is the new
-   * base and must be made durable before the signature exists.
+   * Returns the reason why the statement must not be signed. If the result is empty, {@code next}
+   * becomes the guard's last record, and must be durable before the statement is signed.
    */
   public Optional<String> objection(SafetyRecord next, Unsigned statement) {
     Optional<String> objection = regression(next, statement);

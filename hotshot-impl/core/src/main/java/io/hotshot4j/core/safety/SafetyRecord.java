@@ -12,18 +12,18 @@ import io.hotshot4j.api.types.View;
 import java.util.Optional;
 
 /**
- * What this member has signed last, per kind of action, and the highest certificates it knew then.
- * One atomic durable record. The highest quorum certificate is also the lock.
+ * The last statement of each kind that this member signed, and its highest certificates at that
+ * time. Persisted atomically. The highest quorum certificate is also the lock.
  *
- * @param epoch the epoch of the views below
- * @param lastVote view and leaf of the last vote
- * @param lastTimeout view of the last timeout and the certificate view signed in it
- * @param lastProposal view and leaf of the last proposal
- * @param lastDaVote view and commitments of the last data availability vote
- * @param highQc highest quorum certificate
- * @param highTc highest timeout certificate, if any
- * @param floor nothing is signed in this view or a lower one, since a record that was lost may have
- *     held it; the genesis view for a member that never lost one
+ * @param epoch the epoch of all views in the record
+ * @param lastVote the view and leaf of the last vote
+ * @param lastTimeout the view of the last timeout and the certificate view signed in it
+ * @param lastProposal the view and leaf of the last proposal
+ * @param lastDaVote the view and commitments of the last DA vote
+ * @param highQc the highest quorum certificate
+ * @param highTc the highest timeout certificate, if any
+ * @param floor the signing floor: the member signs nothing at or below this view, which a lost
+ *     record may have covered; the genesis view if it never lost a record
  */
 public record SafetyRecord(
     Epoch epoch,
@@ -46,23 +46,23 @@ public record SafetyRecord(
   private static final View FIRST = View.GENESIS.next();
 
   /**
-   * A leaf chosen in a view.
+   * A vote or proposal.
    *
    * @param view the view
-   * @param leaf commitment of the leaf
+   * @param leaf the leaf's commitment
    */
   public record LeafChoice(View view, Hash leaf) {}
 
   /**
-   * A view given up.
+   * A timeout.
    *
    * @param view the view
-   * @param highQcView the signed view of the highest certificate
+   * @param highQcView the signed view of the highest quorum certificate
    */
   public record TimeoutChoice(View view, View highQcView) {}
 
   /**
-   * A payload stored in a view.
+   * A DA vote.
    *
    * @param view the view
    * @param payload the payload's commitment
@@ -70,7 +70,7 @@ public record SafetyRecord(
    */
   public record DaChoice(View view, Hash payload, Hash vid) {}
 
-  /** The record of a member that has signed nothing. */
+  /** Returns the record of a member that has signed nothing. */
   public static SafetyRecord initial(QuorumCertificate genesis) {
     return new SafetyRecord(
         genesis.epoch(),
@@ -84,39 +84,39 @@ public record SafetyRecord(
   }
 
   /**
-   * Of a member that is known to have lost its record: its network has begun, whatever the others
-   * say.
+   * Returns the record of a member that is known to have lost one. It implies that the network has
+   * started, whatever other members report.
    */
   public static SafetyRecord lost(QuorumCertificate genesis) {
     return initial(genesis).withFloor(FIRST);
   }
 
-  /** View of the last vote, the genesis view if there is none. */
+  /** Returns the view of the last vote, or the genesis view if there is none. */
   public View lastVotedView() {
     return lastVote.map(LeafChoice::view).orElse(View.GENESIS);
   }
 
-  /** View of the last timeout, the genesis view if there is none. */
+  /** Returns the view of the last timeout, or the genesis view if there is none. */
   public View lastTimeoutView() {
     return lastTimeout.map(TimeoutChoice::view).orElse(View.GENESIS);
   }
 
-  /** View of the last proposal, the genesis view if there is none. */
+  /** Returns the view of the last proposal, or the genesis view if there is none. */
   public View lastProposedView() {
     return lastProposal.map(LeafChoice::view).orElse(View.GENESIS);
   }
 
-  /** View of the last data availability vote, the genesis view if there is none. */
+  /** Returns the view of the last DA vote, or the genesis view if there is none. */
   public View lastDaVotedView() {
     return lastDaVote.map(DaChoice::view).orElse(View.GENESIS);
   }
 
-  /** View of the highest timeout certificate, the genesis view if there is none. */
+  /** Returns the view of the highest timeout certificate, or the genesis view if there is none. */
   public View highTcView() {
     return highTc.map(TimeoutCertificate::view).orElse(View.GENESIS);
   }
 
-  /** The same after a vote. */
+  /** Returns a copy that records a vote. */
   public SafetyRecord withVote(View view, Hash leaf) {
     return new SafetyRecord(
         epoch,
@@ -129,7 +129,7 @@ public record SafetyRecord(
         floor);
   }
 
-  /** The same after a timeout that signs the highest certificate's view. */
+  /** Returns a copy that records a timeout, which signs the view of {@code highQc}. */
   public SafetyRecord withTimeout(View view) {
     return new SafetyRecord(
         epoch,
@@ -142,7 +142,7 @@ public record SafetyRecord(
         floor);
   }
 
-  /** The same after a proposal. */
+  /** Returns a copy that records a proposal. */
   public SafetyRecord withProposal(View view, Hash leaf) {
     return new SafetyRecord(
         epoch,
@@ -155,13 +155,13 @@ public record SafetyRecord(
         floor);
   }
 
-  /** The same after a data availability vote. */
+  /** Returns a copy that records a DA vote. */
   public SafetyRecord withDaVote(DaChoice choice) {
     return new SafetyRecord(
         epoch, lastVote, lastTimeout, lastProposal, Optional.of(choice), highQc, highTc, floor);
   }
 
-  /** The same with a quorum certificate learnt; an older one changes nothing. */
+  /** Returns a copy with this quorum certificate if it is higher, and this record otherwise. */
   public SafetyRecord learning(QuorumCertificate qc) {
     return qc.view().isAfter(highQc.view())
         ? new SafetyRecord(
@@ -169,7 +169,7 @@ public record SafetyRecord(
         : this;
   }
 
-  /** The same with a timeout certificate learnt; an older one changes nothing. */
+  /** Returns a copy with this timeout certificate if it is higher, and this record otherwise. */
   public SafetyRecord learning(TimeoutCertificate tc) {
     return tc.view().isAfter(highTcView())
         ? new SafetyRecord(
@@ -177,15 +177,15 @@ public record SafetyRecord(
         : this;
   }
 
-  /** The same with a floor. */
+  /** Returns a copy with this signing floor. */
   public SafetyRecord withFloor(View view) {
     return new SafetyRecord(
         epoch, lastVote, lastTimeout, lastProposal, lastDaVote, highQc, highTc, view);
   }
 
   /**
-   * The same with the floor of a member that came in before anything was certified. Only that one
-   * has a timeout on record that is not above the floor: of the genesis view at first.
+   * Returns a copy with the signing floor of a member that joined before anything was certified.
+   * Only such a member has a recorded timeout at or below its floor, initially of the genesis view.
    */
   public SafetyRecord withFoundersFloor(View view) {
     return new SafetyRecord(
@@ -200,9 +200,9 @@ public record SafetyRecord(
   }
 
   /**
-   * Whether a timeout of this view may be signed although it is not above the floor. Nothing was
-   * certified when the member came in, so whatever timeout it had signed before was this very one,
-   * with the genesis certificate.
+   * Returns whether a timeout may be signed for this view although it is not above the floor.
+   * Nothing was certified when the member joined, so any timeout that it signed earlier for this
+   * view was identical: it named the genesis certificate.
    */
   public boolean isFoundersTimeout(View view) {
     return !view.isAfter(floor)
@@ -211,8 +211,9 @@ public record SafetyRecord(
   }
 
   /**
-   * Whether nothing in it shows that the network has begun: no vote, no certificate but one of
-   * timeouts of view 1, no later timeout, and no floor that others have told of.
+   * Returns whether the record has no evidence that the network has started: no vote, no
+   * certificate except a timeout certificate for view 1, no later timeout, and no floor derived
+   * from such evidence.
    */
   public boolean knowsNoStart() {
     return lastVote.isEmpty()
@@ -221,7 +222,7 @@ public record SafetyRecord(
         && (floor.equals(View.GENESIS) || isFoundersTimeout(FIRST));
   }
 
-  /** The stored form. */
+  /** Returns the encoding for storage. */
   public Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(1024);
     writer.u8(lastDaVote.isPresent() ? VERSION : VERSION_WITHOUT_DA_VOTE).i64(epoch.value());
@@ -238,7 +239,7 @@ public record SafetyRecord(
     return writer.toBytes();
   }
 
-  /** Reads what {@link #encoded} gave. */
+  /** Decodes the result of {@link #encoded}. */
   public static SafetyRecord decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
     int version = reader.u8();

@@ -7,29 +7,29 @@ import java.util.BitSet;
 import java.util.Collection;
 
 /**
- * Up to which view a member may have signed before it lost its record. Whatever it signed in a view
- * v, it got there by a certificate of view v - 1, its own or that of the members it followed. A
- * quorum signed that certificate, so any quorum of reports holds one of an honest signer of it.
+ * Computes the highest view in which a member may have signed before it lost its safety record. To
+ * sign in view v, the member, or the members that it followed, needed a certificate for view v - 1.
+ * A quorum signed that certificate, so any quorum of reports includes an honest signer of it.
  */
 public final class SigningFloor {
   private SigningFloor() {}
 
-  /** The view that nothing may be signed in, nor below. */
+  /** Returns the view at or below which nothing may be signed. */
   public static View of(Collection<Report> reports) {
     return reports.stream().map(Report::highestView).reduce(View.GENESIS, View::max).next();
   }
 
   /**
-   * Whether the network had not begun when a member without a record asked for these reports. Who
-   * knows of no start weighs a quorum together with that member, so one of them would have signed
-   * whatever had been certified by then, and would remember it.
+   * Returns whether the network had not started when a member without a record requested these
+   * reports. That holds if members with no evidence of a start form a quorum together with it,
+   * because one of them would have signed, and recorded, anything certified by then.
    */
   public static boolean isFounding(Committee committee, Collection<Report> reports, int self) {
     return reports.stream().allMatch(Report::knowsNoStart)
         && weight(committee, reports) + committee.member(self).stake() >= committee.quorum();
   }
 
-  /** The stake of those who reported. */
+  /** Returns the total stake of the reports' signers. */
   public static long weight(Committee committee, Collection<Report> reports) {
     BitSet signers = new BitSet(committee.size());
     long weight = 0;

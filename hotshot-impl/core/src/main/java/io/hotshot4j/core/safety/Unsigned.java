@@ -18,15 +18,15 @@ import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import java.util.Optional;
 
-/** A statement that this member wants to make and that nobody can send yet. */
+/** A statement that this member intends to sign. */
 public sealed interface Unsigned {
-  /** The view it is about. */
+  /** Returns the statement's view. */
   View view();
 
-  /** What has to be signed. */
+  /** Returns the statement to sign. */
   Statement statement(SigningDomain domain);
 
-  /** The message that carries the signature. */
+  /** Returns the message with this signature. */
   Message signed(Signature signature);
 
   /** A proposal; parameters as in {@link Proposal}. */
@@ -60,7 +60,7 @@ public sealed interface Unsigned {
     }
   }
 
-  /** A data availability vote; parameters as in {@link DaVote}. */
+  /** A DA vote; parameters as in {@link DaVote}. */
   record UnsignedDaVote(View view, Epoch epoch, Hash payload, Hash vid, int signer)
       implements Unsigned {
     @Override
@@ -75,12 +75,12 @@ public sealed interface Unsigned {
   }
 
   /**
-   * A report; it is about no view.
+   * A report, which belongs to no view.
    *
-   * @param draft all of it but the signature
+   * @param draft the report without its signature
    */
   record UnsignedReport(Report draft) implements Unsigned {
-    /** What a member with this record reports. */
+    /** Returns the report of a member with this record. */
     public static UnsignedReport of(SafetyRecord record, Hash nonce, int requester, int signer) {
       return new UnsignedReport(
           new Report(
@@ -95,7 +95,7 @@ public sealed interface Unsigned {
               new Signature(Bytes.EMPTY)));
     }
 
-    /** What a member reports that knows of no start of the network, with a record or without. */
+    /** Returns the report of a member, with or without a record, that has seen no network start. */
     public static UnsignedReport blank(SafetyRecord record, Hash nonce, int requester, int signer) {
       return new UnsignedReport(
           new Report(

@@ -1,4 +1,4 @@
-/** What a replica must never contradict, and the independent guard in front of its key. */
+/** The safety record, and the independent guard that checks it before anything is signed. */
 @NullMarked
 package io.hotshot4j.core.safety;
 

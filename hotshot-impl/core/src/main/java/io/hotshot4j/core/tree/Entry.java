@@ -5,17 +5,17 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.QuorumCertificate;
 import java.util.Optional;
 
-/** An undecided block and what is known about it. */
+/** An undecided block and its state. */
 public final class Entry {
-  /** What the application said. */
+  /** The result of validation by the application. */
   public enum Verdict {
-    /** Not asked yet. */
+    /** Validation has not been requested. */
     UNKNOWN,
-    /** Asked. */
+    /** Validation is in progress. */
     PENDING,
-    /** It may be voted for. */
+    /** The block is valid. */
     ACCEPTED,
-    /** It may not. */
+    /** The block is invalid. */
     REJECTED
   }
 
@@ -32,63 +32,59 @@ public final class Entry {
     this.justify = justify;
   }
 
-  /** Leaf and header. */
+  /** Returns the leaf and header. */
   public Block block() {
     return block;
   }
 
-  /** Commitment of the leaf. */
+  /** Returns the leaf's commitment. */
   public Hash commitment() {
     return block.commitment();
   }
 
-  /** Certifies the parent. */
+  /** Returns the parent's certificate. */
   public QuorumCertificate justify() {
     return justify;
   }
 
-  /** Certifies this block, once known. */
+  /** Returns this block's certificate, if known. */
   public Optional<QuorumCertificate> certificate() {
     return certificate;
   }
 
-  /**
-   * Whether the payload, or what this node keeps of it, is held, and the block with it handed to
-   * the log.
-   */
+  /** Returns whether the payload or share is held and was passed to the log with the block. */
   public boolean payloadHeld() {
     return payloadHeld;
   }
 
-  /** Whether the block is in the log or on its way there, with or without its payload. */
+  /** Returns whether the block was passed to the log, with or without its payload. */
   public boolean isStored() {
     return stored;
   }
 
-  /** The block has been handed to the log. */
+  /** Records that the block was passed to the log. */
   public void stored() {
     stored = true;
   }
 
-  /** What the application said. */
+  /** Returns the result of validation. */
   public Verdict verdict() {
     return verdict;
   }
 
-  /** The application has been asked. */
+  /** Records that validation was requested. */
   public void asked(boolean withClock) {
     verdict = Verdict.PENDING;
     clockChecked = withClock;
   }
 
-  /** The application has answered. */
+  /** Records the result of validation. */
   public void judged(boolean accepted) {
     verdict = accepted ? Verdict.ACCEPTED : Verdict.REJECTED;
   }
 
   /**
-   * Forgets a rejection that may be due to this node's clock alone: a quorum has certified the
-   * block.
+   * Clears a rejection that the local clock may have caused. Called once the block is certified.
    */
   public void forgetClock() {
     if (verdict == Verdict.REJECTED && clockChecked) {
@@ -105,7 +101,7 @@ public final class Entry {
     return news;
   }
 
-  /** The payload, or what this node keeps of it, is held. */
+  /** Records that the payload, or this node's share of it, is held. */
   public void holdPayload() {
     payloadHeld = true;
   }

@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The last decided block and the undecided blocks known above it; the ancestors of one may be
- * missing. Also the payloads that came before their blocks.
+ * The last decided block and the known undecided blocks above it, whose ancestors may be missing.
+ * Also tracks payloads that arrived before their blocks.
  */
 public final class LeafTree {
   private final int capacity;
@@ -32,11 +32,11 @@ public final class LeafTree {
   private Optional<Entry> conflict = Optional.empty();
 
   /**
-   * Above a decided block.
+   * Creates a tree rooted at a decided block.
    *
-   * @param settled as in {@link #decide}
-   * @param capacity blocks that are kept although their way down to the decided one is not known
-   * @param kept what this node keeps of payloads
+   * @param settled the view that {@link #decide} calls {@code directly}
+   * @param capacity the maximum number of blocks kept without a known path to the decided one
+   * @param kept the payload data that this node stores
    */
   public LeafTree(Block decided, View settled, int capacity, PayloadKey.Kind kept) {
     this.decided = decided;
@@ -45,27 +45,27 @@ public final class LeafTree {
     this.kept = kept;
   }
 
-  /** The last decided block. */
+  /** Returns the last decided block. */
   public Block decided() {
     return decided;
   }
 
-  /** An undecided block. */
+  /** Returns the entry of an undecided block, if known. */
   public Optional<Entry> find(Hash leaf) {
     return Optional.ofNullable(entries.get(leaf));
   }
 
-  /** A block that is the decided one or an undecided one. */
+  /** Returns the last decided block or an undecided block with this commitment, if known. */
   public Optional<Block> block(Hash leaf) {
     return leaf.equals(decided.commitment()) ? Optional.of(decided) : find(leaf).map(Entry::block);
   }
 
-  /** All undecided blocks, in the order they became known. */
+  /** Returns all undecided blocks, in insertion order. */
   public List<Entry> entries() {
     return new ArrayList<>(entries.values());
   }
 
-  /** Those of them for which a condition holds. */
+  /** Returns the undecided blocks that satisfy a condition. */
   public List<Entry> entries(Predicate<Entry> condition) {
     List<Entry> found = new ArrayList<>();
     for (Entry entry : entries.values()) {
@@ -77,9 +77,9 @@ public final class LeafTree {
   }
 
   /**
-   * Adds a block of a later view than the decided one; one that is known already is left alone.
+   * Adds a block, unless it is already known or its view is not after the decided block's.
    *
-   * @return the new entry, or empty if there is nothing new
+   * @return the new entry, or empty if nothing was added
    */
   public Optional<Entry> insert(Block block, QuorumCertificate justify) {
     if (!block.view().isAfter(decided.view()) || entries.containsKey(block.commitment())) {
@@ -102,7 +102,7 @@ public final class LeafTree {
     return Optional.of(entry);
   }
 
-  /** A block has been certified; no matter if it is not known. */
+  /** Records a block's certificate. Does nothing if the block is unknown. */
   public void certify(QuorumCertificate qc) {
     find(qc.leaf()).ifPresent(entry -> certify(entry, qc));
   }
@@ -120,17 +120,17 @@ public final class LeafTree {
   }
 
   /**
-   * A certified block of a later view than the settled one that does not descend from the decided
-   * block. There is none unless a third or more of the stake is Byzantine.
+   * Returns a certified block that is later than the settled view but does not descend from the
+   * decided block. One can exist only if at least a third of the stake is Byzantine.
    */
   public Optional<Entry> conflict() {
     return conflict;
   }
 
   /**
-   * What this node keeps of a payload is held from now on.
+   * Records that a payload, or this node's share of it, is held.
    *
-   * @param view the view it is meant for
+   * @param view the view that the payload is for
    * @return the blocks that were waiting for it
    */
   public List<Entry> payloadHeld(View view, PayloadKey key) {
@@ -148,19 +148,19 @@ public final class LeafTree {
     return completed;
   }
 
-  /** How many undecided blocks are remembered. */
+  /** Returns the number of undecided blocks. */
   public int size() {
     return entries.size();
   }
 
-  /** How many payloads are remembered that came before their blocks or with them. */
+  /** Returns the number of tracked payloads, which arrived before or with their blocks. */
   public int payloads() {
     return payloads.size();
   }
 
   /**
-   * Forgets blocks of views before this one that nobody certified: each failed view can leave one
-   * behind. One that is certified after all is fetched.
+   * Evicts uncertified blocks from before this view; each failed view can leave one. An evicted
+   * block that is certified later is fetched again.
    */
   public void forgetUncertifiedBefore(View view) {
     entries
@@ -196,17 +196,17 @@ public final class LeafTree {
     return ascending;
   }
 
-  /** Forgets payloads of views more than so many below the current one that no block came for. */
+  /** Evicts payloads without a block that are more than {@code memory} views old. */
   public void forgetPayloads(View current, int memory) {
     payloads.values().removeIf(view -> current.value() - view.value() > memory);
   }
 
-  /** What was held of a payload before a block came for it no longer is. */
+  /** Records that a payload or share was evicted before its block arrived. */
   public void payloadDropped(BlockHeader header) {
     payloads.remove(kept.of(header));
   }
 
-  /** The payload of a block is not held after all. */
+  /** Records that a block's payload is no longer held. */
   public void payloadLost(Hash leaf) {
     find(leaf)
         .ifPresent(
@@ -216,7 +216,7 @@ public final class LeafTree {
             });
   }
 
-  /** The way from the decided block up to this one. */
+  /** Returns the path from the decided block to this one. */
   public Path pathTo(Entry top) {
     List<Entry> path = new ArrayList<>();
     Entry entry = top;
@@ -248,7 +248,7 @@ public final class LeafTree {
         || !entry.justify().view().isAfter(decided.view());
   }
 
-  /** Whether a block or an undecided ancestor of it that is known holds transactions. */
+  /** Returns whether a block or one of its known undecided ancestors contains transactions. */
   public boolean hasUndecidedTransactions(Hash leaf) {
     for (Entry entry = entries.get(leaf);
         entry != null;
@@ -261,11 +261,11 @@ public final class LeafTree {
   }
 
   /**
-   * Makes a block the decided one and forgets everything that no longer can be.
+   * Makes a block the last decided one, and evicts all blocks that can no longer be decided.
    *
-   * @param directly view of the block, itself or a descendant, that was decided by its own child:
-   *     every certified block of a later view descends from that one. Between the two views others
-   *     may well be certified, and lost
+   * @param directly the view of the block (this one or a descendant) that was decided by its own
+   *     child. Every certified block of a later view descends from it; blocks between the two views
+   *     may be certified and still be abandoned
    */
   public void decide(Block block, View directly) {
     decided = block;

@@ -5,24 +5,24 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.QuorumCertificate;
 import java.util.List;
 
-/** The way from the last decided block up to a block. */
+/** The path from the last decided block to another block. */
 public sealed interface Path {
   /**
-   * Every block between is known.
+   * All blocks on the path are known.
    *
-   * @param entries ascending, the block itself last; empty if the block is the decided one
+   * @param entries in ascending order, ending with the block itself; empty for the decided block
    */
   record Complete(List<Entry> entries) implements Path {}
 
   /**
-   * An ancestor is not known.
+   * An ancestor is unknown.
    *
    * @param leaf its commitment
    * @param height its height
-   * @param certificate certifies it
+   * @param certificate its certificate
    */
   record Missing(Hash leaf, BlockHeight height, QuorumCertificate certificate) implements Path {}
 
-  /** The block does not descend from the decided one and never will be decided. */
+  /** The block does not descend from the decided block and will never be decided. */
   record Abandoned() implements Path {}
 }

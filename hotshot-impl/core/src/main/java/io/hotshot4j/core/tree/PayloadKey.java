@@ -5,16 +5,16 @@ import io.hotshot4j.api.types.Hash;
 import java.util.Comparator;
 
 /**
- * Names what a node keeps of a payload.
+ * Identifies the payload or share that a node stores for a block.
  *
  * @param payload the payload's commitment; {@link Hash#ZERO} for a share
- * @param vid the commitment to its shares; {@link Hash#ZERO} where payloads are not dispersed
- * @param length its bytes; {@link #ANY} if whoever judges or restores it compares them
- * @param transactions their number, or {@link #ANY}
+ * @param vid the commitment to its shares; {@link Hash#ZERO} without dispersal
+ * @param length its size in bytes, or {@link #ANY} if validation or reconstruction checks that
+ * @param transactions the number of transactions, or {@link #ANY}
  */
 public record PayloadKey(Hash payload, Hash vid, int length, int transactions)
     implements Comparable<PayloadKey> {
-  /** In place of a size that is not compared. */
+  /** Stands for a size that is not compared. */
   public static final int ANY = -1;
 
   private static final Comparator<PayloadKey> ORDER =
@@ -23,21 +23,21 @@ public record PayloadKey(Hash payload, Hash vid, int length, int transactions)
           .thenComparing(PayloadKey::length)
           .thenComparing(PayloadKey::transactions);
 
-  /** Of whatever size. */
+  /** Creates a key without sizes. */
   public PayloadKey(Hash payload, Hash vid) {
     this(payload, vid, ANY, ANY);
   }
 
-  /** Which part of a header names what a node keeps. */
+  /** The data that a node stores, which determines the header fields in its key. */
   public enum Kind {
-    /** The payload; it is not dispersed. */
+    /** The payload, without dispersal. */
     PAYLOAD,
-    /** The payload, which has to match the commitment to its shares and both sizes too. */
+    /** The payload, which must also match the VID commitment and both sizes. */
     DISPERSED_PAYLOAD,
-    /** The own share. */
+    /** This node's share. */
     SHARE;
 
-    /** What the node keeps of the payload of a block. */
+    /** Returns the key for the block with this header. */
     public PayloadKey of(BlockHeader header) {
       return switch (this) {
         case PAYLOAD -> new PayloadKey(header.payloadCommitment(), Hash.ZERO);

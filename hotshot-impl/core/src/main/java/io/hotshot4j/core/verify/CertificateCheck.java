@@ -6,16 +6,16 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import java.util.Optional;
 
 /**
- * What decides whether a certificate counts. Nodes use {@link CertificateVerifier}; anything else
- * is for showing what each of its tests is good for.
+ * Verifies certificates. Nodes use {@link CertificateVerifier}; tests use variants to show that
+ * each of its checks is necessary.
  */
 public interface CertificateCheck {
-  /** The certificate, or a known one that says the same, if it is valid. */
+  /** Returns the certificate, or a known equivalent one; empty if it is invalid. */
   Optional<QuorumCertificate> verified(QuorumCertificate qc);
 
-  /** The certificate, if it is valid. */
+  /** Returns the certificate, or empty if it is invalid. */
   Optional<DaCertificate> verified(DaCertificate certificate);
 
-  /** The certificate with its quorum certificate verified, if it is valid. */
+  /** Returns the certificate with its quorum certificate verified, or empty if it is invalid. */
   Optional<TimeoutCertificate> verified(TimeoutCertificate tc);
 }

@@ -15,13 +15,12 @@ import io.hotshot4j.core.rules.Thresholds;
 import java.util.Optional;
 
 /**
- * The one place where certificates are checked, of whatever kind: distinct signers, all of them
- * members of the epoch's committee, enough weight, a proof over exactly the domain-separated
- * statement. The genesis certificate is accepted by equality alone; no other rule mentions view 0.
+ * Verifies all kinds of certificates. The signers must be distinct members of the epoch's committee
+ * with enough stake, and the proof must cover exactly the domain-separated statement. The genesis
+ * certificate is accepted by equality alone; no other rule mentions view 0.
  *
- * <p>Signatures come last, since strangers choose what is looked at, and those of certificates that
- * are known already are not looked at again ({@link KnownCertificates}). Any thread; all share what
- * is known.
+ * <p>Signatures are checked last, because untrusted peers choose the input, and are skipped for
+ * {@link KnownCertificates}. Thread-safe; all threads share the known certificates.
  */
 public final class CertificateVerifier implements CertificateCheck {
   private final Committee committee;
@@ -32,7 +31,7 @@ public final class CertificateVerifier implements CertificateCheck {
   private final QuorumScheme quorums;
   private final KnownCertificates known = new KnownCertificates();
 
-  /** For one network. */
+  /** Creates a verifier for one network. */
   public CertificateVerifier(Genesis genesis, Thresholds thresholds, QuorumScheme quorums) {
     this.committee = genesis.committee();
     this.daCommittee = genesis.daCommittee();
@@ -42,7 +41,7 @@ public final class CertificateVerifier implements CertificateCheck {
     this.quorums = quorums;
   }
 
-  /** Remembers a certificate that was formed from verified votes. */
+  /** Records a certificate as valid without checking it. It must be formed from verified votes. */
   public void trust(QuorumCertificate formed) {
     known.remember(formed);
   }
@@ -85,7 +84,7 @@ public final class CertificateVerifier implements CertificateCheck {
     return Optional.of(proven);
   }
 
-  /** The certificate with its quorum certificate verified, if it is valid. */
+  /** Returns the certificate with its quorum certificate verified, or empty if it is invalid. */
   @Override
   public Optional<TimeoutCertificate> verified(TimeoutCertificate tc) {
     Optional<TimeoutCertificate> same = known.sameAs(tc);

@@ -3,16 +3,16 @@ package io.hotshot4j.core.verify;
 import io.hotshot4j.api.types.CommitProof;
 import java.util.Optional;
 
-/** Checks that a leaf is final; light clients and the L1 contract check the same. */
+/** Verifies that a leaf is decided. Light clients and the L1 contract make the same checks. */
 public final class CommitProofVerifier {
   private final CertificateCheck certificates;
 
-  /** With the network's certificate verifier. */
+  /** Uses the network's certificate verifier. */
   public CommitProofVerifier(CertificateCheck certificates) {
     this.certificates = certificates;
   }
 
-  /** Whether the proof's first leaf is final. */
+  /** Returns whether the proof shows that its first leaf is decided. */
   public boolean isValid(CommitProof proof) {
     return verified(proof).isPresent();
   }

@@ -6,12 +6,11 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import java.util.Optional;
 
 /**
- * Valid certificates of the latest views, so that each is verified once.
+ * Caches the valid certificates of the latest views, so that each is verified once.
  *
- * <p>Only what a quorum signed gets in, and later views drive out earlier ones, never the other way
- * round: whoever brings old certificates again, however many, displaces none that is of use. Memory
- * is that of {@link #QUORUM_VIEWS} quorum certificates and a few of the others; proofs are the
- * whole of it, 64 bytes for each signer.
+ * <p>Only certificates signed by a quorum are added, and only later views evict earlier ones, so
+ * replaying old certificates cannot evict a useful one. The cache holds {@link #QUORUM_VIEWS}
+ * quorum certificates and a few of the other kinds, at 64 bytes per signer.
  */
 public final class KnownCertificates {
   /** As many as the fork detector remembers, which holds the same ones. */
@@ -24,7 +23,7 @@ public final class KnownCertificates {
   private final LatestViews<TimeoutCertificate> timeouts = new LatestViews<>(OTHER_VIEWS);
   private final LatestViews<DaCertificate> available = new LatestViews<>(OTHER_VIEWS);
 
-  /** Remembers a certificate known to be valid. */
+  /** Adds a certificate that is known to be valid. */
   public void remember(QuorumCertificate qc) {
     quorums.add(qc.view(), qc, qc::certifiesSameAs);
   }
@@ -40,8 +39,8 @@ public final class KnownCertificates {
   }
 
   /**
-   * A valid certificate that says the same, if there is one, whoever signed it. It takes the place
-   * of the other one, whose proof is neither looked at nor passed on.
+   * Returns a valid certificate for the same statement, if known, regardless of signers. The caller
+   * uses it in place of {@code qc}, whose proof is neither verified nor forwarded.
    */
   public Optional<QuorumCertificate> sameAs(QuorumCertificate qc) {
     return quorums.find(qc.view(), qc::certifiesSameAs);

@@ -32,8 +32,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks everything about a message that does not depend on the state of the replica. Evidence is
- * part of it: a message is taken whole or not at all.
+ * Performs all checks of a message that do not depend on the replica's state. These include
+ * attached evidence: a message is accepted or rejected as a whole.
  */
 public final class MessageVerifier {
   private final Committee committee;
@@ -46,13 +46,13 @@ public final class MessageVerifier {
   private final CommitProofVerifier commitProofs;
   private final PayloadCheck payloads;
 
-  /** For one network. */
+  /** Creates a verifier for one network. */
   public MessageVerifier(
       Genesis genesis, Verifier signatures, CertificateCheck certificates, PayloadCheck payloads) {
     this(genesis, LeaderSchedule.of(genesis), signatures, certificates, payloads);
   }
 
-  /** For a network whose leaders are scripted. */
+  /** Creates a verifier for a network with a scripted leader schedule. */
   public MessageVerifier(
       Genesis genesis,
       LeaderSchedule leaders,
@@ -70,7 +70,7 @@ public final class MessageVerifier {
     this.payloads = payloads;
   }
 
-  /** The verified message, or what is wrong with it. */
+  /** Returns the verified message, or the reason for rejecting it. */
   public Verification check(PeerId from, Message message) {
     Optional<? extends Message> checked;
     String what;

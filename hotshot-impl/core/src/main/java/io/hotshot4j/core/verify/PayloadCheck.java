@@ -3,12 +3,12 @@ package io.hotshot4j.core.verify;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 
-/** Whether an encoded payload is the one a header commits to. Called by any thread. */
+/** Checks an encoded payload against the header that commits to it. Called from any thread. */
 @FunctionalInterface
 public interface PayloadCheck {
   /**
-   * True if commitment, length and number of transactions are those of the header, and where
-   * payloads are dispersed the recomputed VID commitment too.
+   * Returns whether the commitment, length and transaction count match the header and, with
+   * dispersal, whether the recomputed VID commitment does too.
    */
   boolean matches(BlockHeader header, Bytes payload);
 }

@@ -1,18 +1,18 @@
 package io.hotshot4j.core.verify;
 
-/** What came of checking a message. */
+/** The result of verifying a message. */
 public sealed interface Verification {
   /**
-   * Everything in it holds.
+   * The message is valid.
    *
-   * @param message the message
+   * @param message the verified message
    */
   record Passed(Verified message) implements Verification {}
 
   /**
-   * Something in it does not.
+   * The message is invalid.
    *
-   * @param rejection what
+   * @param rejection its sender and the reason
    */
   record Failed(Rejection rejection) implements Verification {}
 }

@@ -4,8 +4,8 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.transport.PeerId;
 
 /**
- * A message in which every signature, certificate, commitment and index holds. Only {@link
- * MessageVerifier} makes one.
+ * A message whose signatures, certificates, commitments and indices are all valid. Only {@link
+ * MessageVerifier} creates instances.
  */
 public final class Verified {
   private final PeerId from;
@@ -16,12 +16,12 @@ public final class Verified {
     this.message = message;
   }
 
-  /** The peer that brought it: where an answer goes, and nothing more. */
+  /** Returns the peer that delivered the message. Use it only to address a reply. */
   public PeerId from() {
     return from;
   }
 
-  /** What was said. */
+  /** Returns the message. */
   public Message message() {
     return message;
   }

@@ -1,8 +1,8 @@
 /**
- * From a decoded message to a verified one: signatures, certificates, commit proofs, payloads.
- * Total: hostile input gives a rejection, never an exception.
+ * Verifies decoded messages: signatures, certificates, commit proofs and payloads. Hostile input
+ * results in a rejection, never an exception.
  *
- * <p>Threads: any number at once.
+ * <p>Threads: any number concurrently.
  */
 @NullMarked
 package io.hotshot4j.core.verify;

@@ -16,8 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Verified data availability votes by view. A member's first vote in a view counts. Memory: members
- * of the data availability committee times views in the window.
+ * Collects verified DA votes by view. Only a member's first vote in a view counts. It holds at most
+ * one vote per DA committee member and view in the window.
  */
 public final class DaVoteCollector {
   private final Committee committee;
@@ -26,7 +26,7 @@ public final class DaVoteCollector {
   private final QuorumScheme quorums;
   private final TreeMap<View, TreeMap<Integer, DaVote>> votes = new TreeMap<>();
 
-  /** For one network. */
+  /** Creates a collector for one network. */
   public DaVoteCollector(Genesis genesis, QuorumScheme quorums) {
     this.committee = genesis.committee();
     this.daCommittee = genesis.daCommittee();
@@ -37,7 +37,7 @@ public final class DaVoteCollector {
   /**
    * Counts a vote.
    *
-   * @return the earlier vote of the same member that this one contradicts, if there is one
+   * @return the same member's earlier vote that conflicts with this one, if any
    */
   public Optional<DaVote> add(DaVote vote) {
     Map<Integer, DaVote> ofView = votes.computeIfAbsent(vote.view(), view -> new TreeMap<>());
@@ -45,7 +45,7 @@ public final class DaVoteCollector {
     return Optional.ofNullable(first).filter(earlier -> !earlier.saysSameAs(vote));
   }
 
-  /** The certificate of what a vote says, if the votes that say the same weigh enough. */
+  /** Returns the certificate for this vote's statement, if the matching votes have enough stake. */
   public Optional<DaCertificate> certificate(DaVote like) {
     SortedMap<Integer, Signature> signatures = new TreeMap<>();
     long weight = 0;
@@ -71,12 +71,12 @@ public final class DaVoteCollector {
         quorums.assemble(committee, any.statement(domain), signatures));
   }
 
-  /** Forgets votes below a view. */
+  /** Evicts the votes below a view. */
   public void forgetBelow(View view) {
     votes.headMap(view, false).clear();
   }
 
-  /** How many votes are remembered. */
+  /** Returns the number of votes held. */
   public int size() {
     return votes.values().stream().mapToInt(Map::size).sum();
   }

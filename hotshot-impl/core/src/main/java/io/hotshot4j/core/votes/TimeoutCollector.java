@@ -19,8 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Verified timeouts by view, and the highest view each member has given up. Memory: members times
- * views in the window.
+ * Collects verified timeouts by view, and tracks the highest view in which each member timed out.
+ * It holds at most one timeout per member and view in the window.
  */
 public final class TimeoutCollector {
   private final Committee committee;
@@ -30,7 +30,7 @@ public final class TimeoutCollector {
   private final TreeMap<View, TreeMap<Integer, Timeout>> timeouts = new TreeMap<>();
   private final View[] highest;
 
-  /** For one network. */
+  /** Creates a collector for one network. */
   public TimeoutCollector(Genesis genesis, QuorumScheme quorums, Thresholds thresholds) {
     this.committee = genesis.committee();
     this.domain = genesis.domain();
@@ -43,7 +43,7 @@ public final class TimeoutCollector {
   /**
    * Counts a timeout.
    *
-   * @return the earlier timeout of the same member and view that this one contradicts, if any
+   * @return the same member's earlier, conflicting timeout for this view, if any
    */
   public Optional<Timeout> add(Timeout timeout) {
     highest[timeout.signer()] = View.max(highest[timeout.signer()], timeout.view());
@@ -55,8 +55,8 @@ public final class TimeoutCollector {
   }
 
   /**
-   * The highest view such that members with one honest among them have given up on it or later
-   * ones.
+   * Returns the highest view such that enough members to include an honest one have timed out in it
+   * or later.
    */
   public View joinable() {
     TreeMap<View, Long> weights = new TreeMap<>();
@@ -73,7 +73,7 @@ public final class TimeoutCollector {
     return View.GENESIS;
   }
 
-  /** The certificate of a view, if its timeouts weigh enough. */
+  /** Returns the timeout certificate for a view, if its timeouts have enough stake. */
   public Optional<TimeoutCertificate> certificate(View view) {
     List<Timeout> quorum = new ArrayList<>();
     long weight = 0;
@@ -109,12 +109,12 @@ public final class TimeoutCollector {
         quorums.assemble(committee, any.statement(domain), signatures));
   }
 
-  /** Forgets timeouts below a view. */
+  /** Evicts the timeouts below a view. */
   public void forgetBelow(View view) {
     timeouts.headMap(view, false).clear();
   }
 
-  /** How many timeouts are remembered. */
+  /** Returns the number of timeouts held. */
   public int size() {
     return timeouts.values().stream().mapToInt(Map::size).sum();
   }

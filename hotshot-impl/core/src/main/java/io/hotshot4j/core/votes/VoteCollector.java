@@ -16,8 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Verified votes by view. A member's first vote in a view counts; another one for a different leaf
- * is evidence and counts for nothing. Memory: members times views in the window.
+ * Collects verified votes by view. Only a member's first vote in a view counts; one for another
+ * leaf is evidence of equivocation. It holds at most one vote per member and view in the window.
  */
 public final class VoteCollector {
   private final Committee committee;
@@ -26,7 +26,7 @@ public final class VoteCollector {
   private final long quorum;
   private final TreeMap<View, TreeMap<Integer, Vote>> votes = new TreeMap<>();
 
-  /** For one network, with the weight that makes a certificate. */
+  /** Creates a collector for one network, with the stake that a certificate requires. */
   public VoteCollector(Genesis genesis, QuorumScheme quorums, long quorum) {
     this.committee = genesis.committee();
     this.domain = genesis.domain();
@@ -37,7 +37,7 @@ public final class VoteCollector {
   /**
    * Counts a vote.
    *
-   * @return the earlier vote of the same member that this one contradicts, if there is one
+   * @return the same member's earlier vote that conflicts with this one, if any
    */
   public Optional<Vote> add(Vote vote) {
     Map<Integer, Vote> ofView = votes.computeIfAbsent(vote.view(), view -> new TreeMap<>());
@@ -45,7 +45,7 @@ public final class VoteCollector {
     return Optional.ofNullable(first).filter(earlier -> !earlier.leaf().equals(vote.leaf()));
   }
 
-  /** The certificate of a leaf, if its votes weigh enough. */
+  /** Returns the certificate for a leaf, if its votes have enough stake. */
   public Optional<QuorumCertificate> certificate(View view, Hash leaf) {
     SortedMap<Integer, Signature> signatures = new TreeMap<>();
     long weight = 0;
@@ -70,12 +70,12 @@ public final class VoteCollector {
         quorums.assemble(committee, any.statement(domain), signatures));
   }
 
-  /** Forgets votes up to a view. */
+  /** Evicts the votes up to and including a view. */
   public void forgetUpTo(View view) {
     votes.headMap(view, true).clear();
   }
 
-  /** How many votes are remembered. */
+  /** Returns the number of votes held. */
   public int size() {
     return votes.values().stream().mapToInt(Map::size).sum();
   }

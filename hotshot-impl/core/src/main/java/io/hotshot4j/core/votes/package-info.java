@@ -1,4 +1,4 @@
-/** Collectors that turn statements into certificates and notice equivocation. */
+/** Collectors that combine statements into certificates and detect equivocation. */
 @NullMarked
 package io.hotshot4j.core.votes;
 
