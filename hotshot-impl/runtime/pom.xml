@@ -10,7 +10,7 @@
 
   <artifactId>hotshot-runtime</artifactId>
   <name>hotshot-runtime</name>
-  <description>Runs the replica: lanes, event loop, wire codec, transaction pool and the node builder.</description>
+  <description>Runs a node: threads, event loop, wire codec, transaction pool and node builder.</description>
 
   <dependencies>
     <dependency>
@@ -20,10 +20,6 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-vid</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
