@@ -1,6 +1,6 @@
 /**
- * The replica: a pure state machine without threads, clocks or I/O. For the runtime and the
- * simulator; a program that embeds a node needs none of it.
+ * The replica: a pure state machine without threads, clocks or I/O. The runtime and the simulator
+ * use it; a program that embeds a node does not use it directly.
  */
 @SuppressWarnings("module") // The runtime and the simulator are compiled later.
 module io.hotshot4j.core {

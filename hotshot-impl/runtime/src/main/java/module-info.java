@@ -1,4 +1,4 @@
-/** The node: lanes, wire format, transaction pool, builder. */
+/** Runs a node: its builder, threads, wire format and transaction pool. */
 @SuppressWarnings("module") // The simulator is compiled later.
 module io.hotshot4j.runtime {
   requires static transitive org.jspecify;

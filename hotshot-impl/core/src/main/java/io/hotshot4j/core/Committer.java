@@ -74,7 +74,10 @@ final class Committer {
       Block parent = parentItDecides(child).orElseThrow().block();
       if (isBeside(chain, parent)) {
         throw state.forkDetector.fork(
-            parent + " is final beside " + chain.get(chain.size() - 1) + ", which is final too");
+            parent
+                + " is decided but conflicts with "
+                + chain.get(chain.size() - 1)
+                + ", which is also decided");
       }
     }
   }
@@ -112,7 +115,7 @@ final class Committer {
       if (block.height().equals(decided)
           && !block.commitment().equals(state.tree.decided().commitment())) {
         throw state.forkDetector.fork(
-            "another block is proven final beside " + decided + ": " + block);
+            "a commit proof conflicts with decided block " + decided + ": " + block);
       }
       if (block.height().isAfter(decided)) {
         blocks.add(block);
@@ -123,7 +126,7 @@ final class Committer {
     }
     if (!blocks.get(0).leaf().parent().equals(state.tree.decided().commitment())) {
       throw state.forkDetector.fork(
-          blocks.get(0) + " is proven final and does not extend " + state.tree.decided());
+          blocks.get(0) + " has a commit proof but does not extend " + state.tree.decided());
     }
     CommitProof proof = response.proof().orElseThrow();
     checkNoneBeside(blocks, proof);
@@ -153,7 +156,8 @@ final class Committer {
       return;
     }
     if (!block.view().isAfter(decided.view())) {
-      throw state.forkDetector.fork(block + " is proven final and cannot descend from " + decided);
+      throw state.forkDetector.fork(
+          block + " has a commit proof but cannot descend from " + decided);
     }
     checkNoneBeside(List.of(block), proof);
     settle(block, proof.path().subList(1, proof.path().size()), proof.child(), proof.childQc());

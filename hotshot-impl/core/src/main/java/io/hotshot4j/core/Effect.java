@@ -41,46 +41,34 @@ public sealed interface Effect
 
   /** Executes effects, with one method for each public effect. */
   interface Visitor {
-    /** See {@link Attest}. */
     void onAttest(Attest effect);
 
-    /** See {@link Return}. */
     void onReturn(Return effect);
 
-    /** See {@link Send}. */
     void onSend(Send effect);
 
-    /** See {@link Disseminate}. */
     void onDisseminate(Disseminate effect);
 
-    /** See {@link StoreBlock}. */
     void onStoreBlock(StoreBlock effect);
 
-    /** See {@link Build}. */
     void onBuild(Build effect);
 
-    /** See {@link Validate}. */
     void onValidate(Validate effect);
 
-    /** See {@link Decide}. */
     void onDecide(Decide effect);
 
-    /** See {@link SeekSnapshot}. The default does nothing, so no snapshot is found. */
+    /** The default does nothing, so no snapshot is found. */
     default void onSeekSnapshot(SeekSnapshot effect) {}
 
-    /** See {@link Redeliver}. The default drops the input, which only slows catch-up. */
+    /** The default drops the input, which only slows catch-up. */
     default void onRedeliver(Redeliver effect) {}
 
-    /** See {@link SetTimer}. */
     void onSetTimer(SetTimer effect);
 
-    /** See {@link CancelTimer}. */
     void onCancelTimer(CancelTimer effect);
 
-    /** See {@link NextProposer}. */
     void onNextProposer(NextProposer effect);
 
-    /** See {@link Trace}. */
     void onTrace(Trace effect);
   }
 
@@ -121,12 +109,7 @@ public sealed interface Effect
     }
   }
 
-  /**
-   * Sends a message that needs no new signature: a certificate, request or retransmission.
-   *
-   * @param to the recipients
-   * @param message the message
-   */
+  /** Sends a message that needs no new signature: a certificate, request or retransmission. */
   record Send(Recipients to, Message message) implements Effect {
     @Override
     public void accept(Visitor visitor) {
@@ -243,8 +226,6 @@ public sealed interface Effect
   /**
    * Asks the caller to deliver again a range of blocks that arrived too early and can now be used.
    * The range includes its payloads. If the input is lost, the replica requests the range again.
-   *
-   * @param input the input to deliver again
    */
   record Redeliver(Input.Received input) implements Effect {
     @Override
@@ -266,11 +247,7 @@ public sealed interface Effect
     }
   }
 
-  /**
-   * Cancels a timer.
-   *
-   * @param timer the timer
-   */
+  /** Cancels a timer. */
   record CancelTimer(TimerKind timer) implements Effect {
     @Override
     public void accept(Visitor visitor) {
@@ -278,12 +255,7 @@ public sealed interface Effect
     }
   }
 
-  /**
-   * Names the next proposer, to which transactions are forwarded.
-   *
-   * @param view the view of its proposal
-   * @param member the index of that view's leader
-   */
+  /** Gives the index of the member that proposes next, to which transactions are forwarded. */
   record NextProposer(View view, int member) implements Effect {
     @Override
     public void accept(Visitor visitor) {
@@ -291,11 +263,7 @@ public sealed interface Effect
     }
   }
 
-  /**
-   * Reports an event for logs, metrics and subscribers.
-   *
-   * @param event the event
-   */
+  /** Reports an event for logs, metrics and subscribers. */
   record Trace(TraceEvent event) implements Effect {
     @Override
     public void accept(Visitor visitor) {

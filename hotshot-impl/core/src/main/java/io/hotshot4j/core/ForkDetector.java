@@ -72,7 +72,7 @@ final class ForkDetector {
     Optional<Entry> conflict = state.tree.conflict();
     if (conflict.isPresent()) {
       throw fork(
-          conflict.get() + " is certified and does not descend from " + state.tree.decided());
+          conflict.get() + " is certified but does not descend from " + state.tree.decided());
     }
   }
 

@@ -17,49 +17,35 @@ public sealed interface Input {
 
   /** Handles inputs, with one method for each. */
   interface Visitor {
-    /** See {@link Started}. */
     void onStarted(Started input);
 
-    /** See {@link Received}. */
     void onReceived(Received input);
 
-    /** See {@link SnapshotRestored}. Only a caller that fetches snapshots creates this input. */
+    /** Only a caller that fetches snapshots creates this input. */
     default void onSnapshotRestored(SnapshotRestored input) {}
 
-    /** See {@link Stale}. */
     void onStale(Stale input);
 
-    /** See {@link Attested}. */
     void onAttested(Attested input);
 
-    /** See {@link Returned}. */
     void onReturned(Returned input);
 
-    /** See {@link TimerFired}. */
     void onTimerFired(TimerFired input);
 
-    /** See {@link PayloadAvailable}. */
     void onPayloadAvailable(PayloadAvailable input);
 
-    /** See {@link ShareAvailable}. */
     void onShareAvailable(ShareAvailable input);
 
-    /** See {@link PayloadDropped}. */
     void onPayloadDropped(PayloadDropped input);
 
-    /** See {@link PayloadLost}. */
     void onPayloadLost(PayloadLost input);
 
-    /** See {@link Built}. */
     void onBuilt(Built input);
 
-    /** See {@link Validated}. */
     void onValidated(Validated input);
 
-    /** See {@link PoolChanged}. */
     void onPoolChanged(PoolChanged input);
 
-    /** See {@link PeerChanged}. */
     void onPeerChanged(PeerChanged input);
   }
 
@@ -71,11 +57,7 @@ public sealed interface Input {
     }
   }
 
-  /**
-   * A verified message arrived. The caller already holds any payloads that a response contains.
-   *
-   * @param message the message and the peer that delivered it
-   */
+  /** A verified message arrived. The caller already holds any payloads in a response. */
   record Received(Verified message) implements Input {
     @Override
     public void accept(Visitor visitor) {
@@ -97,12 +79,7 @@ public sealed interface Input {
     }
   }
 
-  /**
-   * A vote was dropped unverified because its view is already certified. Its sender may be behind.
-   *
-   * @param from the peer that delivered it
-   * @param view the vote's view
-   */
+  /** A peer's vote was dropped unverified because its view is certified. The peer may be behind. */
   record Stale(PeerId from, View view) implements Input {
     @Override
     public void accept(Visitor visitor) {
@@ -110,11 +87,7 @@ public sealed interface Input {
     }
   }
 
-  /**
-   * A statement of this member has been persisted, signed and sent.
-   *
-   * @param message the proposal, vote, DA vote, timeout or report
-   */
+  /** This member's proposal, vote, DA vote, timeout or report was persisted, signed and sent. */
   record Attested(Message message) implements Input {
     @Override
     public void accept(Visitor visitor) {
@@ -130,11 +103,7 @@ public sealed interface Input {
     }
   }
 
-  /**
-   * A timer expired.
-   *
-   * @param timer the timer
-   */
+  /** A timer expired. */
   record TimerFired(TimerKind timer) implements Input {
     @Override
     public void accept(Visitor visitor) {
@@ -195,11 +164,7 @@ public sealed interface Input {
     }
   }
 
-  /**
-   * A block's payload cannot be read from the log, so an {@link Effect.Validate} was not executed.
-   *
-   * @param leaf the block's leaf commitment
-   */
+  /** The payload for this leaf is unreadable, so an {@link Effect.Validate} was not executed. */
   record PayloadLost(Hash leaf) implements Input {
     @Override
     public void accept(Visitor visitor) {
@@ -222,12 +187,7 @@ public sealed interface Input {
     }
   }
 
-  /**
-   * The application validated a block.
-   *
-   * @param leaf the leaf commitment of the block in the {@link Effect.Validate}
-   * @param accepted whether the block is valid
-   */
+  /** The application accepted or rejected the block of an {@link Effect.Validate}. */
   record Validated(Hash leaf, boolean accepted) implements Input {
     @Override
     public void accept(Visitor visitor) {
@@ -235,11 +195,7 @@ public sealed interface Input {
     }
   }
 
-  /**
-   * The transaction pool changed. The caller may report only the last of several changes.
-   *
-   * @param transactions the number of pending transactions
-   */
+  /** The number of pending transactions changed. The caller may report only the latest change. */
   record PoolChanged(int transactions) implements Input {
     @Override
     public void accept(Visitor visitor) {
@@ -247,12 +203,7 @@ public sealed interface Input {
     }
   }
 
-  /**
-   * The transport reported that a peer became reachable or unreachable.
-   *
-   * @param peer the peer
-   * @param present whether it is reachable
-   */
+  /** The transport reported that a peer became reachable ({@code present}) or unreachable. */
   record PeerChanged(PeerId peer, boolean present) implements Input {
     @Override
     public void accept(Visitor visitor) {

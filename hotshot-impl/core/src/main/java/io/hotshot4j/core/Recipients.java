@@ -10,11 +10,7 @@ public sealed interface Recipients {
   /** All nodes of the network except this one. */
   record Everyone() implements Recipients {}
 
-  /**
-   * A single node.
-   *
-   * @param peer the node
-   */
+  /** A single node. */
   record Only(PeerId peer) implements Recipients {}
 
   /** Returns a single recipient. */

@@ -144,7 +144,7 @@ public final class Replica implements Input.Visitor {
     }
     if (block.view().isAfter(view) || !block.leaf().parent().equals(proposal.justify().leaf())) {
       misbehaviour.notVoted(
-          proposal, "V3: the leaf is of a later view or the justification not of its parent");
+          proposal, "V3: the leaf is from a later view, or its parent is not the certified leaf");
       return;
     }
     Proposal known = proposals.get(view);

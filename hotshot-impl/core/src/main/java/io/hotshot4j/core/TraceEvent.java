@@ -10,50 +10,22 @@ import io.hotshot4j.core.message.ViewMessage;
 
 /** A report for logs, metrics and subscribers. Dropping it does not change what the node does. */
 public sealed interface TraceEvent {
-  /**
-   * The replica entered a view.
-   *
-   * @param view the view
-   * @param leader the index of its leader
-   * @param reason the cause
-   */
+  /** The replica entered a view, which the member with index {@code leader} leads. */
   record ViewEntered(View view, int leader, EntryReason reason) implements TraceEvent {}
 
-  /**
-   * This member timed out in a view.
-   *
-   * @param view the view
-   */
+  /** This member timed out in a view. */
   record ViewTimedOut(View view) implements TraceEvent {}
 
-  /**
-   * This replica formed a quorum certificate from votes.
-   *
-   * @param qc the certificate
-   */
+  /** This replica formed a quorum certificate from votes. */
   record QcFormed(QuorumCertificate qc) implements TraceEvent {}
 
-  /**
-   * This replica formed a DA certificate from DA votes.
-   *
-   * @param certificate the certificate
-   */
+  /** This replica formed a DA certificate from DA votes. */
   record DaCertificateFormed(DaCertificate certificate) implements TraceEvent {}
 
-  /**
-   * This replica formed a timeout certificate from timeouts.
-   *
-   * @param tc the certificate
-   */
+  /** This replica formed a timeout certificate from timeouts. */
   record TcFormed(TimeoutCertificate tc) implements TraceEvent {}
 
-  /**
-   * A member signed two conflicting statements.
-   *
-   * @param member the member's index
-   * @param first the first statement
-   * @param second the conflicting statement
-   */
+  /** The member with this index signed two conflicting statements. */
   record Equivocation(int member, Message first, Message second) implements TraceEvent {
     /** Returns the view of both statements. */
     public View view() {
@@ -61,27 +33,13 @@ public sealed interface TraceEvent {
     }
   }
 
-  /**
-   * The replica did not vote for a proposal.
-   *
-   * @param view the proposal's view
-   * @param leaf its leaf commitment
-   * @param why the rule that it broke
-   */
+  /** The replica did not vote for a proposal; {@code why} names the rule that it broke. */
   record NotVoted(View view, Hash leaf, String why) implements TraceEvent {}
 
-  /**
-   * This member has lost its safety record and is requesting reports.
-   *
-   * @param progress its progress
-   */
+  /** This member has lost its safety record and is requesting reports. */
   record ReportsAwaited(Homecoming progress) implements TraceEvent {}
 
-  /**
-   * This member has rejoined and signs again.
-   *
-   * @param floor the signing floor; it signs only in later views
-   */
+  /** This member has rejoined, and signs again in views above the signing floor. */
   record Returned(View floor) implements TraceEvent {}
 
   /**

@@ -79,7 +79,7 @@ public final class NodeBuilder {
   public NodeBuilder spinWait(Duration limit) {
     if (limit.isNegative() || limit.compareTo(LONGEST_SPIN_WAIT) > 0) {
       throw new IllegalArgumentException(
-          "spin wait is " + limit + ", not 0 to " + LONGEST_SPIN_WAIT.toMillis() + " ms");
+          "spin wait is " + limit + ", but must be 0 to " + LONGEST_SPIN_WAIT.toMillis() + " ms");
     }
     spinWait = limit;
     return this;
@@ -101,12 +101,12 @@ public final class NodeBuilder {
     Application stateMachine = application;
     if (suite == null || frames == null || memory == null || stateMachine == null) {
       throw new IllegalStateException(
-          "A node needs all of its parts, and these are missing: " + missing());
+          "Cannot start the node; required components are missing: " + missing());
     }
     if (started) {
       throw new IllegalStateException(
-          "This builder has started a node already: every node needs a builder and parts of its"
-              + " own");
+          "This builder has already started a node; each node needs its own builder and"
+              + " components");
     }
     started = true;
     String name = suite.signer().publicKey().toPeerId().toString();

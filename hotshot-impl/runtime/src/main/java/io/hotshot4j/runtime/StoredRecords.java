@@ -60,12 +60,7 @@ public final class StoredRecords {
    */
   public record Votes(View vote, View timeout, View proposal, View lock, View floor) {}
 
-  /**
-   * A snapshot of the application's state.
-   *
-   * @param block the block after which it was taken
-   * @param state the bytes that the application produced
-   */
+  /** A snapshot: the state that the application produced after a block. */
   public record Snapshot(Block block, Bytes state) {}
 
   /** Decodes a block record. */

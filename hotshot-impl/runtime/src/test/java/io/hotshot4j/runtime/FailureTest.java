@@ -164,7 +164,7 @@ class FailureTest {
             IllegalStateException.class,
             () -> HotShot.node(network.genesis).crypto(Ed25519.suite(network.keys.get(0))).start());
     assertEquals(
-        "A node needs all of its parts, and these are missing: transport, storage, application",
+        "Cannot start the node; required components are missing: transport, storage, application",
         refusal.getMessage());
   }
 

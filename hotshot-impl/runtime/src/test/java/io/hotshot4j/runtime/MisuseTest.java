@@ -199,7 +199,7 @@ class MisuseTest {
           assertThrows(
               HotShotException.class,
               () -> network.start(0, new Ledger(), new Liar(storage, false)));
-      assertTrue(String.valueOf(noBlock.getMessage()).contains("does not hold that block"));
+      assertTrue(String.valueOf(noBlock.getMessage()).contains("lacks that block"));
       HotShotException noRecord =
           assertThrows(
               HotShotException.class,

@@ -205,7 +205,7 @@ class RejoinTest {
       network.stop(3);
       network.with(TestNetwork.OPTIONS.withStartMode(StartMode.REJOINING));
       String refusal = refusal(network, 2, storage(3, 0));
-      assertTrue(refusal.contains("Each member has a storage of its own"), refusal);
+      assertTrue(refusal.contains("Each member needs its own storage"), refusal);
       network.with(TestNetwork.OPTIONS.withStartMode(StartMode.JOINING));
       network.start(3, new Ledger(), storage(3, 0));
       // Without its record it would need the reports of three, and two are there.

@@ -167,7 +167,7 @@ class SnapshotsTest {
             () -> now,
             troubles::add);
     IOException refusal = assertThrows(IOException.class, () -> snapshots.replaceBy(ofAnother(40)));
-    assertEquals("the storage keeps no snapshots", refusal.getMessage());
+    assertEquals("the storage does not support snapshots", refusal.getMessage());
   }
 
   /** Somebody asks while the application looks at one of another member, which it then refuses. */
@@ -211,7 +211,7 @@ class SnapshotsTest {
         };
     Snapshots failing = everyTen();
     apply(failing, 11, 29, 0);
-    assertTrue(troubles.get(1).contains("no snapshot at height 20"), troubles.get(1));
+    assertTrue(troubles.get(1).contains("cannot take a snapshot at height 20"), troubles.get(1));
     assertEquals(0, failing.neededFrom());
     apply(failing, 30, 30, 0);
     assertEquals(30, failing.neededFrom());

@@ -2,9 +2,5 @@ package io.hotshot4j.core.message;
 
 import io.hotshot4j.api.types.BlockHeight;
 
-/**
- * Requests decided blocks.
- *
- * @param from the first height requested
- */
+/** Requests decided blocks, starting at height {@code from}. */
 public record RangeRequest(BlockHeight from) implements Message {}

@@ -21,19 +21,14 @@ public record RangeResponse(BlockHeight decided, List<Entry> blocks, Optional<Co
   /** The maximum number of blocks in a response. */
   public static final int MAX_BLOCKS = 64;
 
-  /**
-   * A decided block.
-   *
-   * @param block the leaf and header
-   * @param payload the encoded payload
-   */
+  /** A decided block and its encoded payload. */
   public record Entry(Block block, Bytes payload) {
     /** Decodes the payload, which verification of the response has shown to be well formed. */
     public Payload verifiedPayload() {
       try {
         return Payload.decode(payload, payload.length() / 4);
       } catch (DecodeException e) {
-        throw new IllegalStateException("a verified payload cannot be read", e);
+        throw new IllegalStateException("cannot decode a verified payload", e);
       }
     }
   }

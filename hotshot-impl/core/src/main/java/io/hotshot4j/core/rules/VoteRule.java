@@ -45,7 +45,7 @@ public interface VoteRule {
                 && justify.view().equals(parent.view())
                 && leaf.view().isAfter(parent.view())
                 && leaf.height().equals(parent.height().next()),
-            "V3: the leaf does not sit on the certified one");
+            "V3: the leaf does not directly extend the certified leaf");
       };
 
   /**
@@ -63,7 +63,7 @@ public interface VoteRule {
         View view = ballot.proposal().view();
         return require(
             view.follows(justified) || !ballot.proposal().leastJustification().isAfter(justified),
-            "V4: the justification is older than the view before allows");
+            "V4: the justification is older than the previous view allows");
       };
 
   /** V1 to V4, in order. V5 (validation by the application) and V6 (availability) are separate. */

@@ -47,28 +47,28 @@ public final class SafetyGuard {
   public Optional<String> objectionToReturn(
       SafetyRecord next, Collection<Report> reports, Committee committee, int self) {
     if (!recordLost) {
-      return Optional.of("a floor for a member that has its record");
+      return Optional.of("the member still has its safety record");
     }
     if (reports.stream().anyMatch(report -> report.signer() == self)) {
-      return Optional.of("a report of its own");
+      return Optional.of("the reports include the member's own");
     }
     boolean founding = SigningFloor.isFounding(committee, reports, self);
     boolean quorum =
         reports.stream().noneMatch(Report::blank)
             && SigningFloor.weight(committee, reports) >= committee.quorum();
     if (!founding && !quorum) {
-      return Optional.of("reports of less than a quorum");
+      return Optional.of("the reports come from less than a quorum");
     }
     if (SigningFloor.of(reports).isAfter(next.floor())) {
       return Optional.of(
-          "a floor of view " + next.floor() + " where reports demand " + SigningFloor.of(reports));
+          "signing floor " + next.floor() + " is below the required " + SigningFloor.of(reports));
     }
     if (next.lastVote().isPresent()
         || next.lastTimeout().isPresent() && !next.equals(next.withFoundersFloor(next.floor()))
         || next.lastTimeout().isPresent() && !founding
         || next.lastProposal().isPresent()
         || next.lastDaVote().isPresent()) {
-      return Optional.of("the record of a return holds a statement");
+      return Optional.of("the new safety record already contains a statement");
     }
     last = next;
     recordLost = false;
@@ -92,19 +92,19 @@ public final class SafetyGuard {
 
   private Optional<String> regression(SafetyRecord next, Unsigned statement) {
     if (recordLost && !(statement instanceof UnsignedReport report && report.draft().blank())) {
-      return Optional.of("a statement of a member that has lost its record");
+      return Optional.of("the member has lost its safety record");
     }
     if (!next.floor().equals(last.floor())) {
-      return Optional.of("the floor moves from view " + last.floor() + " to " + next.floor());
+      return Optional.of("the floor would move from view " + last.floor() + " to " + next.floor());
     }
     if (!next.epoch().equals(last.epoch())) {
-      return Optional.of("the epoch changes from " + last.epoch() + " to " + next.epoch());
+      return Optional.of("the epoch would change from " + last.epoch() + " to " + next.epoch());
     }
     if (last.highQc().view().isAfter(next.highQc().view())) {
-      return Optional.of("the lock falls to view " + next.highQc().view());
+      return Optional.of("the lock would drop to view " + next.highQc().view());
     }
     if (last.highTcView().isAfter(next.highTcView())) {
-      return Optional.of("the highest timeout certificate falls to view " + next.highTcView());
+      return Optional.of("the highest timeout certificate would drop to view " + next.highTcView());
     }
     return takesBack("vote", last.lastVote(), next.lastVote(), LeafChoice::view)
         .or(() -> takesBack("proposal", last.lastProposal(), next.lastProposal(), LeafChoice::view))
@@ -122,7 +122,7 @@ public final class SafetyGuard {
             && view.apply(after.get()).isAfter(view.apply(before.get()));
     return kept || later
         ? Optional.empty()
-        : Optional.of("the record of the last " + what + " is taken back");
+        : Optional.of("the last recorded " + what + " would be retracted");
   }
 
   /**
@@ -139,7 +139,7 @@ public final class SafetyGuard {
             && (proposalKept || statement instanceof UnsignedProposal)
             && (daVoteKept || statement instanceof UnsignedDaVote)
         ? Optional.empty()
-        : Optional.of("the record holds more than the statement that is to be signed");
+        : Optional.of("the record adds more than the statement to be signed");
   }
 
   private Optional<String> contradiction(SafetyRecord next, Unsigned statement) {
@@ -148,7 +148,7 @@ public final class SafetyGuard {
     }
     if (!statement.view().isAfter(last.floor()) && !isFoundersTimeout(statement)) {
       return Optional.of(
-          "a statement in view " + statement.view() + ", not above the floor " + last.floor());
+          "view " + statement.view() + " is not above the signing floor " + last.floor());
     }
     if (statement instanceof UnsignedVote vote) {
       return voteContradiction(next, vote);
@@ -174,13 +174,13 @@ public final class SafetyGuard {
     if (report.blank()) {
       return next.knowsNoStart() && !next.lastTimeoutView().isAfter(report.timeoutView())
           ? Optional.empty()
-          : Optional.of("a blank report of a member that knows of a start");
+          : Optional.of("a blank report, although the member has seen the network start");
     }
     View timeout = View.max(next.lastTimeoutView(), next.floor());
     return next.lastVotedView().isAfter(report.votedView())
             || timeout.isAfter(report.timeoutView())
             || next.highQc().view().isAfter(report.highQc().view())
-        ? Optional.of("a report of less than its record holds")
+        ? Optional.of("the report understates the safety record")
         : Optional.empty();
   }
 
@@ -189,7 +189,7 @@ public final class SafetyGuard {
     boolean repeated = last.lastVote().equals(choice);
     if (!repeated && !vote.view().isAfter(last.lastTimeoutView())) {
       return Optional.of(
-          "a vote in view " + vote.view() + " after a timeout of view " + last.lastTimeoutView());
+          "a vote in view " + vote.view() + " after a timeout for view " + last.lastTimeoutView());
     }
     return recorded(next.lastVote().equals(choice), "vote", vote.view());
   }
@@ -200,7 +200,7 @@ public final class SafetyGuard {
       return Optional.of(
           "a DA vote in view "
               + vote.view()
-              + " after a timeout of view "
+              + " after a timeout for view "
               + last.lastTimeoutView());
     }
     return recorded(next.lastDaVote().equals(choice), "DA vote", vote.view());
@@ -208,16 +208,16 @@ public final class SafetyGuard {
 
   private Optional<String> timeoutContradiction(SafetyRecord next, UnsignedTimeout timeout) {
     if (!timeout.view().isAfter(timeout.highQc().view())) {
-      return Optional.of("a timeout of view " + timeout.view() + " that is certified already");
+      return Optional.of("a timeout for view " + timeout.view() + ", which is already certified");
     }
     if (last.lastVotedView().isAfter(timeout.view())) {
       return Optional.of(
-          "a timeout of view " + timeout.view() + " after a vote in view " + last.lastVotedView());
+          "a timeout for view " + timeout.view() + " after a vote in view " + last.lastVotedView());
     }
     TimeoutChoice choice = new TimeoutChoice(timeout.view(), timeout.highQc().view());
     boolean repeated = last.lastTimeout().equals(Optional.of(choice));
     if (!repeated && next.highQc().view().isAfter(timeout.highQc().view())) {
-      return Optional.of("a timeout that signs a lower view than the lock's");
+      return Optional.of("a timeout that signs a certificate view below the lock");
     }
     return recorded(next.lastTimeout().equals(Optional.of(choice)), "timeout", timeout.view());
   }
@@ -225,6 +225,6 @@ public final class SafetyGuard {
   private static Optional<String> recorded(boolean recorded, String what, View view) {
     return recorded
         ? Optional.empty()
-        : Optional.of("a " + what + " in view " + view + " that its record does not hold");
+        : Optional.of("a " + what + " in view " + view + " is missing from the safety record");
   }
 }

@@ -45,29 +45,13 @@ public record SafetyRecord(
 
   private static final View FIRST = View.GENESIS.next();
 
-  /**
-   * A vote or proposal.
-   *
-   * @param view the view
-   * @param leaf the leaf's commitment
-   */
+  /** The view and leaf commitment of a vote or proposal. */
   public record LeafChoice(View view, Hash leaf) {}
 
-  /**
-   * A timeout.
-   *
-   * @param view the view
-   * @param highQcView the signed view of the highest quorum certificate
-   */
+  /** The view of a timeout, and the view of the highest quorum certificate signed in it. */
   public record TimeoutChoice(View view, View highQcView) {}
 
-  /**
-   * A DA vote.
-   *
-   * @param view the view
-   * @param payload the payload's commitment
-   * @param vid the commitment to its shares
-   */
+  /** The view of a DA vote, and its commitments to the payload and to the shares. */
   public record DaChoice(View view, Hash payload, Hash vid) {}
 
   /** Returns the record of a member that has signed nothing. */
@@ -245,7 +229,7 @@ public record SafetyRecord(
     int version = reader.u8();
     if (version < VERSION_WITHOUT_FLOOR || version > VERSION) {
       throw new DecodeException(
-          "safety record of version " + version + ", this library reads 1 to " + VERSION);
+          "unsupported safety record version " + version + "; expected 1 to " + VERSION);
     }
     Epoch epoch = new Epoch(reader.counter("epoch"));
     Optional<LeafChoice> vote = readChoice(reader);
@@ -287,7 +271,7 @@ public record SafetyRecord(
   private static boolean present(CanonicalReader reader) throws DecodeException {
     int flag = reader.u8();
     if (flag > 1) {
-      throw new DecodeException("a presence flag is 0 or 1, not " + flag);
+      throw new DecodeException("a presence flag must be 0 or 1, not " + flag);
     }
     return flag == 1;
   }

@@ -14,13 +14,7 @@ public sealed interface Path {
    */
   record Complete(List<Entry> entries) implements Path {}
 
-  /**
-   * An ancestor is unknown.
-   *
-   * @param leaf its commitment
-   * @param height its height
-   * @param certificate its certificate
-   */
+  /** An ancestor is unknown; the components are its commitment, height and certificate. */
   record Missing(Hash leaf, BlockHeight height, QuorumCertificate certificate) implements Path {}
 
   /** The block does not descend from the decided block and will never be decided. */

@@ -97,7 +97,7 @@ public final class MessageVerifier {
       what = "block";
     } else if (message instanceof RangeResponse response) {
       checked = checked(response);
-      what = "range of blocks";
+      what = "block range";
     } else if (message instanceof ReportRequest request) {
       checked = Optional.of(request);
       what = "request";
@@ -106,11 +106,11 @@ public final class MessageVerifier {
       what = "report";
     } else {
       checked = Optional.empty();
-      what = message.getClass().getSimpleName() + " where none is expected:";
+      what = "unexpected " + message.getClass().getSimpleName();
     }
     return checked.isPresent()
         ? new Verification.Passed(new Verified(from, checked.get()))
-        : new Verification.Failed(new Rejection(from, what + " that does not verify"));
+        : new Verification.Failed(new Rejection(from, what + " failed verification"));
   }
 
   private Optional<Proposal> checked(Proposal proposal) {

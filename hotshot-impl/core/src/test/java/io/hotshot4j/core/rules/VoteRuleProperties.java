@@ -129,7 +129,7 @@ class VoteRuleProperties {
     SafetyRecord record = SafetyRecord.initial(FIXTURE.genesis.quorumCertificate());
     Ballot ballot = new Ballot(proposal, first.leaf(), new View(3), Epoch.FIRST, record);
     assertEquals(
-        Optional.of("V3: the leaf does not sit on the certified one"),
+        Optional.of("V3: the leaf does not directly extend the certified leaf"),
         Ruleset.of(FIXTURE.genesis.committee()).objectionToVote(ballot));
   }
 }

@@ -35,20 +35,20 @@ final class Backpressure {
   /** Why nothing more is taken, if so. */
   static Optional<String> objection(boolean diskIsFull, int statements, int calls) {
     if (diskIsFull) {
-      return Optional.of("the storage has not written blocks of more than 64 MiB");
+      return Optional.of("more than 64 MiB of blocks are waiting to be written");
     }
     if (statements > MAX_STATEMENTS) {
-      return Optional.of(statements + " statements wait for the storage or the signer");
+      return Optional.of(statements + " statements are waiting for the storage or the signer");
     }
     return calls > MAX_CALLS
-        ? Optional.of(calls + " calls wait for the application")
+        ? Optional.of(calls + " calls are waiting for the application")
         : Optional.empty();
   }
 
   boolean isOpen() {
     Optional<String> why = objection.get();
     if (open && why.isPresent()) {
-      trouble.accept(why.get() + ": messages wait");
+      trouble.accept(why.get() + ": pausing message processing");
     }
     open = why.isEmpty();
     return open;

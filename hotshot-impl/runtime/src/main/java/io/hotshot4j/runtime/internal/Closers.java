@@ -22,7 +22,7 @@ final class Closers {
         closers.pop().run();
       } catch (RuntimeException | Error e) {
         // Failure policy: the rest has to be closed all the same, or threads and locks stay behind.
-        LOG.warn("Closing a part of the node failed", e);
+        LOG.warn("Failed to close a component of the node", e);
       }
     }
   }

@@ -67,14 +67,14 @@ final class Connection {
   }
 
   private void tell() {
-    String stake = "members with a stake of " + weight + " are within reach";
+    String stake = "members with a total stake of " + weight + " are reachable";
     if (connected) {
       reports.info("connected: " + stake);
     } else {
       reports.warn(
           "not connected: "
               + stake
-              + ", a quorum has "
+              + ", but a quorum needs "
               + quorum
               + problem.map(why -> "; " + why).orElse(""));
     }

@@ -149,7 +149,8 @@ final class Decisions {
                         own ->
                             new BlockRecord(
                                 block, effect.justify(), Bytes.EMPTY, Optional.of(own))))
-        .orElseThrow(() -> new IllegalStateException("Nothing is held of the payload of " + block));
+        .orElseThrow(
+            () -> new IllegalStateException("No payload or share is in memory for " + block));
   }
 
   void decide(Effect.Decide effect) {
@@ -194,7 +195,7 @@ final class Decisions {
     Throwable why =
         misread != null
             ? misread
-            : new IllegalStateException("No payload is held for the final " + block);
+            : new IllegalStateException("No payload is available for decided " + block);
     Stages.then(
         repair.get(
             block.height(), () -> Optional.of(read(decided)).filter(FinalBlock::isWhole), why),
@@ -286,7 +287,7 @@ final class Decisions {
       return log.block(leaf);
     } catch (UncheckedIOException e) {
       misread = e;
-      node.reports.trouble("a block cannot be read: " + e.getMessage());
+      node.reports.trouble("cannot read a stored block: " + e.getMessage());
       return Optional.empty();
     }
   }

@@ -143,7 +143,7 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
     Payload payload =
         memory
             .find(effect.payload())
-            .orElseThrow(() -> new IllegalStateException("No payload is held for " + effect));
+            .orElseThrow(() -> new IllegalStateException("No payload is in memory for " + effect));
     disseminator.accept(effect.view(), payload);
   }
 
@@ -165,7 +165,7 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
   }
 
   private void onLate(Effect.Build effect) {
-    node.reports.trouble("build of view " + effect.view() + " is late");
+    node.reports.trouble("the block for view " + effect.view() + " was not built in time");
     building = null;
     loop.take(application.empty(effect));
   }
@@ -209,7 +209,7 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
   }
 
   private void payloadLost(Block block) {
-    node.reports.trouble("the payload of " + block + " cannot be read and is asked for again");
+    node.reports.trouble("cannot read the payload of " + block + "; requesting it again");
     loop.step(new Input.PayloadLost(block.commitment()));
   }
 

@@ -216,7 +216,7 @@ final class Engine implements DispersedMode.LatePayloads {
   void start() {
     if (log.lastDecided().isAfter(applied)) {
       lane.execute(() -> cursor.resume(log.lastDecided()));
-      node.await(replayed, "The application failed while it was given the blocks it has missed");
+      node.await(replayed, "The application failed while replaying the blocks it had missed");
     }
     replayed.complete(null);
     startup.listen(new Network(node, snapshotSync, arrivals, loop));
@@ -227,7 +227,7 @@ final class Engine implements DispersedMode.LatePayloads {
     loop.start(arrivals, effects, backpressure, () -> forwarder.flush(loop::step, loop.timers()));
     mode.start().run();
     if (!lifecycle.running()) {
-      throw new HotShotException("The node ended while it was starting");
+      throw new HotShotException("The node stopped during startup");
     }
   }
 

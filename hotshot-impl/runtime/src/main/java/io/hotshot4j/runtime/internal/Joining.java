@@ -60,7 +60,7 @@ final class Joining {
     own = own.filter(restorer::restore);
     if (own.isEmpty()) {
       node.reports.info(
-          "goes on from %s: no member has offered a snapshot"
+          "continuing from %s: no member offered a snapshot"
               .formatted(isGenesis() ? "genesis" : "height " + last.height()));
     }
     return own.map(this::install);
@@ -75,7 +75,7 @@ final class Joining {
     if (!record.block().view().isAfter(last.view())) {
       throw new ForkException(
           new ForkEvidence(
-              record.block() + " is proven final and cannot descend from " + last, List.of()));
+              record.block() + " has a commit proof but cannot descend from " + last, List.of()));
     }
   }
 
@@ -85,13 +85,13 @@ final class Joining {
       storage.keepSnapshot(record.encoded());
     } catch (IOException e) {
       // An application that keeps nothing would not get past the next start without it.
-      throw new HotShotException("The storage cannot keep the snapshot: " + e.getMessage(), e);
+      throw new HotShotException("Cannot store the snapshot: " + e.getMessage(), e);
     }
     WriteBatch first = record.beginning();
     node.await(
         isGenesis() ? storage.append(first, Durability.SYNCED) : storage.beginAnew(first),
-        "The storage cannot be written");
-    node.reports.info("begins with the snapshot at height " + record.block().height());
+        "Cannot write to the storage");
+    node.reports.info("starting from the snapshot at height " + record.block().height());
     return record.block().height();
   }
 }

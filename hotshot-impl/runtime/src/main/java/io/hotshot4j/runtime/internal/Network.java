@@ -43,7 +43,7 @@ final class Network implements InboundHandler {
       return Admission.ACCEPTED;
     }
     if (!arrivals.offer(from, bytes)) {
-      node.rejections.add(from, "more frames than may wait");
+      node.rejections.add(from, "too many frames are queued");
       return Admission.OVERLOADED;
     }
     return Admission.ACCEPTED;

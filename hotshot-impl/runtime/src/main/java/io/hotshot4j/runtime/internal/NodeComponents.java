@@ -92,18 +92,17 @@ public record NodeComponents(
     for (Member member : genesis.committee().members()) {
       if (!crypto.verifier().isValidKey(member.key())) {
         throw new HotShotException(
-            "The committee of the genesis holds "
+            "The genesis committee contains "
                 + member.key()
-                + ", which is not a valid key of the crypto suite in use. Every member of a network"
-                + " uses the same suite");
+                + ", which is not a valid key for this crypto suite. All members of a network"
+                + " must use the same suite");
       }
     }
     if (options.snapshotEvery() > 0 && !(application instanceof SnapshotApplication)) {
       throw new HotShotException(
           "NodeOptions.withSnapshotEvery is "
               + options.snapshotEvery()
-              + ", and the application is no SnapshotApplication. Use 0, or one that can take"
-              + " snapshots");
+              + ", but the application is not a SnapshotApplication. Implement it, or use 0");
     }
     if (genesis.availability().isDispersed()) {
       checkDispersed();
@@ -111,7 +110,7 @@ public record NodeComponents(
     int needed = wireLimits().frameBytes();
     if (transport.maxFrameLength() < needed) {
       throw new HotShotException(
-          "The transport carries frames of up to %d bytes, and this genesis needs %d (blocks of %d bytes). Use another transport or smaller blocks"
+          "The transport carries frames of up to %d bytes, but this genesis needs %d (for blocks of %d bytes). Use another transport or smaller blocks"
               .formatted(transport.maxFrameLength(), needed, genesis.maxBlockBytes()));
     }
   }
@@ -119,20 +118,19 @@ public record NodeComponents(
   private void checkDispersed() {
     if (!(application instanceof DispersedApplication)) {
       throw new HotShotException(
-          "The genesis asks for availability "
+          "The genesis specifies availability "
               + genesis.availability()
-              + ", in which blocks are decided by members that do not hold their payloads, and the"
-              + " application is no DispersedApplication. Use one that is, or a genesis with"
-              + " availability "
+              + ", where members decide blocks without their payloads, but the application is"
+              + " not a DispersedApplication. Implement it, or use availability "
               + Availability.ALL);
     }
     if (options.snapshotEvery() > 0) {
       throw new HotShotException(
           "NodeOptions.withSnapshotEvery is "
               + options.snapshotEvery()
-              + ", and the genesis asks for availability "
+              + ", but the genesis specifies availability "
               + genesis.availability()
-              + ": snapshots hold payloads, which not every member has there. Use 0");
+              + ". Snapshots contain payloads, which not every member has in that mode. Use 0");
     }
   }
 }

@@ -79,7 +79,7 @@ public final class NodeRuntime implements HotShotNode {
     if (node.components.custody().isDispersed() && !node.components.options().retrieval()) {
       return CompletableFuture.failedStage(
           new UnsupportedOperationException(
-              "This node may miss payloads. Use submit, or NodeOptions.withRetrieval(true)"));
+              "Receipts need every payload. Use submit, or NodeOptions.withRetrieval(true)"));
     }
     return offer(transaction, each -> engine.receipts.submit(engine.pool, each));
   }

@@ -65,7 +65,7 @@ final class PeerRepair implements BlockRepair {
       return CompletableFuture.failedFuture(why);
     }
     node.reports.trouble(
-        "height " + height + " cannot be read, and others are asked for it: " + why);
+        "cannot read the block at height " + height + "; requesting it from peers: " + why);
     Request request =
         new Request(height, again, why, node.scheduling.nanoTime(), new CompletableFuture<>());
     loop.execute(

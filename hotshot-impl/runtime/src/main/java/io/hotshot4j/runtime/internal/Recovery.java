@@ -69,7 +69,7 @@ final class Recovery {
       throw new HotShotException("The storage cannot be used: " + e.getMessage(), e);
     } catch (UncheckedIOException | DecodeException e) {
       throw new HotShotException(
-          "The storage holds something this version cannot read: " + e.getMessage(), e);
+          "The storage contains data that this version cannot read: " + e.getMessage(), e);
     }
   }
 
@@ -110,9 +110,9 @@ final class Recovery {
               .orElseThrow(
                   () ->
                       new HotShotException(
-                          "The storage says that height "
+                          "The storage records height "
                               + height.get()
-                              + " is decided and does not hold that block. Restore the storage"));
+                              + " as decided but lacks that block. Restore the storage"));
       decided = last.record().block();
       proof = Optional.of(last.proof());
       certificates.add(last.proof().childQc());
@@ -164,17 +164,17 @@ final class Recovery {
         return begin(Optional.empty());
       }
       if (stored.record().isEmpty() && components.isMember()) {
-        comesBack("has no record of what it has signed");
+        comesBack("has no safety record");
       }
       return stored;
     }
     boolean empty = state.lastDecided().isEmpty() && state.undecided().isEmpty();
     if (!empty && !discards) {
       throw new HotShotException(
-          "The storage holds blocks and no safety record, so nobody knows what this node has"
-              + " signed. Restore the record, or start the node with StartMode.REJOINING: it keeps"
-              + " the blocks and signs again once a quorum of the other members has told how far"
-              + " they are. Do so with one member at a time");
+          "The storage has blocks but no safety record, so it is unknown what this node"
+              + " has signed. Restore the record, or start the node with StartMode.REJOINING: it"
+              + " keeps the blocks and resumes signing once a quorum of the other members has"
+              + " reported their latest views. Rejoin only one member at a time");
     }
     boolean founds =
         components.isMember() && components.options().startMode() == StartMode.FOUNDING;
@@ -187,30 +187,29 @@ final class Recovery {
       throw new HotShotException(
           "The storage belongs to the network with genesis hash "
               + stored.genesis()
-              + ", and this node was configured for "
+              + ", but this node is configured for "
               + genesis.hash()
-              + ". Use the genesis the storage was made with, or another storage");
+              + ". Use the genesis that the storage was created with, or a different storage");
     }
     if (stored.record().isPresent() && !stored.key().equals(components.self())) {
       throw new HotShotException(
-          "The storage holds what the key "
+          "The storage belongs to the key "
               + stored.key()
-              + " has signed, and this node was configured with the key "
+              + ", but this node is configured with the key "
               + components.self()
-              + ". Each member has a storage of its own");
+              + ". Each member needs its own storage");
     }
   }
 
   /** What is durable from now on decides about every later start. */
   private StoredSafety begin(Optional<SafetyRecord> record) {
     if (record.isEmpty() && components.isMember()) {
-      comesBack(
-          discardsRecord() ? "discards its record of what it has signed" : "has an empty storage");
+      comesBack(discardsRecord() ? "is discarding its safety record" : "has empty storage");
     }
     StoredSafety first =
         new StoredSafety(genesis.hash(), components.self(), record, discardsRecord());
     WriteBatch batch = WriteBatch.ofSafetyRecord(first.encoded());
-    node.await(storage.append(batch, Durability.SYNCED), "The storage cannot be written");
+    node.await(storage.append(batch, Durability.SYNCED), "Cannot write to the storage");
     return first;
   }
 
@@ -218,7 +217,6 @@ final class Recovery {
     node.reports.info(
         "this member "
             + why
-            + ": it asks the others how far they are, and signs nothing before a quorum has"
-            + " answered");
+            + ": it will not sign until a quorum of members has reported their latest views");
   }
 }

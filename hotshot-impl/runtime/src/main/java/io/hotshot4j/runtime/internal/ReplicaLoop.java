@@ -176,7 +176,7 @@ final class ReplicaLoop implements Executor {
    */
   void take(Arrival arrival) {
     if (stepping) {
-      throw new IllegalStateException("memory must not change within a step of the replica");
+      throw new IllegalStateException("payload memory must not change during a replica step");
     }
     if (!elsewhere.test(arrival.input())) {
       arrival.keep().get().forEach(this::step);

@@ -41,7 +41,7 @@ final class Reports {
 
   void trace(TraceEvent event) {
     if (event instanceof TraceEvent.ViewEntered entered) {
-      LOG.debug("{} enters view {} by {}", node, entered.view(), entered.reason());
+      LOG.debug("{} entered view {} ({})", node, entered.view(), entered.reason());
       String reason = entered.reason().name().toLowerCase(Locale.ROOT);
       events.publish(
           number ->
@@ -49,12 +49,12 @@ final class Reports {
                   number, entered.view(), committee.member(entered.leader()).key(), reason));
     } else if (event instanceof TraceEvent.ViewTimedOut timedOut) {
       viewsTimedOut.incrementAndGet();
-      LOG.debug("{} gives up on view {}", node, timedOut.view());
+      LOG.debug("{} timed out in view {}", node, timedOut.view());
       events.publish(number -> new NodeEvent.ViewTimedOut(number, timedOut.view()));
     } else if (event instanceof TraceEvent.Equivocation equivocation) {
       reportEquivocation(equivocation);
     } else if (event instanceof TraceEvent.NotVoted notVoted) {
-      LOG.debug("{} does not vote in view {}: {}", node, notVoted.view(), notVoted.why());
+      LOG.debug("{} did not vote in view {}: {}", node, notVoted.view(), notVoted.why());
     } else if (event instanceof TraceEvent.ReportsAwaited awaited) {
       reportHomecoming(awaited.progress());
     } else if (event instanceof TraceEvent.Returned returned) {
@@ -62,8 +62,8 @@ final class Reports {
       boolean isNew = returned.floor().equals(FIRST);
       LOG.info(
           isNew
-              ? "{} found the network new and signs in views above {}"
-              : "{} has its reports and signs again in views above {}",
+              ? "{} joined a new network and signs in views above {}"
+              : "{} rejoined and signs again in views above {}",
           node,
           returned.floor());
     }
@@ -81,16 +81,16 @@ final class Reports {
     boolean hasBegun = !progress.reported().isEmpty();
     if (hasBegun && progress.reachable() < progress.quorum()) {
       LOG.warn(
-          "{} cannot come back without its record: all other members together have a stake of {},"
-              + " and reports of {} are needed",
+          "{} cannot rejoin without its safety record: the other members have a total"
+              + " stake of {}, but reports from a stake of {} are needed",
           node,
           progress.reachable(),
           progress.quorum());
       return;
     }
     LOG.info(
-        "{} has no record and signs nothing yet: reports of a stake of {}, {} are needed; without a"
-            + " record as well are {}; no answer yet from {}",
+        "{} has no safety record and is not signing yet: reports cover a stake of {},"
+            + " {} needed; also without a record: {}; no answer yet from {}",
         node,
         progress.weight(),
         progress.quorum(),
@@ -115,13 +115,13 @@ final class Reports {
     View view = equivocation.view();
     if (view.isAfter(warned.getOrDefault(equivocation.member(), View.GENESIS))) {
       warned.put(equivocation.member(), view);
-      LOG.warn("{} saw member {} contradict itself: {}", node, culprit, what);
+      LOG.warn("{} detected equivocation by member {}: {}", node, culprit, what);
     }
     events.publish(number -> new NodeEvent.Equivocation(number, culprit, view, what));
   }
 
   void decided(Block block) {
-    LOG.debug("{} decided height {} of view {}", node, block.height(), block.view());
+    LOG.debug("{} decided height {} (view {})", node, block.height(), block.view());
     events.publish(
         number ->
             new NodeEvent.BlockDecided(
@@ -147,7 +147,7 @@ final class Reports {
   }
 
   void failed(Throwable cause) {
-    LOG.error("{} stops: {}", node, cause, cause);
+    LOG.error("{} is stopping: {}", node, cause, cause);
     if (cause instanceof ForkException fork) {
       events.publish(number -> new NodeEvent.ForkSeen(number, fork.evidence()));
     }

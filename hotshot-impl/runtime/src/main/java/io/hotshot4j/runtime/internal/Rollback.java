@@ -35,7 +35,7 @@ final class Rollback {
   /** Why a node must not go on. */
   static HotShotException found(String what, View view, View known) {
     return new HotShotException(
-        "A %s of this member in view %d exists, and its safety record ends with view %d: the storage has been rolled back, or another node signs with the same key. Stop that node if there is one, and start this one with StartMode.REJOINING: it keeps the blocks, discards the record and signs again once a quorum of the other members has told how far they are. Do so with one member at a time"
+        "This member signed a %s in view %d, but its safety record ends at view %d: the storage has been rolled back, or another node signs with the same key. Stop that node if there is one, and start this one with StartMode.REJOINING: it keeps the blocks, discards the record and resumes signing once a quorum of the other members has reported their latest views. Rejoin only one member at a time"
             .formatted(what, view.value(), known.value()));
   }
 }

@@ -66,16 +66,16 @@ final class SnapshotSync {
   /** Why a node cannot do this, if so. */
   private static Optional<String> objection(NodeComponents components) {
     if (!(components.application() instanceof SnapshotApplication)) {
-      return Optional.of("its application takes no snapshots");
+      return Optional.of("its application does not support snapshots");
     }
     if (components.custody().isDispersed()) {
-      return Optional.of("there are none where payloads are dispersed");
+      return Optional.of("snapshots are not supported with dispersed payloads");
     }
     if (!components.storage().canBeginAnew()) {
-      return Optional.of("its storage cannot begin anew");
+      return Optional.of("its storage does not support beginAnew");
     }
     return components.options().retainedBlocks() == NodeOptions.RETAIN_ALL
-        ? Optional.of("it is to keep all of its blocks")
+        ? Optional.of("it is configured to retain all blocks")
         : Optional.empty();
   }
 
@@ -84,7 +84,7 @@ final class SnapshotSync {
     Optional<Restorer> restorer = startup.restorer();
     if (objection.isPresent() || restorer.isEmpty()) {
       if (sought.equals(Optional.of(decided))) { // Else some come, if slowly.
-        tell(decided, "cannot go on from a snapshot: " + objection.orElse(""));
+        tell(decided, "cannot continue from a snapshot: " + objection.orElse(""));
       }
       sought = Optional.of(decided);
     } else if (!underway && node.scheduling.nanoTime() >= notBeforeNanos) {
@@ -98,7 +98,7 @@ final class SnapshotSync {
     if (!told.equals(Optional.of(decided))) {
       told = Optional.of(decided);
       node.reports.trouble(
-          "no member that can be reached keeps the blocks above height %s, and this node %s"
+          "no reachable member retains the blocks above height %s, and this node %s"
               .formatted(decided, why));
     }
   }
@@ -107,7 +107,7 @@ final class SnapshotSync {
     underway = false;
     if (!found) {
       notBeforeNanos = node.scheduling.nanoTime() + AGAIN_NANOS;
-      tell(decided, "has got no snapshot of a later one either; it goes on asking");
+      tell(decided, "has not obtained a later snapshot; it will keep trying");
     }
   }
 
@@ -142,7 +142,7 @@ final class SnapshotSync {
     } catch (IOException | RuntimeException e) {
       // Failure policy: a storage that cannot keep a snapshot may be good for everything else.
       if (!closed.isDone()) {
-        node.reports.trouble("the snapshot of another member is of no use here: " + e);
+        node.reports.trouble("cannot use another member's snapshot: " + e);
       }
     } finally {
       fetch = null;
@@ -184,7 +184,7 @@ final class SnapshotSync {
     snapshots.onBegun(height);
     cursor.goOn(height);
     node.reports.info(
-        "goes on from the snapshot at height %s: no member keeps the blocks above %s any more"
+        "continuing from the snapshot at height %s: no member retains the blocks above %s"
             .formatted(height, decided));
     return true;
   }

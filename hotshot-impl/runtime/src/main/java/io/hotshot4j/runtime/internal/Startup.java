@@ -159,12 +159,12 @@ final class Startup {
       throw new HotShotException(
           "The application has applied blocks up to height "
               + kept
-              + ", and the storage ends at "
+              + ", but the storage ends at "
               + lastDecided
               + (snapshots.isUnreadable()
-                  ? ". The snapshot between them is damaged, and no other member has offered one:"
-                      + " start the node again once others can be reached"
-                  : ": they do not belong together. Restore the storage or reset the application"));
+                  ? ". The snapshot that bridges the gap is damaged, and no other member offered"
+                      + " one. Restart the node once other members are reachable"
+                  : ": they do not match. Restore the storage or reset the application"));
     }
     boolean isMissing = lastDecided.isAfter(kept) && log.decided(kept.next()).isEmpty();
     return isMissing ? restored(snapshots, kept, lastDecided) : kept;

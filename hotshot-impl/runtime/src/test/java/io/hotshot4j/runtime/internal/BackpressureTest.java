@@ -24,7 +24,10 @@ class BackpressureTest {
     assertFalse(backpressure.isOpen());
     assertFalse(backpressure.isOpen());
     assertEquals(
-        List.of("129 statements wait for the storage or the signer: messages wait"), troubles);
+        List.of(
+            "129 statements are waiting for the storage or the signer:"
+                + " pausing message processing"),
+        troubles);
     statements = 0;
     assertTrue(backpressure.isOpen());
     statements = Backpressure.MAX_STATEMENTS + 1;

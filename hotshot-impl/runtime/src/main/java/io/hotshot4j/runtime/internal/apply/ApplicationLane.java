@@ -110,7 +110,7 @@ public final class ApplicationLane {
         (draft, failure) -> {
           pool.onBuilt(pending, draft == null ? Payload.EMPTY : draft.payload());
           if (draft == null) {
-            trouble.accept("build of view " + effect.view() + " failed: " + failure);
+            trouble.accept("building the block for view " + effect.view() + " failed: " + failure);
             answer.accept(empty(effect));
           } else {
             answer.accept(built(effect, draft));
@@ -195,7 +195,7 @@ public final class ApplicationLane {
         lane::execute,
         (verdict, failure) -> {
           if (verdict == null) {
-            trouble.accept("validate of " + block + " failed: " + failure);
+            trouble.accept("validation of " + block + " failed: " + failure);
             failed.run();
           } else {
             onVerdict(block, payload, verdict);
@@ -206,7 +206,7 @@ public final class ApplicationLane {
   private void onVerdict(Block block, Payload payload, Verdict verdict) {
     if (verdict instanceof Verdict.Accepted accepted) {
       if (!accepted.state().commitment().equals(block.header().stateCommitment())) {
-        reject(block, "its header commits to another state than the one it leads to");
+        reject(block, "its state commitment does not match the resulting state");
         return;
       }
       states.accepted(block, accepted.state());
@@ -218,7 +218,7 @@ public final class ApplicationLane {
   }
 
   private void reject(Block block, String reason) {
-    trouble.accept(block + " is rejected: " + reason);
+    trouble.accept(block + " was rejected: " + reason);
     replica.accept(new Input.Validated(block.commitment(), false));
   }
 

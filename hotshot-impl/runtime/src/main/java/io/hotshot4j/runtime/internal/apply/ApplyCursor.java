@@ -157,8 +157,8 @@ public final class ApplyCursor {
           new IllegalStateException(
               "The application has applied blocks up to height "
                   + applied
-                  + ", and the storage does not hold the next one. Start it with a storage that"
-                  + " does or with a newer state of the application"));
+                  + ", but the storage lacks the next block. Start the node with a storage that has"
+                  + " it, or with a newer application state"));
     }
   }
 

@@ -46,7 +46,7 @@ final class BlockMaker {
     int length = payload.encoded().length();
     if (count > genesis.maxTransactions() || length > genesis.maxBlockBytes()) {
       throw new IllegalArgumentException(
-          "The application built a block of %d transactions and %d bytes, at most %d and %d are allowed"
+          "The application built a block of %d transactions and %d bytes; the limits are %d and %d"
               .formatted(count, length, genesis.maxTransactions(), genesis.maxBlockBytes()));
     }
     Hash commitment = length == 0 ? memory.emptyCommitment() : application.commit(payload);

@@ -30,13 +30,13 @@ final class BlockValidator {
     int count = payload.transactions().size();
     if (count != header.transactionCount() || count > genesis.maxTransactions()) {
       return Optional.of(
-          "%d transactions, the header says %d and at most %d are allowed"
+          "the payload has %d transactions; the header declares %d and the limit is %d"
               .formatted(count, header.transactionCount(), genesis.maxTransactions()));
     }
     int length = payload.encoded().length();
     if (length != header.payloadLength() || length > genesis.maxBlockBytes()) {
       return Optional.of(
-          "a payload of %d bytes, the header says %d and at most %d are allowed"
+          "the payload has %d bytes; the header declares %d and the limit is %d"
               .formatted(length, header.payloadLength(), genesis.maxBlockBytes()));
     }
     return objection(block, parent);
@@ -48,7 +48,7 @@ final class BlockValidator {
     if (header.transactionCount() > genesis.maxTransactions()
         || header.payloadLength() > genesis.maxBlockBytes()) {
       return Optional.of(
-          "a payload of %d transactions and %d bytes, at most %d and %d are allowed"
+          "the header declares %d transactions and %d bytes; the limits are %d and %d"
               .formatted(
                   header.transactionCount(),
                   header.payloadLength(),
@@ -56,23 +56,23 @@ final class BlockValidator {
                   genesis.maxBlockBytes()));
     }
     if (empty && !header.payloadCommitment().equals(emptyCommitment)) {
-      return Optional.of("an empty payload with a commitment to another one");
+      return Optional.of("the payload is empty but its commitment does not match");
     }
     if (empty != (header.transactionCount() == 0)) {
       return Optional.of(
-          "%d transactions in %d bytes"
+          "the header declares %d transactions in %d bytes"
               .formatted(header.transactionCount(), header.payloadLength()));
     }
     boolean hasShares = !header.vidCommitment().equals(Hash.ZERO);
     if (hasShares && !genesis.availability().isDispersed()) {
-      return Optional.of("a dispersal commitment in a network that does not disperse");
+      return Optional.of("it has a VID commitment, but payloads are not dispersed");
     }
     if (genesis.availability().isDispersed() && hasShares == empty) {
       return Optional.of(
-          empty ? "shares of the empty payload" : "no commitment to the shares of its payload");
+          empty ? "its empty payload has a VID commitment" : "it has no VID commitment");
     }
     if (header.timestampMillis() < parent.header().timestampMillis()) {
-      return Optional.of("a timestamp before its parent's");
+      return Optional.of("its timestamp is earlier than its parent's");
     }
     return Optional.empty();
   }
@@ -87,7 +87,7 @@ final class BlockValidator {
     long ahead = block.header().timestampMillis() - presentMillis;
     return ahead > Limits.CLOCK_DRIFT_MILLIS
             && block.header().timestampMillis() > parent.header().timestampMillis()
-        ? Optional.of("a timestamp " + ahead + " ms ahead of the clocks")
+        ? Optional.of("its timestamp is " + ahead + " ms ahead of network time")
         : Optional.empty();
   }
 }

@@ -112,9 +112,9 @@ final class NetworkTime {
     wrong = isWrong;
     return Optional.of(
         wrong
-            ? "the clock of this node is %d s %s those of other members; set it right"
+            ? "this node's clock is %d s %s the other members' clocks; correct it"
                 .formatted(off / 1_000, behind > ahead ? "behind" : "ahead of")
-            : "the clock of this node agrees with those of other members again");
+            : "this node's clock agrees with the other members' clocks again");
   }
 
   /** What a voter takes for the present when it judges a block on this parent. */

@@ -49,7 +49,7 @@ final class PoolRecheck {
       Transaction transaction = round.next();
       Optional<String> objection = objectionTo(transaction);
       if (objection.isPresent() && context.pool().onObjection(transaction)) {
-        LOG.debug("transaction {} leaves the pool: {}", transaction.hash(), objection.get());
+        LOG.debug("transaction {} evicted from the pool: {}", transaction.hash(), objection.get());
         context.receipts().onObjection(transaction, objection.get());
         changed = true;
       }
@@ -70,7 +70,7 @@ final class PoolRecheck {
     } catch (RuntimeException e) {
       // Failure policy: without an answer a transaction stays. Once a round is said often enough.
       if (!failed) {
-        context.trouble().accept("objectionToPending of " + transaction.hash() + " failed: " + e);
+        context.trouble().accept("objectionToPending for " + transaction.hash() + " failed: " + e);
       }
       failed = true;
       return Optional.empty();

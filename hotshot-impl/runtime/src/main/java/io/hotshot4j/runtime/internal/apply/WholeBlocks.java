@@ -44,6 +44,6 @@ public final class WholeBlocks implements Execution {
 
   @Override
   public CompletionStage<Void> complete(Block block, Payload payload) {
-    throw new IllegalStateException("no payload comes late where every node has them");
+    throw new IllegalStateException("payloads cannot arrive late unless they are dispersed");
   }
 }

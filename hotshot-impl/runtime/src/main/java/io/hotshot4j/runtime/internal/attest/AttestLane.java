@@ -128,7 +128,7 @@ public final class AttestLane {
     Optional<String> objection =
         guard.objectionToReturn(effect.after(), effect.reports(), genesis.committee(), self);
     if (failed || objection.isPresent()) {
-      fail(new IllegalStateException("The safety guard lets nobody back: " + objection));
+      fail(new IllegalStateException("The safety guard refuses to rejoin: " + objection));
       return;
     }
     Stages.then(
@@ -194,7 +194,8 @@ public final class AttestLane {
     pending.remove();
     if (signature == null || failure != null) {
       outcome.unsigned(
-          signed.effect, failure == null ? new IllegalStateException("no signature") : failure);
+          signed.effect,
+          failure == null ? new IllegalStateException("the signer returned null") : failure);
     } else {
       outcome.attested(signed.effect.to(), signed.effect.statement().signed(signature));
     }

@@ -87,7 +87,7 @@ final class Restoration {
     Recovery recovery =
         custody.scheme().recover(block.header().vidCommitment(), known, shares.values());
     if (recovery instanceof Recovery.TooFew few) {
-      throw new IllegalStateException("Proven shares do not count: " + few);
+      throw new IllegalStateException("Too few verified shares were accepted: " + few);
     }
     return recovery instanceof Recovery.Recovered recovered
             && known.namespaces().equals(NamespaceRanges.NONE)

@@ -256,7 +256,7 @@ public final class Retrieval implements Wanted {
     try {
       return log.decided(height).map(BlockLog.Decided::record);
     } catch (UncheckedIOException e) {
-      LOG.warn("The payload of height {} is not retrieved: {}", height, e.getMessage());
+      LOG.warn("Cannot retrieve the payload at height {}: {}", height, e.getMessage());
       return Optional.empty();
     }
   }

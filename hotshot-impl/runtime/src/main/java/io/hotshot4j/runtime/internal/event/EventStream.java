@@ -46,7 +46,7 @@ public final class EventStream implements Flow.Publisher<NodeEvent> {
     } else if (subscriptions.size() >= MAX_SUBSCRIBERS) {
       subscriber.onSubscribe(new Nothing());
       subscriber.onError(
-          new IllegalStateException("a node has at most " + MAX_SUBSCRIBERS + " subscribers"));
+          new IllegalStateException("a node allows at most " + MAX_SUBSCRIBERS + " subscribers"));
     } else {
       EventSubscription subscription =
           new EventSubscription(scheduling, subscriber, subscriptions::remove);
@@ -65,7 +65,7 @@ public final class EventStream implements Flow.Publisher<NodeEvent> {
         subscription.close();
       } catch (RuntimeException e) {
         // Failure policy: what a subscriber throws at the end concerns nobody else.
-        LOG.warn("A subscriber of the node's events failed at the end", e);
+        LOG.warn("An event subscriber failed during shutdown", e);
       }
     }
   }

@@ -68,7 +68,7 @@ final class EventSubscription implements Flow.Subscription {
   @Override
   public synchronized void request(long count) {
     if (count <= 0) {
-      fail(new IllegalArgumentException("requested " + count + " events, not 1 or more"));
+      fail(new IllegalArgumentException("requested " + count + " events; must be at least 1"));
     } else {
       demand = demand + count < 0 ? Long.MAX_VALUE : demand + count;
       loop.wake();
@@ -124,7 +124,7 @@ final class EventSubscription implements Flow.Subscription {
   private void onSubscriberFailure(Throwable cause) {
     // Events are telemetry: a subscriber that throws is not told anything any more, and the node
     // goes on.
-    LOG.warn("A subscriber of the node's events failed and is dropped", cause);
+    LOG.warn("An event subscriber failed and was unsubscribed", cause);
     end();
   }
 }

@@ -20,7 +20,8 @@ public final class Stages {
       CompletionStage<T> stage = call.get();
       return stage != null
           ? stage
-          : CompletableFuture.failedStage(new NullPointerException("null in place of a stage"));
+          : CompletableFuture.failedStage(
+              new NullPointerException("returned null instead of a stage"));
     } catch (RuntimeException e) {
       // Failure policy: throwing means the same as a failed stage, and the caller deals with that.
       return CompletableFuture.failedStage(e);

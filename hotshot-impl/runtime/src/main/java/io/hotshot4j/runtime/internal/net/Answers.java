@@ -154,7 +154,7 @@ public final class Answers {
       return Block.read(
           new CanonicalReader(block.write(new CanonicalWriter(HEADER_BYTES)).toBytes()));
     } catch (DecodeException e) {
-      throw new IllegalStateException("a block reads what it has written", e);
+      throw new IllegalStateException("cannot decode a block that was just encoded", e);
     }
   }
 }

@@ -88,7 +88,7 @@ public final class Outbound {
       return true;
     }
     // Only an answer to a peer can get that long, and the peer has others to ask.
-    LOG.warn("A {} of {} bytes fits no frame", message.getClass(), frame.remaining());
+    LOG.warn("Dropped an oversized {} of {} bytes", message.getClass(), frame.remaining());
     return false;
   }
 

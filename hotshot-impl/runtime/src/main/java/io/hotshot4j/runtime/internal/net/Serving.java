@@ -74,7 +74,7 @@ public final class Serving {
     if (turns.add(from, request)) {
       loop.wake();
     } else {
-      LOG.debug("Peer {} asks for more than it is given", from);
+      LOG.debug("Dropped a request from peer {}: too many are queued", from);
     }
   }
 
@@ -104,7 +104,7 @@ public final class Serving {
     try {
       answer = answers.answer(request.message(), Math.min(rangeBytes, outbound.mostPayloadBytes()));
     } catch (UncheckedIOException e) {
-      LOG.warn("A block that peer {} asked for cannot be read: {}", peer, e.getMessage());
+      LOG.warn("Cannot read a block requested by peer {}: {}", peer, e.getMessage());
       answer = Optional.empty();
     }
     long work = REQUEST_WORK + answer.map(Answers.Answer::work).orElse(0L);

@@ -124,6 +124,6 @@ public final class Receipts {
   }
 
   private static IllegalStateException ended() {
-    return new IllegalStateException("The node has ended; others may still decide the transaction");
+    return new IllegalStateException("The node has stopped; the transaction may still be decided");
   }
 }

@@ -106,6 +106,6 @@ public final class BlockLog {
 
   private static UncheckedIOException unreadable(String what, DecodeException cause) {
     return new UncheckedIOException(
-        new IOException("The storage holds a " + what + " that is damaged: " + cause.getMessage()));
+        new IOException("The stored " + what + " is damaged: " + cause.getMessage()));
   }
 }

@@ -68,19 +68,19 @@ public record BlockRecord(
     int version = reader.u8();
     if (version != VERSION && version != VERSION_WITHOUT_SHARE) {
       throw new DecodeException(
-          "block record of version " + version + ", this library reads 1 to " + VERSION);
+          "unsupported block record version " + version + "; expected 1 to " + VERSION);
     }
     Block block = Block.read(reader);
     int present = reader.u8();
     if (present > 1) {
-      throw new DecodeException("a presence flag is 0 or 1, not " + present);
+      throw new DecodeException("a presence flag must be 0 or 1, not " + present);
     }
     Optional<QuorumCertificate> justify =
         present == 1 ? Optional.of(QuorumCertificate.read(reader)) : Optional.empty();
     if (version == VERSION_WITHOUT_SHARE) {
       return new BlockRecord(block, justify, reader.raw(reader.remaining()));
     }
-    Bytes common = reader.bytes(reader.remaining(), "length of what shares have in common");
+    Bytes common = reader.bytes(reader.remaining(), "length of the shares' common data");
     StoredShare share = new StoredShare(common, reader.raw(reader.remaining()));
     return new BlockRecord(block, justify, Bytes.EMPTY, Optional.of(share));
   }

@@ -23,7 +23,7 @@ public final class ProofRecord {
     int version = reader.u8();
     if (version != VERSION) {
       throw new DecodeException(
-          "proof record of version " + version + ", this library reads " + VERSION);
+          "unsupported proof record version " + version + "; expected " + VERSION);
     }
     CommitProof proof = CommitProof.read(reader);
     reader.end();

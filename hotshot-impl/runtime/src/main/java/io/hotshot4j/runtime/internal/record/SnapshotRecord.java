@@ -62,7 +62,7 @@ public record SnapshotRecord(Block block, CommitProof proof, Bytes content) {
               new WriteBatch.DecidedRecord(
                   block.height(), block.commitment(), ProofRecord.encode(proof))));
     } catch (DecodeException e) {
-      throw new IllegalStateException("restored from a snapshot that cannot be read", e);
+      throw new IllegalStateException("cannot decode the restored snapshot", e);
     }
   }
 
@@ -78,7 +78,7 @@ public record SnapshotRecord(Block block, CommitProof proof, Bytes content) {
     int version = reader.u8();
     if (version != VERSION) {
       throw new DecodeException(
-          "snapshot record of version " + version + ", this library reads " + VERSION);
+          "unsupported snapshot record version " + version + "; expected " + VERSION);
     }
     return new SnapshotRecord(
         Block.read(reader), CommitProof.read(reader), reader.raw(reader.remaining()));

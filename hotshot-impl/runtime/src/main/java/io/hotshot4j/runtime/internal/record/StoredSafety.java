@@ -51,24 +51,24 @@ public record StoredSafety(
     int version = reader.u8();
     if (version != VERSION) {
       throw new DecodeException(
-          "safety state of version " + version + ", this library reads " + VERSION);
+          "unsupported safety state version " + version + "; expected " + VERSION);
     }
     Hash genesis = reader.hash();
     Bytes encodedKey = reader.bytes(PeerId.MAX_LENGTH, "length of a public key");
     if (encodedKey.isEmpty()) {
-      throw new DecodeException("a public key has 1 byte or more");
+      throw new DecodeException("a public key must not be empty");
     }
     PublicKey key = new PublicKey(encodedKey);
     int present = reader.u8();
     if (present > LOST) {
-      throw new DecodeException("a presence flag is 0 to 2, not " + present);
+      throw new DecodeException("a presence flag must be 0 to 2, not " + present);
     }
     Bytes rest = reader.raw(reader.remaining());
     if (present == PRESENT) {
       return new StoredSafety(genesis, key, Optional.of(SafetyRecord.decode(rest)));
     }
     if (!rest.isEmpty()) {
-      throw new DecodeException(rest.length() + " bytes too many");
+      throw new DecodeException(rest.length() + " unexpected trailing bytes");
     }
     return new StoredSafety(genesis, key, Optional.empty(), present == LOST);
   }

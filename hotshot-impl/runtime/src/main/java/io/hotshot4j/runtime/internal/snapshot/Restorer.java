@@ -53,7 +53,7 @@ public final class Restorer {
     try {
       if (!payloads.matches(block.header(), record.payload())) {
         return CompletableFuture.completedFuture(
-            refused(block, "the payload in it is not that of its block"));
+            refused(block, "its payload does not match its block"));
       }
       state = record.state();
     } catch (DecodeException e) {
@@ -61,19 +61,19 @@ public final class Restorer {
     }
     return CompletableFuture.supplyAsync(() -> application.restore(block, state), lane::execute)
         .thenCompose(stage -> stage)
-        .thenApply(commitment -> Objects.requireNonNull(commitment, "no commitment"))
+        .thenApply(commitment -> Objects.requireNonNull(commitment, "restore returned null"))
         .handle(
             (commitment, failure) -> {
               if (failure != null) {
                 return refused(block, "the application cannot restore it: " + failure.getCause());
               }
               return commitment.equals(block.header().stateCommitment())
-                  || refused(block, "the state in it is not the one that its block commits to");
+                  || refused(block, "its state does not match its block's state commitment");
             });
   }
 
   private boolean refused(Block block, String why) {
-    warn.accept("The snapshot at height " + block.height() + " is not used: " + why);
+    warn.accept("Rejected the snapshot at height " + block.height() + ": " + why);
     return false;
   }
 }

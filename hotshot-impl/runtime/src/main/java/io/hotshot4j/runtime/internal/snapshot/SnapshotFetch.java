@@ -198,18 +198,18 @@ public final class SnapshotFetch {
           waiting.complete(record);
           return Turn.IDLE;
         }
-        info.accept("the snapshot of " + current.peer + " has another hash than was promised");
+        info.accept("the snapshot from " + current.peer + " does not match the offered hash");
         continue;
       }
       long patience =
           isMember ? Snapshots.HOLD_NANOS : Snapshots.patienceNanos(current.offer.length());
       if (now - current.begunNanos >= patience) {
-        leave(current, "takes too long");
+        leave(current, "exceeded the time limit");
         continue;
       }
       if (attempts == 0 || now - askedNanos >= CHUNK_NANOS) {
         if (attempts == (isMember ? MAX_ATTEMPTS : STRANGER_ATTEMPTS)) {
-          leave(current, "is silent");
+          leave(current, "stopped responding");
           continue;
         }
         attempts++;
@@ -222,7 +222,7 @@ public final class SnapshotFetch {
 
   private Download begin(PeerId peer, SnapshotResponse.Offer offer, long begun) {
     info.accept(
-        "fetches the snapshot at height %s, %d bytes, from %s"
+        "fetching the snapshot at height %s (%d bytes) from %s"
             .formatted(offer.block().height(), offer.length(), peer));
     Download next = new Download(peer, offer, codec.limits().chunkBytes(), begun);
     download = next;
@@ -245,7 +245,7 @@ public final class SnapshotFetch {
       }
       response = decoded;
     } catch (DecodeException e) {
-      info.accept(peer + " answers with a bad frame: " + e.getMessage());
+      info.accept(peer + " replied with an invalid frame: " + e.getMessage());
       answered.add(peer);
       return;
     }
@@ -265,14 +265,14 @@ public final class SnapshotFetch {
   private void take(Download current, SnapshotResponse response) {
     Optional<SnapshotResponse.Offer> offer = response.offer();
     if (offer.isEmpty()) {
-      leave(current, "has nothing any more");
+      leave(current, "withdrew its offer");
     } else if (!offer.get().hash().equals(current.offer.hash())) {
       // It has a newer one by now; the time it has got goes on.
       boolean isNewer = offer.get().block().height().isAfter(current.offer.block().height());
       if (isNewer && isGood(current.peer, offer.get())) {
         begin(current.peer, offer.get(), current.begunNanos);
       } else {
-        leave(current, "offers another one");
+        leave(current, "changed its offer");
       }
     } else {
       int before = current.received() / REPORT_BYTES;
@@ -280,7 +280,7 @@ public final class SnapshotFetch {
         attempts = 0;
         if (current.received() / REPORT_BYTES > before) {
           info.accept(
-              "%d of %d bytes of the snapshot are here"
+              "received %d of %d bytes of the snapshot"
                   .formatted(current.received(), current.offer.length()));
         }
       }
@@ -290,17 +290,17 @@ public final class SnapshotFetch {
   private boolean isGood(PeerId peer, SnapshotResponse.Offer offer) {
     String objection = null;
     if (offer.length() > maxBytes) {
-      objection = "it has " + offer.length() + " bytes, at most " + maxBytes + " are allowed";
+      objection = "it has " + offer.length() + " bytes, but at most " + maxBytes + " are allowed";
     } else if (offer.length() == 0 || !offer.block().height().isAfter(BlockHeight.GENESIS)) {
-      objection = "it is of no block";
+      objection = "it is empty or at the genesis height";
     } else if (!offer.block().height().isAfter(above)) {
-      objection = "it is of block " + offer.block().height() + ", and this node has " + above;
+      objection = "its height is " + offer.block().height() + ", but this node is at " + above;
     } else if (!offer.proof().isAbout(offer.block().commitment())
         || !proofs.isValid(offer.proof())) {
-      objection = "its block is not proven to be final";
+      objection = "its block has no valid commit proof";
     }
     if (objection != null) {
-      info.accept("the snapshot that " + peer + " offers is not wanted: " + objection);
+      info.accept("ignoring the snapshot offered by " + peer + ": " + objection);
     }
     return objection == null;
   }

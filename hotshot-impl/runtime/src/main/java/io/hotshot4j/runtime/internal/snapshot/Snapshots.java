@@ -116,7 +116,7 @@ public final class Snapshots {
         }
       } catch (IOException | DecodeException e) {
         unreadable = true;
-        trouble.accept("the snapshot in the storage is left aside: " + e.getMessage());
+        trouble.accept("ignoring the unreadable stored snapshot: " + e.getMessage());
       }
     }
     keptHeight = heightOf(loaded);
@@ -139,7 +139,7 @@ public final class Snapshots {
     Optional<SnapshotRecord> before = load();
     storage.keepSnapshot(record.encoded());
     if (storage.snapshot().isEmpty()) {
-      throw new IOException("the storage keeps no snapshots");
+      throw new IOException("the storage does not support snapshots");
     }
     replacedBy = record.block().height().value();
     return before;
@@ -205,10 +205,10 @@ public final class Snapshots {
         applicationLane::execute,
         (state, failure) -> {
           if (state == null) {
-            trouble.accept("no snapshot at height " + block.height() + ": " + failure);
+            trouble.accept("cannot take a snapshot at height " + block.height() + ": " + failure);
           } else if (state.length() > maxBytes) {
             trouble.accept(
-                "no snapshot at height %s: it has %d bytes, at most %d are allowed"
+                "discarded the snapshot at height %s: it has %d bytes, but at most %d are allowed"
                     .formatted(block.height(), state.length(), maxBytes));
           } else {
             keep(SnapshotRecord.of(block.block(), block.proof(), block.payload().encoded(), state));
@@ -245,7 +245,7 @@ public final class Snapshots {
       keptHeight = record.block().height().value();
     } catch (IOException e) {
       trouble.accept(
-          "the snapshot at height " + record.block().height() + " is not kept: " + e.getMessage());
+          "cannot store the snapshot at height " + record.block().height() + ": " + e.getMessage());
     } finally {
       writing = false;
     }

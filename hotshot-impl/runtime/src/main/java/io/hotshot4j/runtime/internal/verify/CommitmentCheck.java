@@ -67,7 +67,7 @@ public final class CommitmentCheck implements PayloadCheck {
     } catch (RuntimeException e) {
       // Failure policy: a payload the application cannot digest is an invalid one. Anything else
       // would let whoever sends it stop this node.
-      throw new DecodeException("the application cannot commit to the payload: " + e);
+      throw new DecodeException("the application cannot compute the payload commitment: " + e);
     }
   }
 

@@ -112,7 +112,7 @@ public final class FrameReader {
     }
     if (message instanceof TransactionForward forward) {
       if (!shared.requests().admitsForward(from, forward.transactions())) {
-        throw new DecodeException("more transactions than there is time for in a view");
+        throw new DecodeException("forwarded transactions exceed the limit per view");
       }
       shared
           .requests()
@@ -121,7 +121,8 @@ public final class FrameReader {
     }
     if (isAboutAvailability(message) && !shared.genesis().availability().isDispersed()) {
       throw new DecodeException(
-          "a %s where payloads are not dispersed".formatted(message.getClass().getSimpleName()));
+          "unexpected %s: payloads are not dispersed"
+              .formatted(message.getClass().getSimpleName()));
     }
     if (message instanceof SnapshotResponse) {
       return Optional.empty(); // Nobody waits for it any more.
@@ -193,10 +194,10 @@ public final class FrameReader {
     }
     if (!isLeader(from, view)) {
       throw new DecodeException(
-          "a payload for view " + view + " from a peer that does not lead it");
+          "a payload for view " + view + " from a peer that is not its leader");
     }
     if (ahead.payload().isEmpty()) {
-      throw new DecodeException("a payload without transactions, which everybody has");
+      throw new DecodeException("an empty payload, which must not be sent");
     }
     PayloadMemory memory = shared.memory();
     Optional<Known> held = memory.find(view, ahead.payload());
@@ -239,7 +240,7 @@ public final class FrameReader {
     if (!asked) {
       if (!isLeader(from, share.view())) {
         throw new DecodeException(
-            "a share for view " + share.view() + " from a peer that does not lead it");
+            "a share for view " + share.view() + " from a peer that is not its leader");
       }
       if (!shared.memory().admitsShareAhead(share.view())) {
         throw new DecodeException(
@@ -247,7 +248,9 @@ public final class FrameReader {
       }
     }
     ProvenShare proven =
-        custody.proven(share).orElseThrow(() -> new DecodeException("a share that is not proven"));
+        custody
+            .proven(share)
+            .orElseThrow(() -> new DecodeException("a share with an invalid proof"));
     if (restores) {
       shared.wanted().onShare(share, proven);
     }

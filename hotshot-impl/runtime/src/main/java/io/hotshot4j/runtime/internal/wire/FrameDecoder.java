@@ -111,7 +111,7 @@ final class FrameDecoder {
   private static DaProposal daProposal(DaProposalEnvelope envelope, Bytes tail)
       throws DecodeException {
     if (tail.isEmpty()) {
-      throw new DecodeException("the empty payload is never sent");
+      throw new DecodeException("an empty payload must not be sent");
     }
     return new DaProposal(view(envelope.getView()), tail);
   }
@@ -138,7 +138,7 @@ final class FrameDecoder {
   private static VidShare vidShare(VidShareEnvelope envelope, Bytes tail) throws DecodeException {
     CanonicalReader parts = new CanonicalReader(tail);
     Bytes common =
-        parts.raw(count(envelope.getCommonLength(), "length of what shares have in common"));
+        parts.raw(count(envelope.getCommonLength(), "length of the shares' common data"));
     return new VidShare(
         view(envelope.getView()),
         hash(envelope.getVid()),
@@ -198,7 +198,9 @@ final class FrameDecoder {
       throws DecodeException {
     if (envelope.getBlocksCount() > RangeResponse.MAX_BLOCKS) {
       throw new DecodeException(
-          envelope.getBlocksCount() + " blocks in a range, at most " + RangeResponse.MAX_BLOCKS);
+          envelope.getBlocksCount()
+              + " blocks in a range; the limit is "
+              + RangeResponse.MAX_BLOCKS);
     }
     // Copied, since the envelope may be long, and payloads are kept and counted without it.
     CanonicalReader payloads = new CanonicalReader(Bytes.wrap(tail.toByteArray()));
@@ -220,14 +222,14 @@ final class FrameDecoder {
   private static SnapshotRequest snapshotRequest(SnapshotRequestEnvelope envelope)
       throws DecodeException {
     return new SnapshotRequest(
-        hash(envelope.getSnapshot()), count(envelope.getChunk(), "chunk of a snapshot"));
+        hash(envelope.getSnapshot()), count(envelope.getChunk(), "snapshot chunk index"));
   }
 
   private static SnapshotResponse snapshotResponse(SnapshotResponseEnvelope envelope, Bytes tail)
       throws DecodeException {
     if (!envelope.hasOffer()) {
       if (!tail.isEmpty()) {
-        throw new DecodeException("a chunk of no snapshot");
+        throw new DecodeException("a snapshot chunk without an offer");
       }
       return SnapshotResponse.NONE;
     }
@@ -239,7 +241,7 @@ final class FrameDecoder {
                 read(offer.getProof(), CommitProof::read),
                 count(offer.getLength(), "length of a snapshot"),
                 hash(offer.getHash()))),
-        count(envelope.getChunk(), "chunk of a snapshot"),
+        count(envelope.getChunk(), "snapshot chunk index"),
         tail);
   }
 
@@ -283,7 +285,7 @@ final class FrameDecoder {
 
   private static Hash hash(ByteString field) throws DecodeException {
     if (field.size() != Hash.LENGTH) {
-      throw new DecodeException("a hash has 32 bytes, not " + field.size());
+      throw new DecodeException("a hash must have 32 bytes, not " + field.size());
     }
     return Hash.of(field.toByteArray());
   }
@@ -291,7 +293,8 @@ final class FrameDecoder {
   private static Signature signature(ByteString field) throws DecodeException {
     if (field.size() > Signature.MAX_LENGTH) {
       throw new DecodeException(
-          "a signature has at most %d bytes, not %d".formatted(Signature.MAX_LENGTH, field.size()));
+          "a signature may have at most %d bytes, not %d"
+              .formatted(Signature.MAX_LENGTH, field.size()));
     }
     return new Signature(Bytes.wrap(field.toByteArray()));
   }

@@ -265,7 +265,7 @@ final class FrameEncoder {
       envelope.writeTo(output);
       output.checkNoSpaceLeft();
     } catch (IOException e) {
-      throw new IllegalStateException("writing to an array does no I/O", e);
+      throw new IllegalStateException("unexpected I/O error on a byte array", e);
     }
     for (Bytes part : tail) {
       part.copyTo(frame, at);

@@ -54,6 +54,6 @@ enum FrameKind {
     throw new DecodeException(
         code >= FIRST_RESERVED && code <= LAST_RESERVED
             ? "a frame of kind " + code + ", which needs a newer release"
-            : "unknown kind of frame " + code);
+            : "unknown frame kind " + code);
   }
 }

@@ -55,12 +55,12 @@ public final class WireCodec {
   public Message decode(Bytes frame) throws DecodeException {
     if (frame.length() > limits.frameBytes()) {
       throw new DecodeException(
-          "frame of " + frame.length() + " bytes, at most " + limits.frameBytes());
+          "frame of " + frame.length() + " bytes; the limit is " + limits.frameBytes());
     }
     CanonicalReader reader = new CanonicalReader(frame);
     int version = reader.u8();
     if (version != VERSION) {
-      throw new DecodeException("frame of version " + version + ", this library speaks " + VERSION);
+      throw new DecodeException("unsupported frame version " + version + "; expected " + VERSION);
     }
     FrameKind kind = FrameKind.of(reader.u8());
     byte[] envelope =
@@ -68,7 +68,7 @@ public final class WireCodec {
     int tailLength = reader.remaining();
     if (tailLength > limits.tailBytes(kind)) {
       throw new DecodeException(
-          "%d bytes behind the envelope of a %s, at most %d"
+          "%d bytes follow the envelope of a %s; the limit is %d"
               .formatted(tailLength, kind, limits.tailBytes(kind)));
     }
     Bytes tail = reader.raw(tailLength);
@@ -76,9 +76,9 @@ public final class WireCodec {
       checkFieldCount(kind, envelope);
       return FrameDecoder.decode(kind, open(envelope), tail);
     } catch (InvalidProtocolBufferException e) {
-      throw new DecodeException("envelope of a " + kind + ": " + e.getMessage());
+      throw new DecodeException("malformed envelope of a " + kind + ": " + e.getMessage());
     } catch (IOException e) {
-      throw new IllegalStateException("reading from an array does no I/O", e);
+      throw new IllegalStateException("unexpected I/O error on a byte array", e);
     }
   }
 

@@ -59,8 +59,9 @@ class BlockRulesTest {
   void b35_timestampsDoNotGoBackNorFarAhead() {
     assertEquals("", objection(block(parent, 2, TWO, NOW), TWO), "equal is allowed");
     assertEquals("", objection(block(parent, 2, TWO, Long.MAX_VALUE), TWO), "no clock in it");
-    assertTrue(objection(block(parent, 2, TWO, NOW - 1), TWO).contains("before its parent's"));
-    assertTrue(objection(block(parent, 2, TWO, 0), TWO).contains("before its parent's"));
+    assertTrue(
+        objection(block(parent, 2, TWO, NOW - 1), TWO).contains("earlier than its parent's"));
+    assertTrue(objection(block(parent, 2, TWO, 0), TWO).contains("earlier than its parent's"));
     // P-13: the clock has a say about votes, none about what others have decided.
     long most = NOW + Limits.CLOCK_DRIFT_MILLIS;
     assertEquals(
@@ -76,17 +77,17 @@ class BlockRulesTest {
     Hash root = TWO.merkleRoot();
     assertTrue(
         objection(block(parent, 2, root, TWO, 1, NOW, Hash.ZERO), TWO)
-            .contains("2 transactions, the header says 3"));
+            .contains("2 transactions; the header declares 3"));
     Payload four =
         Payload.of(List.of("a", "b", "c", "d").stream().map(Transaction::ofUtf8).toList());
-    assertTrue(objection(block(parent, 2, four, NOW), four).contains("at most 3 are allowed"));
+    assertTrue(objection(block(parent, 2, four, NOW), four).contains("the limit is 3"));
     Payload long1 = Payload.of(List.of(Transaction.ofUtf8("x".repeat(1024))));
-    assertTrue(objection(block(parent, 2, long1, NOW), long1).contains("at most 1024 are allowed"));
+    assertTrue(objection(block(parent, 2, long1, NOW), long1).contains("the limit is 1024"));
     assertTrue(
         objection(block(parent, 2, root, Payload.EMPTY, 0, NOW, Hash.ZERO), Payload.EMPTY)
-            .contains("commitment to another"));
+            .contains("empty but its commitment does not match"));
     assertTrue(
         objection(block(parent, 2, root, TWO, 0, NOW, Samples.hash(3)), TWO)
-            .contains("does not disperse"));
+            .contains("payloads are not dispersed"));
   }
 }

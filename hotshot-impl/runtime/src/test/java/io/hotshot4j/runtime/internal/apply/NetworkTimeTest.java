@@ -179,8 +179,8 @@ class NetworkTimeTest {
     }
     assertEquals(
         List.of(
-            "the clock of this node is 300 s behind those of other members; set it right",
-            "the clock of this node agrees with those of other members again"),
+            "this node's clock is 300 s behind the other members' clocks; correct it",
+            "this node's clock agrees with the other members' clocks again"),
         news);
   }
 

@@ -136,9 +136,9 @@ class GoldenRecordsTest {
             SnapshotRecord::decode)) {
       DecodeException refusal = assertThrows(DecodeException.class, () -> decoder.decode(future));
       assertEquals(
-          "of version 9, this library reads 1",
+          "version 9; expected 1",
           String.valueOf(refusal.getMessage())
-              .replaceFirst("^.* (?=of version)", "")
+              .replaceFirst("^.* (?=version)", "")
               .replaceFirst(" to .*", ""));
     }
   }

@@ -103,7 +103,7 @@ class WireCodecTest {
 
   @Test
   void aFrameLongerThanAllowedIsRefused() {
-    assertRefused(new byte[limits.frameBytes() + 1], "frame of 131073 bytes, at most 131072");
+    assertRefused(new byte[limits.frameBytes() + 1], "frame of 131073 bytes; the limit is 131072");
   }
 
   @Test
@@ -111,7 +111,7 @@ class WireCodecTest {
     byte[] frame =
         codec.encode(Objects.requireNonNull(Samples.messages().get("vote"))).toByteArray();
     byte[] longer = java.util.Arrays.copyOf(frame, frame.length + 5);
-    assertRefused(longer, "5 bytes behind the envelope of a VOTE, at most 0");
+    assertRefused(longer, "5 bytes follow the envelope of a VOTE; the limit is 0");
   }
 
   @Test
@@ -133,7 +133,7 @@ class WireCodecTest {
 
   @Test
   void anotherVersionIsNamed() {
-    assertRefused(new byte[] {2, 1, 0, 0, 0, 0}, "frame of version 2, this library speaks 1");
+    assertRefused(new byte[] {2, 1, 0, 0, 0, 0}, "unsupported frame version 2; expected 1");
   }
 
   @Test
@@ -143,8 +143,8 @@ class WireCodecTest {
           new byte[] {1, (byte) kind, 0, 0, 0, 0},
           "a frame of kind " + kind + ", which needs a newer release");
     }
-    assertRefused(new byte[] {1, 0, 0, 0, 0, 0}, "unknown kind of frame 0");
-    assertRefused(new byte[] {1, -1, 0, 0, 0, 0}, "unknown kind of frame 255");
+    assertRefused(new byte[] {1, 0, 0, 0, 0, 0}, "unknown frame kind 0");
+    assertRefused(new byte[] {1, -1, 0, 0, 0, 0}, "unknown frame kind 255");
   }
 
   private void assertRefused(byte[] frame, String message) {
