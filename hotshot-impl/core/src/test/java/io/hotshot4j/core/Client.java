@@ -1,9 +1,13 @@
 package io.hotshot4j.core;
 
+import java.util.List;
+
 /** Submits a transaction, waits until the first node has decided it, and submits the next. */
 final class Client {
   private final Cluster cluster;
   private int submitted;
+  private int countedBlocks;
+  private long transactions;
 
   Client(Cluster cluster) {
     this.cluster = cluster;
@@ -23,8 +27,10 @@ final class Client {
   }
 
   private long transactions() {
-    return cluster.node(0).decided.stream()
-        .mapToLong(each -> each.block().header().transactionCount())
-        .sum();
+    List<Effect.Decided> decided = cluster.node(0).decided;
+    for (; countedBlocks < decided.size(); countedBlocks++) {
+      transactions += decided.get(countedBlocks).block().header().transactionCount();
+    }
+    return transactions;
   }
 }

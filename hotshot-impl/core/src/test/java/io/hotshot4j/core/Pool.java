@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.BlockResponse;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,11 @@ final class Pool {
   private final List<Effect.Decided> decided;
   private final Set<Transaction> known = new HashSet<>();
 
+  // Derived from the decided blocks in "counted", so that a long chain is not read at every call.
+  private final List<Block> counted = new ArrayList<>();
+  private final Set<Transaction> undecided = new HashSet<>();
+  private final Set<Transaction> done = new HashSet<>();
+
   Pool(Map<Hash, Payload> payloads, Holdings holdings, List<Effect.Decided> decided) {
     this.payloads = payloads;
     this.holdings = holdings;
@@ -27,20 +33,47 @@ final class Pool {
 
   void add(Transaction transaction) {
     known.add(transaction);
+    if (!done.contains(transaction)) {
+      undecided.add(transaction);
+    }
+  }
+
+  private void countDecided() {
+    int size = counted.size();
+    if (size > decided.size()
+        || (size > 0 && !counted.get(size - 1).equals(decided.get(size - 1).block()))) {
+      counted.clear(); // The disk was wiped.
+      done.clear();
+      undecided.addAll(known);
+    }
+    for (Effect.Decided each : decided.subList(counted.size(), decided.size())) {
+      counted.add(each.block());
+      done.addAll(transactions(each.block()));
+      remove(each.block(), undecided);
+    }
+  }
+
+  /** Whether a block and all its ancestors are counted; a snapshot leaves a gap. */
+  private boolean isCounted(Block block) {
+    long height = block.height().value();
+    return height > 0 && height <= counted.size() && counted.get((int) height - 1).equals(block);
   }
 
   /** What is neither decided, nor in the certified chain, nor in the block of the current view. */
   List<Transaction> waiting(Hash certified, View current) {
-    Set<Transaction> left = new HashSet<>(known);
+    countDecided();
+    if (undecided.isEmpty()) {
+      return List.of();
+    }
+    Set<Transaction> left = new HashSet<>(undecided);
     for (BlockResponse each : holdings.stored.values()) {
       Block block = each.block();
       if (block.view().equals(current)) {
         remove(block, left);
       }
     }
-    decided.forEach(each -> remove(each.block(), left));
     BlockResponse last = holdings.stored.get(certified);
-    while (last != null) {
+    while (last != null && !isCounted(last.block())) {
       remove(last.block(), left);
       last = holdings.stored.get(last.block().leaf().parent());
     }
@@ -48,9 +81,10 @@ final class Pool {
   }
 
   private void remove(Block block, Set<Transaction> from) {
-    Payload payload = payloads.get(block.header().payloadCommitment());
-    if (payload != null) {
-      payload.transactions().forEach(from::remove);
-    }
+    transactions(block).forEach(from::remove);
+  }
+
+  private List<Transaction> transactions(Block block) {
+    return payloads.getOrDefault(block.header().payloadCommitment(), Payload.EMPTY).transactions();
   }
 }

@@ -6,8 +6,6 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Timeout;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -19,8 +17,6 @@ import org.junit.jupiter.api.Test;
 class WipeStormTest {
   private static final int MEMBERS = 7;
   private static final int SEEDS = 40;
-
-  private final List<Integer> starts = new ArrayList<>();
 
   private void storm(long seed, Availability availability) {
     Random dice = new Random(seed);
@@ -76,7 +72,6 @@ class WipeStormTest {
         120_000);
     spoken.assertConsistent();
     spoken.assertSameChain();
-    starts.add(cluster.nodes.stream().mapToInt(Cluster.Node::starts).sum());
   }
 
   private static boolean isBack(Cluster.Node node) {
@@ -115,6 +110,5 @@ class WipeStormTest {
         throw new AssertionError("seed " + seed + ": " + e, e);
       }
     }
-    System.out.println(SEEDS + " storms of wiped disks, restarts in each: " + starts);
   }
 }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,12 +61,21 @@ class CatchUpTest {
     }
   }
 
-  private static Duration since(long start) {
-    return Duration.ofNanos(System.nanoTime() - start);
+  /** Prints the time taken, if {@code -Dcatchup.blocks} asks for a measurement. */
+  private static void report(String what, long start) {
+    if (Integer.getInteger("catchup.blocks") != null) {
+      System.out.println(what + ": " + Duration.ofNanos(System.nanoTime() - start));
+    }
+  }
+
+  @Tag("slow")
+  @Test
+  void c20AnObserverCatchesUpTenThousandBlocks() throws IOException {
+    c20AnObserverCatchesUpFromGenesis(10_000);
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 31, 32, 33, 1_000, 10_000})
+  @ValueSource(ints = {1, 2, 31, 32, 33, 1_000})
   void c20AnObserverCatchesUpFromGenesis(int length) throws IOException {
     // T-6.
     try (TestNetwork network = TestNetwork.of(4)) {
@@ -75,7 +85,7 @@ class CatchUpTest {
       long start = System.nanoTime();
       network.start(OBSERVER, ledger, storage("observer"));
       awaitHeight(network, OBSERVER, length);
-      System.out.println(length + " blocks behind: " + since(start));
+      report(length + " blocks behind", start);
       assertWhole(ledger, length);
     }
   }
@@ -125,8 +135,7 @@ class CatchUpTest {
       for (int height = 500; height <= length; height += 500) {
         awaitHeight(network, 3, height);
       }
-      System.out.printf(
-          "%d blocks behind, %d ms away: %s%n", length, roundTripMillis, since(start));
+      report(length + " blocks behind, " + roundTripMillis + " ms away", start);
       assertWhole(ledger, length);
     }
   }

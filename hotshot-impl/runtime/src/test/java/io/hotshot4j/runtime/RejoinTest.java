@@ -21,8 +21,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** C-11, C-12: nodes on real disks, one of which is lost, or too old. */
+@Execution(ExecutionMode.CONCURRENT)
 class RejoinTest {
   @TempDir Path directory;
 

@@ -36,10 +36,13 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** C-20: an observer begins where the members' snapshot is, whatever some of them do to it. */
+@Execution(ExecutionMode.CONCURRENT)
 class SnapshotJoinTest {
   private static final int OBSERVER = 4;
 

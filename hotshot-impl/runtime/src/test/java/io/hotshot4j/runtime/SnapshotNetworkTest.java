@@ -14,12 +14,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** C-20: joining a network that has forgotten its first blocks, on real disks. */
+@Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class SnapshotNetworkTest {
   private static final int OBSERVER = 4;
   private static final int HEIGHT = 190;

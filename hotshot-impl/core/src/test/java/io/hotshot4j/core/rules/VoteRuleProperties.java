@@ -18,13 +18,14 @@ import java.util.Random;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** V1 to V4 against the same conditions written down once more, without the code's helpers. */
 class VoteRuleProperties {
   private static final Fixture FIXTURE = new Fixture(1, 1, 1, 1);
   private static final BlockHeader HEADER = FIXTURE.genesis.header();
 
-  @Property(tries = 4000)
+  @Property(tries = 4000, seed = "1")
   void b16RulesSayWhatTheSpecificationSays(@ForAll long seed) {
     Random dice = new Random(seed);
     long parentView = dice.nextInt(4);
@@ -88,6 +89,12 @@ class VoteRuleProperties {
             .objectionToVote(new Ballot(proposal, parent, new View(current), Epoch.FIRST, record))
             .isEmpty();
     assertEquals(v1 && v2 && v3 && v4, allowed, () -> proposal + " in " + current);
+  }
+
+  @Tag("slow")
+  @Property(tries = 4000)
+  void b16RulesSayWhatTheSpecificationSaysWithAFreshSeed(@ForAll long seed) {
+    b16RulesSayWhatTheSpecificationSays(seed);
   }
 
   private static long off(Random dice, long value) {

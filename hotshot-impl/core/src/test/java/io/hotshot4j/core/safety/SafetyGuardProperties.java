@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** Whatever a broken replica asks for, the signatures that the guard lets pass are consistent. */
 class SafetyGuardProperties {
@@ -149,7 +150,7 @@ class SafetyGuardProperties {
         Optional.empty());
   }
 
-  @Property(tries = 3000)
+  @Property(tries = 3000, seed = "1")
   void b05NothingInconsistentIsSignedWhateverIsAsked(@ForAll long seed) {
     Random dice = new Random(seed);
     SafetyGuard guard = new SafetyGuard(INITIAL);
@@ -168,7 +169,13 @@ class SafetyGuardProperties {
     }
   }
 
-  @Property(tries = 500)
+  @Tag("slow")
+  @Property(tries = 3000)
+  void b05NothingInconsistentIsSignedWhateverIsAskedWithAFreshSeed(@ForAll long seed) {
+    b05NothingInconsistentIsSignedWhateverIsAsked(seed);
+  }
+
+  @Property(tries = 500, seed = "1")
   void whatAnHonestReplicaSaysIsNeverRefused(@ForAll long seed) {
     Random dice = new Random(seed);
     SafetyGuard guard = new SafetyGuard(INITIAL);
@@ -203,6 +210,12 @@ class SafetyGuardProperties {
       }
     }
     assertEquals(List.of(), objections);
+  }
+
+  @Tag("slow")
+  @Property(tries = 500)
+  void whatAnHonestReplicaSaysIsNeverRefusedWithAFreshSeed(@ForAll long seed) {
+    whatAnHonestReplicaSaysIsNeverRefused(seed);
   }
 
   /** The slipped-in vote would count as repeated, and follow a timeout of its own view. */

@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** The collectors against twins that remember everything and count from scratch. */
 class CollectorProperties {
@@ -32,7 +33,7 @@ class CollectorProperties {
     return fixture.genesis.committee().member(member).stake();
   }
 
-  @Property(tries = 400)
+  @Property(tries = 400, seed = "1")
   void b03VotesCountOncePerMemberAndCertificatesVerify(@ForAll long seed) {
     // DA-2.
     Random dice = new Random(seed);
@@ -61,7 +62,13 @@ class CollectorProperties {
     }
   }
 
+  @Tag("slow")
   @Property(tries = 400)
+  void b03VotesCountOncePerMemberAndCertificatesVerifyWithAFreshSeed(@ForAll long seed) {
+    b03VotesCountOncePerMemberAndCertificatesVerify(seed);
+  }
+
+  @Property(tries = 400, seed = "1")
   void b43TimeoutsCountOncePerMemberAndJoinsNeedAnHonestOne(@ForAll long seed) {
     Random dice = new Random(seed);
     Fixture fixture = committee(dice);
@@ -94,6 +101,12 @@ class CollectorProperties {
       tc.ifPresent(formed -> assertTrue(verifier.verified(formed).isPresent()));
       assertEquals(joinable(fixture, all), collector.joinable());
     }
+  }
+
+  @Tag("slow")
+  @Property(tries = 400)
+  void b43TimeoutsCountOncePerMemberAndJoinsNeedAnHonestOneWithAFreshSeed(@ForAll long seed) {
+    b43TimeoutsCountOncePerMemberAndJoinsNeedAnHonestOne(seed);
   }
 
   private static View joinable(Fixture fixture, List<Timeout> all) {

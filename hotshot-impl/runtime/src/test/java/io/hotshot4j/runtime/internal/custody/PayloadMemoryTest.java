@@ -30,6 +30,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PayloadMemoryTest {
@@ -162,7 +163,7 @@ class PayloadMemoryTest {
   }
 
   /** Whatever comes in whatever order: what the replica takes for held is held. */
-  @Property
+  @Property(seed = "1")
   void theReplicaCountsOnNothingThatIsNotThere(@ForAll long seed) {
     Random random = new Random(seed);
     PayloadMemory memory = memory();
@@ -190,6 +191,12 @@ class PayloadMemoryTest {
     }
     // On average: a few decisions in a row leave little at any one step.
     assertTrue(held / 200 > 5, "much is held");
+  }
+
+  @Tag("slow")
+  @Property
+  void theReplicaCountsOnNothingThatIsNotThereWithAFreshSeed(@ForAll long seed) {
+    theReplicaCountsOnNothingThatIsNotThere(seed);
   }
 
   private static Payload payload(Random random) {

@@ -7,6 +7,8 @@ import io.hotshot4j.api.types.Hash;
 import java.util.LinkedHashSet;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,13 +21,22 @@ class RecentHashesTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 64, 1000, 1024, 1025, 3000})
   void remembersTheLatestAndNoOthers(int capacity) {
-    for (long seed : new long[] {1, System.nanoTime()}) {
-      System.out.println("recent hashes: capacity " + capacity + ", seed " + seed);
-      compare(capacity, new Random(seed));
+    compare(capacity, 1);
+    compare(capacity, 2);
+  }
+
+  @Tag("slow")
+  @Test
+  void remembersTheLatestAndNoOthersWithAFreshSeed() {
+    long seed = new Random().nextLong();
+    for (int capacity : new int[] {1, 2, 3, 64, 1000, 1024, 1025, 3000}) {
+      compare(capacity, seed);
     }
   }
 
-  private static void compare(int capacity, Random random) {
+  private static void compare(int capacity, long seed) {
+    String run = "capacity " + capacity + ", seed " + seed;
+    Random random = new Random(seed);
     RecentHashes recent = new RecentHashes(capacity);
     Set<Hash> model = new LinkedHashSet<>();
     for (int i = 0; i < 8 * capacity + 50; i++) {
@@ -35,11 +46,11 @@ class RecentHashesTest {
         model.remove(model.iterator().next());
       }
       Hash asked = hash(random.nextInt(3 * capacity));
-      assertEquals(model.contains(asked), recent.contains(asked), "after " + i + " additions");
+      assertEquals(model.contains(asked), recent.contains(asked), run + ", addition " + i);
     }
     for (int number = 0; number < 3 * capacity; number++) {
       Hash asked = hash(number);
-      assertEquals(model.contains(asked), recent.contains(asked), "at the end: " + number);
+      assertEquals(model.contains(asked), recent.contains(asked), run + ", at the end: " + number);
     }
   }
 }

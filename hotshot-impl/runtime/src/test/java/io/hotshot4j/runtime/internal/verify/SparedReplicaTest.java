@@ -27,6 +27,7 @@ import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /**
  * A replica that is spared old certificates does what one does that is told of all of them,
@@ -109,7 +110,7 @@ class SparedReplicaTest {
     return effect instanceof Effect.Trace trace && trace.event() instanceof TraceEvent.Equivocation;
   }
 
-  @Property(tries = 15, shrinking = ShrinkingMode.OFF)
+  @Property(tries = 15, shrinking = ShrinkingMode.OFF, seed = "1")
   void doesTheSame(@ForAll long seed) {
     Node told = new Node(false);
     Node spared = new Node(true);
@@ -129,5 +130,11 @@ class SparedReplicaTest {
     }
     assertTrue(spared.replica.status().decided().height().value() > OldCertificates.VIEWS / 2);
     assertTrue(spared.spared > VIEWS, "It was spared " + spared.spared);
+  }
+
+  @Tag("slow")
+  @Property(tries = 15, shrinking = ShrinkingMode.OFF)
+  void doesTheSameWithAFreshSeed(@ForAll long seed) {
+    doesTheSame(seed);
   }
 }

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
@@ -65,13 +66,19 @@ class WireCodecTest {
   }
 
   /** B-17: random bytes. */
-  @Property(tries = 2000)
+  @Property(tries = 2000, seed = "1")
   void anyBytesGiveAMessageOrADecodeException(@ForAll @Size(max = 300) byte[] bytes) {
     // I-13.
     decodeOrSayWhy(bytes);
   }
 
-  @Property(tries = 4000)
+  @Tag("slow")
+  @Property(tries = 2000)
+  void anyBytesGiveAMessageOrADecodeExceptionWithAFreshSeed(@ForAll @Size(max = 300) byte[] bytes) {
+    anyBytesGiveAMessageOrADecodeException(bytes);
+  }
+
+  @Property(tries = 4000, seed = "1")
   void aMutatedFrameGivesAMessageOrADecodeException(
       @ForAll @IntRange(max = 16) int which,
       @ForAll @IntRange(max = 4000) int position,
@@ -81,6 +88,16 @@ class WireCodecTest {
     byte[] frame = codec.encode(message).toByteArray();
     frame[position % frame.length] = value;
     decodeOrSayWhy(java.util.Arrays.copyOf(frame, Math.max(0, frame.length - cut)));
+  }
+
+  @Tag("slow")
+  @Property(tries = 4000)
+  void aMutatedFrameGivesAMessageOrADecodeExceptionWithAFreshSeed(
+      @ForAll @IntRange(max = 16) int which,
+      @ForAll @IntRange(max = 4000) int position,
+      @ForAll byte value,
+      @ForAll @IntRange(max = 40) int cut) {
+    aMutatedFrameGivesAMessageOrADecodeException(which, position, value, cut);
   }
 
   private void decodeOrSayWhy(byte[] bytes) {
