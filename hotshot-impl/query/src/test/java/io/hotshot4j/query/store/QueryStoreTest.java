@@ -29,14 +29,19 @@ class QueryStoreTest {
       store.application().onStart(new BlockHeight(0));
       store.application().onDecide(block).toCompletableFuture().join();
     }
+    // snippet:read
     try (QueryStore store = QueryStore.open(directory, GENESIS)) {
       BlockReader reader = store.reader();
-      assertEquals(new BlockHeight(1), store.application().onStart(new BlockHeight(1)));
       assertEquals(1, reader.height());
       assertEquals(Optional.of(new TransactionPlace(1, 1)), reader.transaction(second.hash()));
       assertEquals(Optional.of(1L), reader.heightOfBlock(block.block().commitment()));
       assertEquals(Optional.of(block.payload()), reader.blockAt(1).orElseThrow().payload());
       assertEquals(Optional.empty(), reader.blockAt(2));
+    }
+    // end:read
+    try (QueryStore store = QueryStore.open(directory, GENESIS)) {
+      assertEquals(new BlockHeight(1), store.application().onStart(new BlockHeight(1)));
+      assertEquals(1, store.reader().height());
     }
   }
 
