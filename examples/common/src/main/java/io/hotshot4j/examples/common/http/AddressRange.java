@@ -35,7 +35,7 @@ public record AddressRange(InetAddress first, int bits) {
       return new AddressRange(address, most);
     }
     if (!parts[1].matches("[0-9]{1,3}") || Integer.parseInt(parts[1]) > most) {
-      throw new IllegalArgumentException("'" + text + "' does not end with /0 to /" + most);
+      throw new IllegalArgumentException("'" + text + "' needs a prefix length of 0 to " + most);
     }
     return of(address, Integer.parseInt(parts[1]));
   }
@@ -70,7 +70,7 @@ public record AddressRange(InetAddress first, int bits) {
     try {
       return new AddressRange(InetAddress.getByAddress(bytes), bits);
     } catch (UnknownHostException e) {
-      throw new IllegalStateException("an address has 4 or 16 bytes", e);
+      throw new IllegalStateException("an IP address must have 4 or 16 bytes", e);
     }
   }
 }

@@ -49,7 +49,7 @@ public final class BoundedBody extends FilterInputStream {
   }
 
   public static ApiError tooLarge(long limit) {
-    return ApiError.tooLarge("the body is larger than " + limit + " bytes");
+    return ApiError.tooLarge("the request body is larger than " + limit + " bytes");
   }
 
   private void count(int more) {
@@ -62,7 +62,7 @@ public final class BoundedBody extends FilterInputStream {
       throw ApiError.of(
           408,
           "too_slow",
-          "the body arrives too slowly: after 5 seconds it needs 64 KiB per second");
+          "the request body arrived too slowly; after 5 seconds the minimum is 64 KiB per second");
     }
   }
 }

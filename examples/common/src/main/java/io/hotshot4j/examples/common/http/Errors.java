@@ -32,7 +32,7 @@ public final class Errors {
     routes.exception(
         IOException.class,
         (e, c) -> {
-          LOG.debug("connection lost while answering {}", c.path(), e);
+          LOG.debug("connection lost while responding to {}", c.path(), e);
           answer(c, incomplete());
         });
     // A bug of ours must not take the server down, nor tell the client more than that.
@@ -40,21 +40,21 @@ public final class Errors {
         Exception.class,
         (e, c) -> {
           LOG.error("request {} {} failed", c.method(), ApiError.echo(c.path()), e);
-          answer(c, ApiError.of(500, "internal", "the request failed for a reason of the node's"));
+          answer(c, ApiError.of(500, "internal", "internal error; see the node's log"));
         });
   }
 
   private static ApiError ofRouting(HttpResponseException e, Context context) {
     String request = context.method() + " " + ApiError.echo(context.path());
     return switch (e.getStatus()) {
-      case 404 -> ApiError.notFound("unknown_route", "there is no route " + request);
+      case 404 -> ApiError.notFound("unknown_route", "no route matches " + request);
       case 405 ->
           ApiError.of(
               405,
               "method_not_allowed",
-              request + " is not allowed on this route, it takes " + allowed(e));
-      case 413 -> ApiError.tooLarge("the body is too large");
-      default -> ApiError.of(e.getStatus(), "http_" + e.getStatus(), request + " was refused");
+              request + " is not allowed; this route accepts " + allowed(e));
+      case 413 -> ApiError.tooLarge("the request body is too large");
+      default -> ApiError.of(e.getStatus(), "http_" + e.getStatus(), request + " was rejected");
     };
   }
 
@@ -63,7 +63,7 @@ public final class Errors {
   }
 
   private static ApiError incomplete() {
-    return ApiError.badRequest("incomplete_body", "the body ended before it was complete");
+    return ApiError.badRequest("incomplete_body", "the request body is incomplete");
   }
 
   /** Instead of what the handler may have written before it failed. */
@@ -95,7 +95,7 @@ public final class Errors {
     try (OutputStream out = response.getOutputStream()) {
       out.write(body);
     } catch (IOException e) {
-      LOG.debug("connection lost while telling an error", e);
+      LOG.debug("connection lost while sending an error response", e);
     }
   }
 

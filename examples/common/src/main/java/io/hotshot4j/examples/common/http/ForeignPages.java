@@ -26,7 +26,7 @@ public final class ForeignPages {
   public static void refuse(Context context, String mediaType) {
     if (!ASKED_FOR.contains(mediaType) && isForeign(context::header)) {
       throw ApiError.of(
-          403, "foreign_page", "a web page of another origin may not submit transactions");
+          403, "foreign_page", "a web page from another origin may not submit transactions");
     }
   }
 

@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.common.http;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Request;
@@ -28,15 +27,7 @@ final class JettyErrors extends ErrorHandler {
   }
 
   private static ByteBuffer body(int status) {
-    String phrase = HttpStatus.getMessage(status);
-    String json =
-        "{\"status\":"
-            + status
-            + ",\"code\":\"http_"
-            + status
-            + "\",\"message\":\"the request was not understood: "
-            + phrase
-            + "\"}";
-    return ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8));
+    String message = "the server rejected the request: " + HttpStatus.getMessage(status);
+    return ByteBuffer.wrap(Json.bytes(new ApiError.ErrorBody(status, "http_" + status, message)));
   }
 }

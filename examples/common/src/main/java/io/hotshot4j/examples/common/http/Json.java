@@ -32,7 +32,7 @@ public final class Json {
     try {
       return WRITER.writeValueAsBytes(value);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a record of the API cannot be written", e);
+      throw new IllegalStateException("cannot serialize the response", e);
     }
   }
 

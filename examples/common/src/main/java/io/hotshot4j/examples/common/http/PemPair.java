@@ -62,7 +62,7 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
       throw new IllegalArgumentException(
           "--tls-certificate "
               + files.certificate()
-              + " has no certificate: a PEM file is expected, such as certbot's fullchain.pem");
+              + " contains no certificate; expected a PEM file such as certbot's fullchain.pem");
     }
     Block key =
         blocks(keys).stream()
@@ -73,14 +73,14 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
                     new IllegalArgumentException(
                         "--tls-key "
                             + files.key()
-                            + " has no private key: a PEM file is expected, such as certbot's"
+                            + " contains no private key; expected a PEM file such as certbot's"
                             + " privkey.pem"));
     if (key.isEncrypted()) {
       throw new IllegalArgumentException(
           "the key in --tls-key "
               + files.key()
-              + " is encrypted: a key without a password is expected, in a file that only this"
-              + " program's user may read");
+              + " is encrypted; use a key without a password, in a file that only the node's"
+              + " user can read");
     }
     return new PemPair(inOrder(chain), key(files, chain.get(0), key));
   }
@@ -153,9 +153,9 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
   private static String foreign(Access.Tls files, X509Certificate owner) {
     return "the key in --tls-key "
         + files.key()
-        + " does not belong to the first certificate in --tls-certificate "
+        + " does not match the first certificate in --tls-certificate "
         + files.certificate()
-        + ", which is that of "
+        + ", whose subject is "
         + owner.getSubjectX500Principal();
   }
 
@@ -211,7 +211,7 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
       store.setKeyEntry("api", key, password.toCharArray(), chain.toArray(new X509Certificate[0]));
       return store;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalArgumentException("the certificate cannot be used: " + e, e);
+      throw new IllegalArgumentException("cannot use the certificate: " + e, e);
     }
   }
 }

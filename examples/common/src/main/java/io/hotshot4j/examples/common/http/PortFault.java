@@ -36,7 +36,7 @@ public final class PortFault {
         + port
         + " cannot be used: "
         + said
-        + (said.contains("denied") ? ", as is usual below 1024 without a privilege" : "");
+        + (said.contains("denied") ? " (ports below 1024 usually require privileges)" : "");
   }
 
   static String holder(Stream<String> sockets, int port) {
@@ -48,18 +48,18 @@ public final class PortFault {
             .map(words -> words[3])
             .toList();
     if (states.contains(LISTENS)) {
-      return "another program that listens there";
+      return "another program that is listening on it";
     }
     return states.isEmpty()
-        ? "another program, or by an outgoing connection of this machine"
-        : "an outgoing connection of this machine, which get ports " + outgoing();
+        ? "another program, or by an outgoing connection from this machine"
+        : "an outgoing connection from this machine; its ephemeral ports are " + outgoing();
   }
 
   private static String outgoing() {
     return lines(OUTGOING)
         .findFirst()
         .map(range -> range.trim().replaceAll("\\s+", " to "))
-        .orElse("like it");
+        .orElse("in the same range");
   }
 
   /** None where there is no such file. */

@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.common.http;
 
+import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public final class SubmitTokens implements AutoCloseable {
     }
     if (read.isEmpty()) {
       throw new IllegalArgumentException(
-          "--submit-tokens " + file + " names nobody: a line with a name and a token is expected");
+          "--submit-tokens " + file + " contains no tokens; expected lines of 'NAME TOKEN'");
     }
     submitters = List.copyOf(read);
   }
@@ -59,7 +59,7 @@ public final class SubmitTokens implements AutoCloseable {
     Matcher said = LINE.matcher(line);
     if (!said.matches()) {
       throw new IllegalArgumentException(
-          place + "a name of up to 64 characters, a space and a token are expected");
+          place + "expected a name of up to 64 characters, a space and a token");
     }
     String name = said.group(1);
     if (!TOKEN.matcher(said.group(2)).matches()) {
@@ -67,15 +67,15 @@ public final class SubmitTokens implements AutoCloseable {
           place
               + "the token of "
               + name
-              + " is not 16 to 256 letters, digits or -._~+/ such as 'openssl rand -hex 32' makes");
+              + " must be 16 to 256 letters, digits or -._~+/ (try 'openssl rand -hex 32')");
     }
     Submitter next = new Submitter(name, hash(said.group(2)));
     for (Submitter other : known) {
       if (other.name().equals(name)) {
-        throw new IllegalArgumentException(place + name + " is there already");
+        throw new IllegalArgumentException(place + name + " is listed twice");
       }
       if (MessageDigest.isEqual(other.hash(), next.hash())) {
-        throw new IllegalArgumentException(place + name + " has the token of " + other.name());
+        throw new IllegalArgumentException(place + name + " has the same token as " + other.name());
       }
     }
     known.add(next);
@@ -103,11 +103,7 @@ public final class SubmitTokens implements AutoCloseable {
   }
 
   private static byte[] hash(String token) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM has SHA-256", e);
-    }
+    return Hashing.sha256().hashString(token, StandardCharsets.UTF_8).asBytes();
   }
 
   /** Looks for other tokens now. */

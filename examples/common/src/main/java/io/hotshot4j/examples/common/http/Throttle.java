@@ -28,7 +28,8 @@ public final class Throttle {
     return context -> {
       if (!permits.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
         context.header("Retry-After", "1");
-        throw ApiError.unavailable("busy", "too many blocks are being read, try again later");
+        throw ApiError.unavailable(
+            "busy", "too many block requests are in progress; try again later");
       }
       ReadingPace pace = ReadingPace.of(context, permits::hasQueuedThreads);
       try {

@@ -47,13 +47,13 @@ public final class TlsConnector implements AutoCloseable {
       // Those who are connected stay so.
       tls.reload(factory -> factory.setKeyStore(store));
     } catch (Exception e) {
-      throw new IllegalArgumentException("the certificate cannot be used: " + e, e);
+      throw new IllegalArgumentException("cannot use the certificate: " + e, e);
     }
     if (own.getNotAfter().toInstant().isBefore(Clock.systemUTC().instant())) {
-      LOG.warn("the certificate of the HTTP API ended on {}: renew it", own.getNotAfter());
+      LOG.warn("the HTTP API's certificate expired on {}; renew it", own.getNotAfter());
     } else {
       LOG.info(
-          "the certificate of the HTTP API is that of {}, until {}",
+          "the HTTP API uses the certificate of {}, valid until {}",
           own.getSubjectX500Principal(),
           own.getNotAfter().toInstant());
     }

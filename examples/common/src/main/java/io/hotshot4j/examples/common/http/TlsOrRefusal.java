@@ -19,7 +19,7 @@ final class TlsOrRefusal extends DetectorConnectionFactory {
   private static byte[] refusal() {
     byte[] body =
         Json.bytes(
-            ApiError.badRequest("http_400", "this port speaks TLS: use https:// and wss://")
+            ApiError.badRequest("http_400", "this port requires TLS; use https:// or wss://")
                 .body());
     String head =
         "HTTP/1.1 400 Bad Request\r\nContent-Type: application/json\r\nContent-Length: "

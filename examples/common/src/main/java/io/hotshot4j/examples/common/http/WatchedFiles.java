@@ -77,13 +77,13 @@ final class WatchedFiles implements AutoCloseable {
         last = now;
         use.take(now);
         fault = "";
-        LOG.info("took over what has changed in {}", files);
+        LOG.info("reloaded {}", files);
       }
     } catch (IllegalArgumentException e) {
       String found = String.valueOf(e.getMessage());
       if (!found.equals(fault)) {
         fault = found;
-        LOG.warn("{}; what was there before stays in use", found);
+        LOG.warn("{}; the previous version stays in use", found);
       }
     }
   }
@@ -94,11 +94,11 @@ final class WatchedFiles implements AutoCloseable {
       try (InputStream in = Files.newInputStream(file)) {
         byte[] bytes = in.readNBytes(MAX_BYTES + 1);
         if (bytes.length > MAX_BYTES) {
-          throw new IllegalArgumentException(file + " is longer than " + MAX_BYTES + " bytes");
+          throw new IllegalArgumentException(file + " is larger than " + MAX_BYTES + " bytes");
         }
         contents.add(UserText.decode(bytes));
       } catch (NoSuchFileException e) {
-        throw new IllegalArgumentException("there is no file " + file, e);
+        throw new IllegalArgumentException(file + " does not exist", e);
       } catch (IOException e) {
         throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
       }

@@ -15,8 +15,8 @@ class PortFaultTest {
 
   @Test
   void whoHasThePortIsTold() {
-    assertEquals("another program that listens there", holder(50_001));
-    assertTrue(holder(50_002).startsWith("an outgoing connection of this machine"));
+    assertEquals("another program that is listening on it", holder(50_001));
+    assertTrue(holder(50_002).startsWith("an outgoing connection from this machine"));
     assertTrue(holder(50_003).startsWith("another program, or"));
   }
 
@@ -24,7 +24,7 @@ class PortFaultTest {
   void whatIsNotTakenIsNotCalledSo() {
     Exception refused = new IllegalStateException("no", new BindException("Permission denied"));
     assertEquals(
-        "port 80 cannot be used: Permission denied, as is usual below 1024 without a privilege",
+        "port 80 cannot be used: Permission denied (ports below 1024 usually require privileges)",
         PortFault.describe(80, refused));
   }
 

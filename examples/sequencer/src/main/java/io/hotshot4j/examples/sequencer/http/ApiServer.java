@@ -88,7 +88,7 @@ public final class ApiServer implements AutoCloseable {
               new Dispersals(decided, node, large).register(config.routes, BASE);
               new StateSignatures(decided, node).register(config.routes, BASE);
               new Following(chain, node).register(config.routes, BASE);
-              new NodeRoutes(chain, node, Clock.systemUTC()).register(config.routes, BASE);
+              new NodeRoutes(decided, node, Clock.systemUTC()).register(config.routes, BASE);
               new Operations(node, settings.version()).register(config.routes, BASE);
               page.register(config.routes);
               QueryErrors.register(config.routes, closing::get);
@@ -119,7 +119,7 @@ public final class ApiServer implements AutoCloseable {
         return "this machine has no address " + host + ": choose another with --host";
       }
     } catch (IOException e) {
-      return "the address '" + host + "' is not known: choose another with --host";
+      return "the address '" + host + "' cannot be resolved: choose another with --host";
     }
     return PortFault.describe(settings.port(), cause) + ": choose another with --port";
   }

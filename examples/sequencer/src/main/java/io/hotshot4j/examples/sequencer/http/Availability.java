@@ -142,13 +142,8 @@ final class Availability {
     if (from > until || until - from > limit) {
       throw ApiError.badRequest(
           "invalid_range",
-          "the range from "
-              + from
-              + " until "
-              + until
-              + " (exclusive) must hold 0 to "
-              + limit
-              + " heights");
+          "the range from %s until %s (exclusive) must contain 0 to %s heights"
+              .formatted(from, until, limit));
     }
     if (from < until) {
       header(until - 1);

@@ -43,13 +43,9 @@ final class BoundedBytes extends ByteArrayOutputStream {
   }
 
   static ApiError tooLarge(int payloadLimit) {
+    int prefix = NamespacedTransaction.PREFIX_LENGTH;
     return ApiError.tooLarge(
-        "the transaction is larger than "
-            + (payloadLimit + NamespacedTransaction.PREFIX_LENGTH)
-            + " bytes: a payload may have "
-            + payloadLimit
-            + " bytes, "
-            + NamespacedTransaction.PREFIX_LENGTH
-            + " more are its namespace");
+        "the transaction is larger than %s bytes (%s for the payload and %s for the namespace)"
+            .formatted(payloadLimit + prefix, payloadLimit, prefix));
   }
 }

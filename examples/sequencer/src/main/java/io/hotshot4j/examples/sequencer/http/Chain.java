@@ -69,9 +69,8 @@ final class Chain {
     if (!tree.commitment().equals(block.block().header().payloadCommitment())) {
       throw ApiError.notFound(
           "no_payload",
-          "what the leader of block "
-              + block.height()
-              + " committed to is no payload: it counts as empty, and nothing can be proven of it");
+          "block %s commits to an invalid payload, so it counts as empty and has no proofs"
+              .formatted(block.height()));
     }
     return tree;
   }
@@ -98,22 +97,17 @@ final class Chain {
     if (height > 0 && height < oldest) {
       throw ApiError.notFound(
           "pruned",
-          "block "
-              + height
-              + " is not kept here any more: this node has the genesis block and those from "
-              + oldest
-              + " on; ask one that keeps more");
+          "block %s has been pruned; this node has genesis and blocks from %s on; try another node"
+              .formatted(height, oldest));
     }
   }
 
   private ApiError missing(long height) {
-    return ApiError.notFound(
-        "missing_payload",
+    String reason =
         retrieves
-            ? "the payload of block " + height + " is not retrieved yet; it may still come"
-            : "the payload of block "
-                + height
-                + " is not here, and this node retrieves none: ask another");
+            ? "has not been retrieved yet; try again later"
+            : "is missing and this node does not retrieve payloads; try another node";
+    return ApiError.notFound("missing_payload", "the payload of block " + height + " " + reason);
   }
 
   /** Height of the block whose leaf has the hash of the path. */
@@ -133,26 +127,23 @@ final class Chain {
     if (height == 0) {
       return ApiError.notFound(
           "unknown_height",
-          "the network has not started, so its genesis block is not known; it may still come");
+          "the network has not started, so there is no genesis block yet; try again later");
     }
+    return undecided(height);
+  }
+
+  /** The error for a height above the latest block. */
+  ApiError undecided(long height) {
     return ApiError.notFound(
         "unknown_height",
-        "no block is decided at height "
-            + height
-            + " yet, the last one is at height "
-            + reader.height()
-            + "; it may still come");
+        "no block has been decided at height %s yet (the latest is %s); try again later"
+            .formatted(height, reader.height()));
   }
 
   private ApiError unknownHash(String what, Hash hash) {
     return ApiError.notFound(
         "unknown_hash",
-        "no "
-            + what
-            + " up to height "
-            + reader.height()
-            + " has hash "
-            + hash
-            + "; it may still come");
+        "no %s up to height %s has hash %s; it may be decided later"
+            .formatted(what, reader.height(), hash));
   }
 }

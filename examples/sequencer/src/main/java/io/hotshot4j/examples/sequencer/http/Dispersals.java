@@ -140,23 +140,15 @@ final class Dispersals {
     genesis();
     return node.member()
         .orElseThrow(
-            () ->
-                ApiError.notFound(
-                    "no_share", "this node is no member of the network: it has no shares"));
+            () -> ApiError.notFound("no_share", "this node is not a member, so it has no shares"));
   }
 
   private Genesis genesis() {
-    Genesis genesis =
-        node.genesis()
-            .orElseThrow(
-                () ->
-                    ApiError.unavailable(
-                        "not_started",
-                        "the network has not started: " + node.readiness().detail()));
+    Genesis genesis = node.genesis().orElseThrow(node::notStarted);
     if (!genesis.availability().isDispersed()) {
       throw ApiError.notFound(
           "not_dispersed",
-          "every member of this network keeps every payload: none is dispersed, and none will be");
+          "this network does not disperse payloads: every member stores them in full");
     }
     return genesis;
   }
@@ -166,13 +158,12 @@ final class Dispersals {
     Payload payload = chain.provable(block).payload();
     if (payload.transactions().isEmpty()) {
       throw ApiError.notFound(
-          "not_dispersed",
-          "block " + block.height() + " has no transactions: nothing of it is dispersed");
+          "not_dispersed", "block " + block.height() + " has no transactions, so it has no shares");
     }
     Dispersal dispersal = shared.disperse(payload.encoded(), NamespaceRanges.NONE);
     if (!dispersal.commitment().equals(block.block().header().vidCommitment())) {
       throw new IllegalStateException(
-          "block " + block.height() + " has a payload of another dispersal");
+          "the payload of block " + block.height() + " does not match its VID commitment");
     }
     return dispersal;
   }

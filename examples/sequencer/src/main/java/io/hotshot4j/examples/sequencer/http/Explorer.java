@@ -159,7 +159,7 @@ final class Explorer {
     int limit = Parameters.index(context, "limit");
     if (limit < 1 || limit > MOST) {
       throw ApiError.badRequest(
-          "invalid_range", "limit " + limit + " is not a whole number from 1 to " + MOST);
+          "invalid_range", "limit " + limit + " must be an integer from 1 to " + MOST);
     }
     return limit;
   }
@@ -236,7 +236,7 @@ final class Explorer {
   private void requireIndex() {
     if (!latest.isIndexed()) {
       throw ApiError.unavailable(
-          "indexing", "old blocks are being looked through for namespaces, try again later");
+          "indexing", "the namespace index is still being built; try again later");
     }
   }
 
@@ -268,7 +268,7 @@ final class Explorer {
           "invalid_query",
           "'"
               + ApiError.echo(query)
-              + "' is neither a height or namespace nor a hash, which is 0x and 64 hex digits");
+              + "' is not a height, a namespace or a hash (0x and 64 hex digits)");
     }
     Json.write(context, new SearchResults(found));
   }

@@ -3,7 +3,6 @@ package io.hotshot4j.examples.sequencer.http;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.sequencer.text.GenesisText;
 import io.hotshot4j.query.TransactionPlace;
@@ -37,14 +36,7 @@ final class Following {
   }
 
   private void genesis(Context context) throws IOException {
-    Genesis genesis =
-        node.genesis()
-            .orElseThrow(
-                () ->
-                    ApiError.unavailable(
-                        "not_started",
-                        "the network has not started, so its genesis is not known: "
-                            + node.readiness().detail()));
+    Genesis genesis = node.genesis().orElseThrow(node::notStarted);
     if (Binary.isWanted(context)) {
       Binary.write(context, genesis.encoded());
     } else {
@@ -103,7 +95,7 @@ final class Following {
     try {
       chain.arrival(decided, Duration.ofMillis(500)).get();
     } catch (ExecutionException e) {
-      LOG.debug("queries are behind the node: block {} is not there yet", decided);
+      LOG.debug("the query database is behind consensus: block {} is not stored yet", decided);
     }
     return true;
   }

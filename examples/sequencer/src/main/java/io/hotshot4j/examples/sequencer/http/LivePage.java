@@ -109,7 +109,7 @@ final class LivePage implements AutoCloseable {
     void tell(String update) {
       if (busy) {
         if (missed.incrementAndGet() > MAX_MISSED) {
-          socket.closeSession(TRY_AGAIN_LATER, "you do not read");
+          socket.closeSession(TRY_AGAIN_LATER, "the client reads too slowly");
         }
         return;
       }
@@ -133,7 +133,7 @@ final class LivePage implements AutoCloseable {
 
   private void join(WsContext socket) {
     if (watchers.size() >= MAX_WATCHERS) {
-      socket.closeSession(TRY_AGAIN_LATER, "too many watch already");
+      socket.closeSession(TRY_AGAIN_LATER, "too many viewers");
       return;
     }
     Watcher watcher = new Watcher(socket);
@@ -228,6 +228,8 @@ final class LivePage implements AutoCloseable {
   @Override
   public void close() {
     clock.shutdownNow();
-    watchers.values().forEach(watcher -> watcher.socket.closeSession(1001, "the node is closing"));
+    watchers
+        .values()
+        .forEach(watcher -> watcher.socket.closeSession(1001, "the node is shutting down"));
   }
 }

@@ -65,7 +65,7 @@ final class NamespaceRange {
     if (from >= until) {
       throw ApiError.badRequest(
           "invalid_range",
-          "the range from " + from + " until " + until + " (exclusive) must hold a height or more");
+          "the range from " + from + " until " + until + " (exclusive) must not be empty");
     }
     if (wait.isZero() || chain.reader().height() >= from) {
       answer.handle(context);

@@ -6,6 +6,7 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import java.util.Optional;
@@ -52,6 +53,12 @@ public interface NodeGateway {
 
   /** Whether the node does its work, and what it waits for if not. */
   Readiness readiness();
+
+  /** Returns the error for a request that needs a started network. */
+  default ApiError notStarted() {
+    return ApiError.unavailable(
+        "not_started", "the network has not started: " + readiness().detail());
+  }
 
   /**
    * Readiness at one moment.

@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
 
 /** What the chain adds up to, and how the node is doing. */
 final class NodeRoutes {
+  private final Chain blocks;
   private final ChainReader chain;
   private final NodeGateway node;
   private final Clock clock;
 
-  NodeRoutes(ChainReader chain, NodeGateway node, Clock clock) {
-    this.chain = chain;
+  NodeRoutes(Chain blocks, NodeGateway node, Clock clock) {
+    this.blocks = blocks;
+    this.chain = blocks.reader();
     this.node = node;
     this.clock = clock;
   }
@@ -40,7 +42,7 @@ final class NodeRoutes {
     totals(routes, base + "/node/payloads/size", Totals::payloadBytes);
     routes.get(
         base + "/node/payloads/total-size",
-        c -> write(c, chain.totals(chain.height()).payloadBytes()));
+        c -> Json.write(c, chain.totals(chain.height()).payloadBytes()));
     routes.get(base + "/node/sync-status", this::syncStatus);
     routes.get(base + "/node/stake-table/current", this::stakeTable);
     routes.get(base + "/node/stake-table/{epoch}", this::stakeTableOfEpoch);
@@ -76,46 +78,31 @@ final class NodeRoutes {
   /** A public key and its weight. */
   record StakeEntry(String stakeKey, long stakeAmount) {}
 
-  private static void write(Context context, Object value) throws IOException {
-    Json.write(context, value);
-  }
-
   private void totals(RoutesConfig routes, String path, ToLongFunction<Totals> which) {
-    routes.get(path, c -> write(c, which.applyAsLong(chain.totals(chain.height()))));
+    routes.get(path, c -> Json.write(c, which.applyAsLong(chain.totals(chain.height()))));
     routes.get(
-        path + "/{to}", c -> write(c, which.applyAsLong(chain.totals(knownHeight(c, "to")))));
+        path + "/{to}", c -> Json.write(c, which.applyAsLong(chain.totals(knownHeight(c, "to")))));
     routes.get(
         path + "/{from}/{to}",
         c -> {
           checkOrder(Parameters.height(c, "from"), Parameters.height(c, "to"));
           long from = knownHeight(c, "from");
           Totals below = from == 0 ? Totals.NONE : chain.totals(from - 1);
-          write(c, which.applyAsLong(chain.totals(knownHeight(c, "to")).minus(below)));
+          Json.write(c, which.applyAsLong(chain.totals(knownHeight(c, "to")).minus(below)));
         });
   }
 
   private static void checkOrder(long from, long to) {
     if (from > to) {
       throw ApiError.badRequest(
-          "invalid_range",
-          "there is nothing from height "
-              + from
-              + " to "
-              + to
-              + ": the first must not be above the second");
+          "invalid_range", "the start height " + from + " must not be above the end height " + to);
     }
   }
 
   private long knownHeight(Context context, String name) {
     long height = Parameters.height(context, name);
     if (height > chain.height()) {
-      throw ApiError.notFound(
-          "unknown_height",
-          "no block is decided at height "
-              + height
-              + " yet, the last one is at height "
-              + chain.height()
-              + "; it may still come");
+      throw blocks.undecided(height);
     }
     return height;
   }
@@ -123,18 +110,17 @@ final class NodeRoutes {
   private void timeSinceLastDecide(Context context) throws IOException {
     long height = chain.height();
     if (height == 0) {
-      throw ApiError.notFound(
-          "nothing_decided", "no block is decided yet; the first may still come");
+      throw ApiError.notFound("nothing_decided", "no block has been decided yet; try again later");
     }
     long decided = chain.headerAt(height).map(Block::header).orElseThrow().timestampMillis();
-    write(context, Math.max(0, clock.millis() - decided) / 1000);
+    Json.write(context, Math.max(0, clock.millis() - decided) / 1000);
   }
 
   private void successRate(Context context) throws IOException {
-    NodeStatus status = node.status().orElseThrow(this::notStarted);
+    NodeStatus status = node.status().orElseThrow(node::notStarted);
     long views = status.view().value();
     long timedOut = Math.min(views, status.viewsTimedOut());
-    write(context, views == 0 ? 1.0 : (double) (views - timedOut) / views);
+    Json.write(context, views == 0 ? 1.0 : (double) (views - timedOut) / views);
   }
 
   private void syncStatus(Context context) throws IOException {
@@ -146,19 +132,19 @@ final class NodeRoutes {
     long missing = Math.max(0, decided - chain.height());
     SyncState payloads = chain.syncState();
     Long pruned = chain.oldest() > 1 ? chain.oldest() - 1 : null;
-    write(
+    Json.write(
         context,
         new SyncStatus(missing + payloads.missing(), missing, payloads.lowest(), 0, 0, pruned));
   }
 
   private void stakeTable(Context context) throws IOException {
-    Genesis genesis = node.genesis().orElseThrow(this::notStarted);
+    Genesis genesis = node.genesis().orElseThrow(node::notStarted);
     List<MemberBody> members =
         genesis.committee().members().stream()
             .map(member -> new StakeEntry("0x" + member.key(), member.stake()))
             .map(MemberBody::new)
             .toList();
-    write(context, members);
+    Json.write(context, members);
   }
 
   /** Epochs do not end yet. */
@@ -166,13 +152,9 @@ final class NodeRoutes {
     long epoch = Parameters.height(context, "epoch");
     if (epoch != Epoch.FIRST.value()) {
       throw ApiError.notFound(
-          "unknown_epoch", "there is no epoch " + epoch + ", only " + Epoch.FIRST.value());
+          "unknown_epoch",
+          "epoch " + epoch + " does not exist; the only epoch is " + Epoch.FIRST.value());
     }
     stakeTable(context);
-  }
-
-  private ApiError notStarted() {
-    return ApiError.unavailable(
-        "not_started", "the network has not started: " + node.readiness().detail());
   }
 }

@@ -19,7 +19,7 @@ final class Parameters {
   }
 
   static int index(Context context, String name) {
-    return (int) number(context, name, Integer.MAX_VALUE);
+    return (int) number(context.pathParam(name), name, Integer.MAX_VALUE);
   }
 
   static Hash hash(Context context) {
@@ -29,7 +29,7 @@ final class Parameters {
     } catch (IllegalArgumentException e) {
       throw ApiError.badRequest(
           "invalid_hash",
-          "'" + ApiError.echo(text) + "' is not a hash: 0x and 64 hex digits are expected");
+          "'" + ApiError.echo(text) + "' is not a hash; expected 0x and 64 hex digits");
     }
   }
 
@@ -48,19 +48,13 @@ final class Parameters {
     }
     throw ApiError.badRequest(
         "invalid_number",
-        "namespace '"
-            + ApiError.echo(text)
-            + "' is not a whole number from 0 to 18446744073709551615");
+        "namespace '" + ApiError.echo(text) + "' is not an integer from 0 to 18446744073709551615");
   }
 
   /** What follows the path as {@code ?name=number}; 0 if it is left out. */
   static long query(Context context, String name, long limit) {
     @Nullable String text = context.queryParam(name);
     return text == null ? 0 : number(text, name, limit);
-  }
-
-  private static long number(Context context, String name, long limit) {
-    return number(context.pathParam(name), name, limit);
   }
 
   private static long number(String text, String name, long limit) {
@@ -76,6 +70,6 @@ final class Parameters {
     }
     throw ApiError.badRequest(
         "invalid_number",
-        name + " '" + ApiError.echo(text) + "' is not a whole number from 0 to " + limit);
+        name + " '" + ApiError.echo(text) + "' is not an integer from 0 to " + limit);
   }
 }

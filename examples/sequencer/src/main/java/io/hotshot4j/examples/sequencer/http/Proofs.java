@@ -78,11 +78,8 @@ final class Proofs {
                 () ->
                     ApiError.notFound(
                         "unknown_transaction",
-                        "no block up to height "
-                            + chain.reader().height()
-                            + " holds transaction "
-                            + hash
-                            + "; if it was submitted it may still come"));
+                        "transaction %s not found up to height %s; it may be decided later"
+                            .formatted(hash, chain.reader().height())));
     transaction(context, place.height(), place.index());
   }
 
@@ -93,13 +90,8 @@ final class Proofs {
     if (index >= count) {
       throw ApiError.notFound(
           "no_such_transaction",
-          "block "
-              + height
-              + " has "
-              + count
-              + " transactions, none with index "
-              + index
-              + "; there will never be one");
+          "block %s has %s transactions, so index %s will never exist"
+              .formatted(height, count, index));
     }
     Transaction transaction = tree.payload().transactions().get(index);
     TransactionProof proof = tree.proveTransaction(index);
@@ -120,11 +112,11 @@ final class Proofs {
     if (key >= height) {
       throw ApiError.badRequest(
           "invalid_range",
-          "the block at height "
-              + height
-              + " commits to those below it, of which "
+          "key "
               + key
-              + " is none");
+              + " must be below height "
+              + height
+              + ": a block commits to earlier blocks only");
     }
     ArchivedBlock below = chain.block(height);
     ArchivedBlock block = chain.block(key);
@@ -132,10 +124,8 @@ final class Proofs {
     if (!proof.verify(block.block().leaf(), below.block())) {
       throw ApiError.notFound(
           "no_root",
-          "the block at height "
-              + height
-              + " has no root of its own, its leader was late: take another above "
-              + key);
+          "block %s has no block tree root (its leader was late); use another height above %s"
+              .formatted(height, key));
     }
     if (Binary.isWanted(context)) {
       CanonicalWriter writer = block.block().write(new CanonicalWriter(4096));

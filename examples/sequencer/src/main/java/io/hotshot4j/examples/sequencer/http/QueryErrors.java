@@ -26,7 +26,7 @@ final class QueryErrors {
           } else if (!closing.getAsBoolean()) {
             LOG.error("query of {} failed", ApiError.echo(c.path()), e);
           }
-          Errors.answer(c, ApiError.unavailable("database", "the query database does not answer"));
+          Errors.answer(c, ApiError.unavailable("database", "the query database is unavailable"));
         });
   }
 }

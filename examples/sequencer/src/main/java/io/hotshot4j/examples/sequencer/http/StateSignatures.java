@@ -65,7 +65,7 @@ final class StateSignatures {
     if (committee.stakeOf(key.address()) == 0) {
       throw ApiError.notFound(
           "no_signature",
-          "this node is no member whose signature counts for contracts: ask one of the members");
+          "contracts do not accept this node's signature; send the request to a member");
     }
     long epoch = block.leaf().epoch().value();
     FinalizedState state =
@@ -89,8 +89,8 @@ final class StateSignatures {
     if (genesis.availability().isDispersed()) {
       throw ApiError.notFound(
           "dispersed",
-          "a committee keeps the payloads of this network, so its blocks prove nothing to"
-              + " contracts: rollups need a network in which every member keeps them");
+          "this network uses a DA committee, so contracts cannot rely on its blocks; rollups"
+              + " need a network in which every member stores every payload");
     }
     try {
       return EthereumCommittee.of(genesis)
@@ -98,8 +98,8 @@ final class StateSignatures {
               () ->
                   ApiError.notFound(
                       "no_addresses",
-                      "this network was founded without Ethereum addresses of its members, so"
-                          + " contracts cannot know them"));
+                      "the genesis has no Ethereum addresses for the members, so contracts cannot"
+                          + " verify their signatures"));
     } catch (DecodeException e) {
       throw ApiError.notFound(
           "no_addresses", "the Ethereum addresses in the genesis are not valid: " + e.getMessage());

@@ -29,15 +29,15 @@ final class StreamBounds {
   /** Counts one more, which has to leave; refused if there are too many. */
   synchronized void enter(AddressRange client) {
     if (isClosed) {
-      throw ApiError.unavailable("not_running", "the node is closing");
+      throw ApiError.unavailable("not_running", "the node is shutting down");
     }
     int ofClient = byClient.getOrDefault(client, 0);
     if (ofClient >= perClient) {
       throw ApiError.of(
-          429, "too_many_streams", "a client may read at most " + perClient + " at once");
+          429, "too_many_streams", "a client may have at most " + perClient + " open streams");
     }
     if (open >= total) {
-      throw ApiError.unavailable("busy", "the node serves " + total + " streams, try again later");
+      throw ApiError.unavailable("busy", "all " + total + " streams are in use; try again later");
     }
     open++;
     byClient.put(client, ofClient + 1);

@@ -11,7 +11,7 @@ import io.hotshot4j.examples.common.http.ApiError;
  */
 record StreamEnd(int code, String reason) {
   /** The node is closing. */
-  static final StreamEnd GOING_AWAY = new StreamEnd(1001, "the node is closing");
+  static final StreamEnd GOING_AWAY = new StreamEnd(1001, "the node is shutting down");
 
   private static final int PRIVATE_CODES = 4000;
   private static final int LONGEST = 123;

@@ -122,7 +122,7 @@ final class StreamHub {
     try {
       return height.getAsLong();
     } catch (QueryException e) {
-      LOG.debug("the height of the chain cannot be read", e);
+      LOG.debug("cannot read the chain height", e);
       return latest;
     }
   }
@@ -140,15 +140,15 @@ final class StreamHub {
       }
     } catch (QueryException e) {
       if (e.isTransient()) {
-        LOG.debug("a stream cannot be read from the database", e);
+        LOG.debug("cannot read a stream from the query database", e);
       } else {
-        LOG.error("a stream cannot be read from the database", e);
+        LOG.error("cannot read a stream from the query database", e);
       }
-      close(reader, ApiError.unavailable("database", "the query database does not answer"));
+      close(reader, ApiError.unavailable("database", "the query database is unavailable"));
     } catch (RuntimeException e) {
       // A bug of ours must end no other stream.
-      LOG.error("a message of a stream cannot be made", e);
-      close(reader, ApiError.of(500, "internal", "the stream failed for a reason of the node's"));
+      LOG.error("cannot build a stream message", e);
+      close(reader, ApiError.of(500, "internal", "internal error; see the node's log"));
     }
     if (reader.isGone) {
       batch.forEach(messages::giveBack);
@@ -237,7 +237,7 @@ final class StreamHub {
   private void requireLife(StreamReader reader) {
     long heard = reader.line.heard();
     if (heard == reader.heardBefore) {
-      close(reader, ApiError.of(408, "no_answer", "the reader does not answer"));
+      close(reader, ApiError.of(408, "no_answer", "the client did not respond to a ping"));
     } else {
       reader.heardBefore = heard;
       reader.sinceNanos = turns.nanoTime();
@@ -247,7 +247,7 @@ final class StreamHub {
 
   private static ApiError tooSlow() {
     return ApiError.of(
-        408, "too_slow", "what was sent has to be read; go on from the last height that arrived");
+        408, "too_slow", "the client reads too slowly; reconnect after the last height received");
   }
 
   /** What he is being sent stays in memory until his connection has ended. */

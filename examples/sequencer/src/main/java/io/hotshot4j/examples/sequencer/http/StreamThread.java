@@ -29,7 +29,7 @@ final class StreamThread implements StreamTurns, AutoCloseable {
     try {
       executor.schedule(guarded(task), nanos, TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException e) {
-      LOG.trace("streams have ended", e);
+      LOG.trace("the stream thread has stopped", e);
     }
   }
 
@@ -43,7 +43,7 @@ final class StreamThread implements StreamTurns, AutoCloseable {
       try {
         task.run();
       } catch (RuntimeException e) {
-        LOG.error("a turn of the streams failed", e);
+        LOG.error("a task on the stream thread failed", e);
       }
     };
   }

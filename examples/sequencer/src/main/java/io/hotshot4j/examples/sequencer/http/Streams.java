@@ -82,7 +82,7 @@ final class Streams implements AutoCloseable {
 
   private Bytes header(ArchivedBlock block, boolean isBinary) {
     if (isBinary) {
-      throw ApiError.badRequest("invalid_field", "headers are there as JSON only");
+      throw ApiError.badRequest("invalid_field", "headers are available only as JSON");
     }
     return json(answers.header(block.block()));
   }
@@ -123,7 +123,7 @@ final class Streams implements AutoCloseable {
     @Nullable String text = context.queryParam("binary");
     if (text != null && !text.equals("true") && !text.equals("false")) {
       throw ApiError.badRequest(
-          "invalid_field", "binary is '" + ApiError.echo(text) + "', not true or false");
+          "invalid_field", "binary must be true or false, not '" + ApiError.echo(text) + "'");
     }
     return "true".equals(text);
   }
@@ -133,8 +133,7 @@ final class Streams implements AutoCloseable {
         path,
         context -> {
           context.header("Upgrade", "websocket");
-          throw ApiError.of(
-              426, "not_a_websocket", "this is a stream, to be opened as a WebSocket");
+          throw ApiError.of(426, "not_a_websocket", "this route requires a WebSocket connection");
         });
     routes.ws(
         path,
@@ -149,7 +148,7 @@ final class Streams implements AutoCloseable {
     StreamLine line = new WebSocketLine(context.session);
     try {
       if (ForeignPages.isForeign(context::header) && !pages.allow(context.header("Origin"))) {
-        throw ApiError.of(403, "foreign_page", "a web page of another origin may not read streams");
+        throw ApiError.of(403, "foreign_page", "this origin is not allowed to read streams");
       }
       long from = Parameters.height(context.pathParam("height"), "height");
       StreamReader reader = new StreamReader(feed.apply(context), from, line);

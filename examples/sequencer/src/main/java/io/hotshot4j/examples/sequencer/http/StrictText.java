@@ -50,7 +50,7 @@ final class StrictText extends FilterReader {
       padded = false;
     } else if (next < ' ') {
       throw ApiError.badRequest(
-          "malformed_json", "the body is not as it should be: a control character in a string");
+          "malformed_json", "invalid JSON body: a string contains a control character");
     } else if (digits > 0) {
       number = number << 4 | Character.digit(next, 16) & 0xf;
       if (--digits == 0) {
@@ -75,7 +75,7 @@ final class StrictText extends FilterReader {
   private void character(char next) {
     if (padded && next > ' ' && next != '=') {
       throw ApiError.badRequest(
-          "invalid_field", "'payload' must be a string of base64, with nothing after its padding");
+          "invalid_field", "'payload' must be a base64 string with nothing after its padding");
     }
     padded |= next == '=';
   }

@@ -73,11 +73,12 @@ final class Submission {
         Json.write(context, transaction.hash().toString());
       }
       case POOL_FULL ->
-          throw ApiError.of(
-              429, "pool_full", "the pool of pending transactions is full, try again later");
+          throw ApiError.of(429, "pool_full", "the transaction pool is full; try again later");
       case TOO_LARGE ->
           throw ApiError.tooLarge(
-              "the transaction of " + transaction.bytes().length() + " bytes fits in no block");
+              "the transaction of "
+                  + transaction.bytes().length()
+                  + " bytes does not fit in a block");
     }
   }
 
@@ -93,10 +94,8 @@ final class Submission {
                   401,
                   "unauthorized",
                   said == null
-                      ? "submitting needs a token of this node's operator, in a header"
-                          + " 'Authorization: Bearer ...'"
-                      : "the Authorization header has no token that this node knows; 'Bearer' and"
-                          + " the token are expected");
+                      ? "this node requires a token; send the header 'Authorization: Bearer TOKEN'"
+                      : "the Authorization header has no valid token; expected 'Bearer TOKEN'");
             });
   }
 
@@ -105,13 +104,12 @@ final class Submission {
       return node.submit(transaction).toCompletableFuture().get(ANSWER_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw ApiError.unavailable(
-          "not_running", "the node takes no transactions now: /readyz says why");
+          "not_running", "the node is not accepting transactions; see /readyz for the reason");
     } catch (TimeoutException e) {
       throw ApiError.unavailable(
           "no_answer",
-          "the node has not answered; the transaction "
-              + transaction.hash()
-              + " may be in its pool, and submitting it again does no harm");
+          "the node timed out; transaction %s may be in its pool, and it is safe to resubmit"
+              .formatted(transaction.hash()));
     }
   }
 
@@ -132,13 +130,13 @@ final class Submission {
       throws IOException {
     @Nullable String encoding = context.header("Content-Encoding");
     if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
-      throw unsupported("a Content-Encoding of " + ApiError.echo(encoding));
+      throw unsupported("Content-Encoding " + ApiError.echo(encoding));
     }
     String type = mediaType(context.contentType());
     ForeignPages.refuse(context, type);
     boolean binary = type.equals(BINARY);
     if (!binary && !JSON_TYPES.contains(type)) {
-      throw unsupported("a Content-Type of " + ApiError.echo(type));
+      throw unsupported("Content-Type " + ApiError.echo(type));
     }
     long limit = binary ? MAX_TRANSACTION : jsonLimit;
     long claimed = context.req().getContentLengthLong();
@@ -158,9 +156,8 @@ final class Submission {
     if (bytes.length < NamespacedTransaction.PREFIX_LENGTH) {
       throw ApiError.badRequest(
           "malformed_transaction",
-          "a binary transaction is 8 bytes of namespace and the payload, this one has "
-              + bytes.length
-              + " bytes");
+          "a binary transaction must start with an 8-byte namespace, but the body has %s bytes"
+              .formatted(bytes.length));
     }
     return Transaction.of(Bytes.wrap(bytes));
   }

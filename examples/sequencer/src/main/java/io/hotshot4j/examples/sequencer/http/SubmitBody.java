@@ -61,36 +61,29 @@ final class SubmitBody {
     try (JsonParser parser = JSON.createParser(new StrictText(UserText.reader(body)))) {
       Transaction transaction = document(parser, maxPayloadBytes);
       if (parser.nextToken() != null) {
-        throw malformed("there is more after the object");
+        throw malformed("unexpected data after the object");
       }
       return transaction;
     } catch (CharacterCodingException e) {
       throw malformed(String.valueOf(e.getMessage()));
     } catch (JsonEOFException e) {
-      throw malformed("it ends too early");
+      throw malformed("unexpected end of input");
     } catch (StreamConstraintsException e) {
       throw malformed(
-          "at most "
-              + MAX_DIGITS
-              + " digits of a number, "
-              + MAX_NAME
-              + " characters of a name and a depth of "
-              + MAX_DEPTH
-              + " are allowed");
+          "the limits are %s digits per number, %s characters per name and a nesting depth of %s"
+              .formatted(MAX_DIGITS, MAX_NAME, MAX_DEPTH));
     } catch (JacksonException e) {
-      throw malformed(where(e.getLocation()) + " is not JSON or repeats a field");
+      throw malformed("syntax error or duplicate field" + where(e.getLocation()));
     }
   }
 
   private static String where(@Nullable JsonLocation place) {
-    return place == null
-        ? "something"
-        : "line " + place.getLineNr() + ", column " + place.getColumnNr();
+    return place == null ? "" : " at line " + place.getLineNr() + ", column " + place.getColumnNr();
   }
 
   private Transaction document(JsonParser parser, int maxPayloadBytes) throws IOException {
     if (parser.nextToken() != JsonToken.START_OBJECT) {
-      throw malformed("an object " + shape() + " is expected");
+      throw malformed("expected an object such as " + shape());
     }
     @Nullable Long namespace = null;
     @Nullable BoundedBytes payload = null;
@@ -99,7 +92,7 @@ final class SubmitBody {
       JsonToken value = parser.nextToken();
       if (field.equals("namespace") || legacy && field.equals("vm")) {
         if (namespace != null) {
-          throw malformed("it names two namespaces");
+          throw malformed("the namespace is given twice");
         }
         namespace = namespace(parser, field, value);
       } else if (field.equals("payload")) {
@@ -112,10 +105,8 @@ final class SubmitBody {
     if (namespace == null || payload == null) {
       throw ApiError.badRequest(
           "missing_field",
-          "the field '"
-              + (namespace == null ? "namespace" : "payload")
-              + "' is missing, expected "
-              + shape());
+          "the field '%s' is missing, expected %s"
+              .formatted(namespace == null ? "namespace" : "payload", shape()));
     }
     return payload.toTransaction(namespace);
   }
@@ -163,7 +154,7 @@ final class SubmitBody {
   private ApiError invalidPayload() {
     return ApiError.badRequest(
         "invalid_field",
-        "'payload' must be a string of base64"
+        "'payload' must be a base64 string"
             + (legacy ? " or an array of numbers from 0 to 255" : ""));
   }
 
@@ -173,6 +164,6 @@ final class SubmitBody {
   }
 
   private static ApiError malformed(String what) {
-    return ApiError.badRequest("malformed_json", "the body is not as it should be: " + what);
+    return ApiError.badRequest("malformed_json", "invalid JSON body: " + what);
   }
 }

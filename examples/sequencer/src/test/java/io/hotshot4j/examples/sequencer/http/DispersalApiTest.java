@@ -113,7 +113,7 @@ class DispersalApiTest {
       DecidedBlock block = api.chain.next(transaction(1, "a"));
       api.database.addHeader(block.block(), block.proof()).toCompletableFuture().join();
       String message = api.error(404, "missing_payload", api.send(api.request(SHARE + 1)));
-      assertTrue(message.contains("retrieves none"), message);
+      assertTrue(message.contains("does not retrieve payloads"), message);
       Dispersal dispersal = SCHEME.disperse(block.payload().encoded(), NamespaceRanges.NONE);
       api.node.share =
           new PayloadShare(

@@ -56,7 +56,7 @@ class MissingPayloadApiTest {
                 404,
                 "missing_payload",
                 api.send(api.request(BASE + path).header("Accept", accept)));
-        assertTrue(message.contains("block 2") && message.contains("may still come"), message);
+        assertTrue(message.contains("block 2") && message.contains("try again later"), message);
       }
     }
     String message =
@@ -64,7 +64,7 @@ class MissingPayloadApiTest {
             404,
             "unknown_transaction",
             api.send(api.request(BASE + "/transaction/hash/" + SOUGHT.hash())));
-    assertTrue(message.contains("may still come"), message);
+    assertTrue(message.contains("may be decided later"), message);
   }
 
   @Test

@@ -116,7 +116,7 @@ class NamespaceRangeTest {
     api.decide(api.chain.next());
     String message =
         api.error(404, "unknown_height", api.send(api.request(path("2/9/namespace/7?wait=1"))));
-    assertTrue(message.contains("may still come"), message);
+    assertTrue(message.contains("try again later"), message);
     api.error(404, "unknown_height", api.send(api.request(path("2/9/namespace/7"))));
     assertEquals(0, api.database.waiting());
   }

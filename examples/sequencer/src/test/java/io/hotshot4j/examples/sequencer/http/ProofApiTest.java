@@ -106,7 +106,7 @@ class ProofApiTest {
   void whatIsNotThereSaysWhetherItMayCome() throws Exception {
     for (String path : List.of(BLOCK + "9/namespace/1", "/v0/block-state/9/1")) {
       String message = api.error(404, "unknown_height", api.send(api.request(path)));
-      assertTrue(message.contains("may still come"), message);
+      assertTrue(message.contains("try again later"), message);
     }
     api.error(400, "invalid_range", api.send(api.request("/v0/block-state/3/3")));
     for (String namespace : List.of("-1", "x", "18446744073709551616", "0x1")) {

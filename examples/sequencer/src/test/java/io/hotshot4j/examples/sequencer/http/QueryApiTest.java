@@ -148,7 +148,7 @@ class QueryApiTest {
   @ValueSource(strings = {"leaf/4", "header/4", "block/4", "payload/99", "leaf/0/5", "block/2/5"})
   void h12_heightsNotDecidedYetAre404AndMayStillCome(String path) throws Exception {
     String message = api.error(404, "unknown_height", api.send(api.request(BASE + "/" + path)));
-    assertTrue(message.contains("may still come") && message.contains("height 3"), message);
+    assertTrue(message.contains("try again later") && message.contains("latest is 3"), message);
   }
 
   @ParameterizedTest
@@ -178,7 +178,7 @@ class QueryApiTest {
     for (String path : List.of("/leaf/hash/", "/block/hash/", "/payload/hash/")) {
       String message =
           api.error(404, "unknown_hash", api.send(api.request(BASE + path + Hash.ZERO)));
-      assertTrue(message.contains("may still come"), message);
+      assertTrue(message.contains("may be decided later"), message);
       api.error(400, "invalid_hash", api.send(api.request(BASE + path + "0x12")));
     }
     String message =
@@ -186,7 +186,7 @@ class QueryApiTest {
             404,
             "unknown_transaction",
             api.send(api.request(BASE + "/transaction/hash/" + Hash.ZERO)));
-    assertTrue(message.contains("may still come"), message);
+    assertTrue(message.contains("may be decided later"), message);
     String never =
         api.error(404, "no_such_transaction", api.send(api.request(BASE + "/transaction/1/2")));
     assertTrue(never.contains("never"), never);

@@ -122,7 +122,7 @@ class StreamApiTest {
     assertTrue(api.database.oldest() > 2);
     try (StreamClient client = new StreamClient(api, "leaves/2")) {
       String reason = client.end(4404);
-      assertTrue(reason.startsWith("pruned: block 2 is not kept"), reason);
+      assertTrue(reason.startsWith("pruned: block 2 has been pruned"), reason);
     }
   }
 
@@ -230,7 +230,7 @@ class StreamApiTest {
     try (StreamClient client = new StreamClient(closed, "leaves/0")) {
       assertEquals(0, client.json().at("/leaf/height").intValue());
       closed.close();
-      assertEquals("the node is closing", client.end(1001));
+      assertEquals("the node is shutting down", client.end(1001));
     }
   }
 }

@@ -169,9 +169,9 @@ class SubmitApiTest {
       delimiter = '|',
       quoteCharacter = '~',
       value = {
-        "{\"namespace\":1,\"payl | ends too early",
-        "{\"namespace\":1,\"payload\":\"YQ= | ends too early",
-        "{\"namespace\":1,\"namespace\":1 | line 1, column 27 is not JSON or repeats a field",
+        "{\"namespace\":1,\"payl | unexpected end of input",
+        "{\"namespace\":1,\"payload\":\"YQ= | unexpected end of input",
+        "{\"namespace\":1,\"namespace\":1 | syntax error or duplicate field at line 1, column 27",
       })
   void h01_malformedJsonIsToldWhatIsWrong(String body, String what) throws Exception {
     String message = api.error(400, "malformed_json", api.post(SUBMIT, body));

@@ -82,12 +82,12 @@ class SubmitTokensTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "alpha | line 2: a name",
-        "alpha s3cr3ts3cr3ts3cr3t more | line 2: a name",
-        "alpha s3cr3t | the token of alpha is not 16 to 256",
-        "alpha s3cr3ts3cr3ts3cr3t\u00fc | the token of alpha is not 16 to 256",
-        "first s3cr3ts3cr3ts3cr3t | line 2: first is there already",
-        "alpha s3cr3tffffffffffff | line 2: alpha has the token of first",
+        "alpha | line 2: expected a name",
+        "alpha s3cr3ts3cr3ts3cr3t more | line 2: expected a name",
+        "alpha s3cr3t | the token of alpha must be 16 to 256",
+        "alpha s3cr3ts3cr3ts3cr3t\u00fc | the token of alpha must be 16 to 256",
+        "first s3cr3ts3cr3ts3cr3t | line 2: first is listed twice",
+        "alpha s3cr3tffffffffffff | line 2: alpha has the same token as first",
       })
   void faultsOfTheFileAreNamedWithoutAToken(String line, String fault) throws IOException {
     Files.writeString(file, "first s3cr3tffffffffffff\n" + line);
@@ -101,7 +101,7 @@ class SubmitTokensTest {
   void aFileThatNamesNobodyIsRefused() throws IOException {
     Files.writeString(file, "# nobody yet\n");
     ApiServerException refusal = assertThrows(ApiServerException.class, this::start);
-    assertTrue(String.valueOf(refusal.getMessage()).contains("names nobody"));
+    assertTrue(String.valueOf(refusal.getMessage()).contains("contains no tokens"));
   }
 
   @Test

@@ -73,11 +73,11 @@ class TlsTest {
   void whatDoesNotFitIsNamed() throws Exception {
     String certificate = first.certificatePem();
     String key = first.keyPem();
-    assertFault(certificate, second.keyPem(), "privkey.pem does not belong", "CN=EC");
-    assertFault(second.certificatePem() + certificate, key, "does not belong", "CN=RSA");
-    assertFault(key, certificate, "fullchain.pem has no certificate", "certbot");
-    assertFault(certificate, certificate, "privkey.pem has no private key", "certbot");
-    assertFault(certificate, "", "privkey.pem has no private key");
+    assertFault(certificate, second.keyPem(), "privkey.pem does not match", "CN=EC");
+    assertFault(second.certificatePem() + certificate, key, "does not match", "CN=RSA");
+    assertFault(key, certificate, "fullchain.pem contains no certificate", "certbot");
+    assertFault(certificate, certificate, "privkey.pem contains no private key", "certbot");
+    assertFault(certificate, "", "privkey.pem contains no private key");
     assertFault(certificate.replaceAll("(?s)MII.{80}", "MII"), key, "fullchain.pem is damaged");
     for (String encrypted :
         List.of(
@@ -89,7 +89,7 @@ class TlsTest {
     }
     Files.delete(files.key());
     ApiServerException missing = assertThrows(ApiServerException.class, this::start);
-    assertEquals("there is no file " + files.key(), missing.getMessage());
+    assertEquals(files.key() + " does not exist", missing.getMessage());
   }
 
   @Test

@@ -37,7 +37,7 @@ public interface BlockArchive {
    */
   default CompletionStage<Void> begin(Block at, BlockTree below) {
     return CompletableFuture.failedStage(
-        new UnsupportedOperationException("this archive begins with genesis"));
+        new UnsupportedOperationException("this archive cannot start from a snapshot"));
   }
 
   /** The lowest heights whose payload is missing, ascending, at most so many. */

@@ -33,7 +33,7 @@ public final class ForgettingSequencer extends SequencerApplication implements S
     if (!tree.root().equals(at.block().header().stateCommitment())) {
       // The engine's own empty block: the next one commits to the blocks again.
       return CompletableFuture.failedStage(
-          new IllegalStateException("block " + at.height() + " has the state of the one below"));
+          new IllegalStateException("block " + at.height() + " repeats its parent's state"));
     }
     CanonicalWriter writer = new CanonicalWriter(8 + Hash.LENGTH * tree.peaks().size());
     writer.i64(tree.size());
@@ -54,7 +54,7 @@ public final class ForgettingSequencer extends SequencerApplication implements S
     return isTrue
         ? archive.begin(at, tree).thenApply(begun -> rootAfter(tree))
         : CompletableFuture.failedStage(
-            new IllegalArgumentException("it is not the tree over the blocks below its block"));
+            new IllegalArgumentException("the snapshot does not match its block"));
   }
 
   /** The engine also restores what has started already, and does not start it again. */
@@ -66,7 +66,7 @@ public final class ForgettingSequencer extends SequencerApplication implements S
   /** The tree that a snapshot holds. */
   public static BlockTree read(Bytes snapshot) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(snapshot);
-    long size = reader.counter("the number of blocks below");
+    long size = reader.counter("the block count");
     List<Hash> peaks = new ArrayList<>();
     for (int i = Long.bitCount(size); i > 0; i--) {
       peaks.add(reader.hash());

@@ -82,7 +82,7 @@ public class SequencerApplication implements DispersedApplication {
     return NamespacedTransaction.hasNamespace(transaction)
         ? Optional.empty()
         : Optional.of(
-            "a transaction begins with the 8 bytes of its namespace, this one has "
+            "a transaction must start with an 8-byte namespace, but its length is "
                 + transaction.bytes().length());
   }
 
@@ -149,7 +149,7 @@ public class SequencerApplication implements DispersedApplication {
   private Verdict headerVerdict(Block block, StateRef parentState) {
     BlockHeader header = block.header();
     if (!header.application().isEmpty()) {
-      return Verdict.reject("the sequencer puts nothing of its own in a header");
+      return Verdict.reject("the header's application data must be empty");
     }
     BlockTree below =
         treeBelow(block.height().value() - 1, parentState).append(block.leaf().parent());
@@ -158,7 +158,7 @@ public class SequencerApplication implements DispersedApplication {
     boolean unchanged = header.payloadLength() == 0 && said.equals(parentState.commitment());
     if (!said.equals(below.root()) && !unchanged) {
       return Verdict.reject(
-          "its header has " + said + " as the root over the blocks below, it is " + below.root());
+          "the block tree root in the header is " + said + ", expected " + below.root());
     }
     return Verdict.accept(new StateRef(said, below));
   }
@@ -172,7 +172,7 @@ public class SequencerApplication implements DispersedApplication {
     BlockTree tree = state.reference() instanceof BlockTree known ? known : decided;
     if (tree.size() != height) {
       throw new IllegalStateException(
-          "the state after the block at height " + height + " is that over " + tree.size());
+          "the block tree at height " + height + " has the wrong size: " + tree.size());
     }
     return tree;
   }

@@ -83,7 +83,8 @@ public final class Backlog implements BlockArchive {
         }
         // Unless the archive has begun behind it meanwhile.
         if (height > archive.height()) {
-          throw new QueryException("the log has no block " + height + " for the query database");
+          throw new QueryException(
+              "cannot fill the query database: block " + height + " is not in the log");
         }
       }
       isWriting = false;

@@ -207,7 +207,7 @@ public final class ChainReader implements BlockReader {
         .orElseThrow(
             () ->
                 new QueryException(
-                    "node " + level + "/" + index + " of the tree over blocks is missing"));
+                    "node " + level + "/" + index + " of the block tree is missing"));
   }
 
   /** Sums over the chain up to and including a height; none below genesis. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public final class DatabaseAddress {
   private static final String PREFIX = "jdbc:postgresql:";
   private static final String FORM =
-      "it is " + PREFIX + "//HOST/DATABASE?user=NAME, with :PORT behind HOST if that is not 5432";
+      "expected " + PREFIX + "//HOST/DATABASE?user=NAME (HOST:PORT if the port is not 5432)";
 
   private final String url;
   private final Properties properties = new Properties();
@@ -39,15 +39,15 @@ public final class DatabaseAddress {
   public static DatabaseAddress parse(String url, Optional<char[]> password) {
     String place = url.split("\\?", 2)[0];
     if (!place.startsWith(PREFIX)) {
-      throw new IllegalArgumentException("not the address of a PostgreSQL database: " + FORM);
+      throw new IllegalArgumentException("not a PostgreSQL JDBC URL: " + FORM);
     }
     if (place.contains("@")) {
-      throw new IllegalArgumentException("no user stands in front of the host: " + FORM);
+      throw new IllegalArgumentException("the user must not precede the host: " + FORM);
     }
     try {
       DriverManager.getDriver(url);
     } catch (SQLException e) {
-      throw new IllegalArgumentException("the address cannot be read: " + FORM, e);
+      throw new IllegalArgumentException("cannot parse the URL: " + FORM, e);
     }
     return new DatabaseAddress(url, password);
   }

@@ -48,7 +48,7 @@ final class DatabaseFile {
       return pool;
     } catch (SQLException e) {
       pool.close();
-      throw new QueryException("cannot make a query database in memory: " + e.getMessage(), e);
+      throw new QueryException("cannot create an in-memory query database: " + e.getMessage(), e);
     }
   }
 
@@ -62,7 +62,7 @@ final class DatabaseFile {
       Files.createDirectories(directory);
       Optional<String> defect = defect(directory);
       if (defect.isPresent()) {
-        LOG.warn("query database in {} is made again from the chain: {}", directory, defect.get());
+        LOG.warn("rebuilding the query database in {} from the chain: {}", directory, defect.get());
         renew(directory);
       }
       return pool(source(directory), CONNECTIONS);
@@ -75,13 +75,13 @@ final class DatabaseFile {
   /** Why the database has to be made again; it exists after this. */
   private static Optional<String> defect(Path directory) throws SQLException {
     if (isNotedAsDamaged(directory)) {
-      return Optional.of("it was found to be damaged");
+      return Optional.of("it is damaged");
     }
     try (Connection connection = source(directory).getConnection()) {
       String version = Schema.create(connection, new SqliteDialect(Optional.empty()));
       return version.equals(Schema.VERSION)
           ? Optional.empty()
-          : Optional.of("it is of version " + version + ", now it is " + Schema.VERSION);
+          : Optional.of("its schema version is " + version + ", expected " + Schema.VERSION);
     } catch (SQLException e) {
       if (isDamage(e)) {
         return Optional.of(String.valueOf(e.getMessage()));

@@ -45,26 +45,16 @@ final class DatabaseServer {
   static void requireVersion(DatabaseAddress address, int version) {
     if (version < OLDEST) {
       throw new QueryException(
-          "the server of the query database "
-              + address
-              + " is PostgreSQL "
-              + version
-              + ", "
-              + OLDEST
-              + " or later is needed: update it");
+          "the query database %s runs on PostgreSQL %s; upgrade the server to %s or later"
+              .formatted(address, version, OLDEST));
     }
   }
 
   private static void requireSchema(DatabaseAddress address, String version) {
     if (!version.equals(Schema.VERSION)) {
       throw new QueryException(
-          "the tables in the query database "
-              + address
-              + " are of version "
-              + version
-              + ", this sequencer knows "
-              + Schema.VERSION
-              + ": start the latest version of the sequencer");
+          "the query database %s has schema version %s, expected %s; upgrade the sequencer"
+              .formatted(address, version, Schema.VERSION));
     }
   }
 

@@ -32,8 +32,8 @@ final class FormerDatabase {
     target = height;
     if (there) {
       LOG.info(
-          "query database in {} is made again from the chain, up to block {}: its format has"
-              + " changed; the former one is deleted when that is done",
+          "rebuilding the query database in {} from the chain, up to block {}: its format has"
+              + " changed; the old database will be deleted afterwards",
           directory,
           height);
     }
@@ -47,10 +47,10 @@ final class FormerDatabase {
         try {
           Files.deleteIfExists(directory.resolve(name));
         } catch (IOException e) {
-          LOG.warn("cannot delete {}, which nobody needs any more: {}", name, e.toString());
+          LOG.warn("cannot delete the obsolete file {}: {}", name, e.toString());
         }
       }
-      LOG.info("query database in {} holds all blocks again; the former one is deleted", directory);
+      LOG.info("rebuilt the query database in {} and deleted the old one", directory);
     }
   }
 }

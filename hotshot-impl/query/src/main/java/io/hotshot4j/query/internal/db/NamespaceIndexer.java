@@ -75,7 +75,7 @@ final class NamespaceIndexer implements AutoCloseable {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       if (closing.getCount() > 0) {
-        LOG.warn("old blocks are not found by namespace before the next start: {}", e.toString());
+        LOG.warn("cannot index old blocks by namespace until the next restart: {}", e.toString());
       }
     }
   }

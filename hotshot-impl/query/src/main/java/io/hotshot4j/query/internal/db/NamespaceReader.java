@@ -156,7 +156,7 @@ public final class NamespaceReader {
     try {
       return NamespaceTable.read(new CanonicalReader(entries));
     } catch (DecodeException e) {
-      throw new QueryException("the namespaces of a block in the query database are damaged", e);
+      throw new QueryException("a block's namespace table in the query database is damaged", e);
     }
   }
 }

@@ -36,7 +36,7 @@ final class Patience implements AutoCloseable {
         T result = step.get();
         if (trouble != null) {
           trouble = null;
-          LOG.info("the query database answers again");
+          LOG.info("the query database is available again");
         }
         return result;
       } catch (QueryException e) {

@@ -267,7 +267,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     try {
       run(() -> keep(missing)).join();
     } catch (CompletionException | RejectedExecutionException e) {
-      LOG.debug("the namespaces of {} blocks are not kept: {}", missing.size(), e.toString());
+      LOG.debug("cannot store the namespace tables of {} blocks: {}", missing.size(), e.toString());
     }
   }
 
@@ -319,7 +319,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
         () -> {
           if (!forgetting.allows(height + 1, height)) {
             throw new QueryException(
-                "the blocks up to " + height + " cannot be forgotten yet, others still need them");
+                "cannot prune the blocks up to " + height + " yet: they are still needed");
           }
           adopt(atOnce(writing(at.height().value()), connection -> begun(connection, at, below)));
           tree = below;
@@ -364,7 +364,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     Extent there = Extent.read(connection);
     if (at > there.height()) {
       throw new QueryException(
-          "the payload of block " + at + " comes after block " + there.height() + " only");
+          "cannot store the payload of block " + at + ": the latest block is " + there.height());
     }
     Optional<Block> block = ChainWriter.read(connection, at);
     return block.isPresent() && ChainWriter.fill(connection, block.get(), payload);
@@ -397,7 +397,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     if (at > there.height()) {
       if (at != there.height() + 1) {
         throw new QueryException(
-            "block " + at + " comes after block " + there.height() + ": one is missing");
+            "cannot store block " + at + " after block " + there.height() + ": blocks are missing");
       }
       Bytes encoded = proof.write(new CanonicalWriter(1024)).toBytes();
       ChainWriter.insert(connection, block, Optional.of(encoded));
@@ -474,9 +474,9 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
               + kept.get().commitment()
               + " at height "
               + at
-              + ", the network decided "
+              + ", but the network decided "
               + block.commitment()
-              + ": delete the database, it is made again from the chain");
+              + "; delete the database to rebuild it from the chain");
     }
   }
 

@@ -26,45 +26,21 @@ final class ServerFault {
     String state = String.valueOf(failure.getSQLState());
     String what = "cannot use the query database " + address + ": " + reason(failure);
     String schema = address.schema().orElse("public");
-    return switch (state) {
-      case "28P01", "28000", "08004" ->
-          new QueryException(
-              what
-                  + " (the role is named by ?user=NAME in the address, its password by the variable"
-                  + " ESPRESSO_SEQUENCER_QUERY_DB_PASSWORD)",
-              failure);
-      case "3D000" ->
-          new QueryException(
-              what
-                  + " (make it there: CREATE DATABASE "
-                  + address.database()
-                  + " OWNER "
-                  + address.user()
-                  + ")",
-              failure);
-      case "3F000" ->
-          new QueryException(
-              what
-                  + " (make it there: CREATE SCHEMA "
-                  + schema
-                  + " AUTHORIZATION "
-                  + address.user()
-                  + ")",
-              failure);
-      case "42501" ->
-          new QueryException(
-              what
-                  + " (the role makes its tables itself: GRANT USAGE, CREATE ON SCHEMA "
-                  + schema
-                  + " TO "
-                  + address.user()
-                  + ")",
-              failure);
-      default ->
-          mayPass(state)
-              ? new QueryException(what, failure, true)
-              : new QueryException(what, failure);
-    };
+    String user = address.user();
+    String hint =
+        switch (state) {
+          case "28P01", "28000", "08004" ->
+              "set the role with ?user=NAME in the URL and its password with the variable"
+                  + " ESPRESSO_SEQUENCER_QUERY_DB_PASSWORD";
+          case "3D000" -> "create it: CREATE DATABASE " + address.database() + " OWNER " + user;
+          case "3F000" -> "create it: CREATE SCHEMA " + schema + " AUTHORIZATION " + user;
+          case "42501" ->
+              "let the role create tables: GRANT USAGE, CREATE ON SCHEMA " + schema + " TO " + user;
+          default -> "";
+        };
+    return hint.isEmpty()
+        ? new QueryException(what, failure, mayPass(state))
+        : new QueryException(what + " (" + hint + ")", failure);
   }
 
   /** Unreachable, starting or stopping, full, read-only during a failover, or a deadlock. */

@@ -118,6 +118,6 @@ class DatabaseServerTest {
       connection.createStatement().execute("UPDATE a SET y = ''");
       assertEquals("5", Schema.create(connection, dialect, List.of(first)));
     }
-    refused(address, "of version 5", "latest version");
+    refused(address, "schema version 5", "upgrade the sequencer");
   }
 }

@@ -167,7 +167,7 @@ class QueryDatabaseTest {
   void aGapIsRefused(Kind kind) {
     try (QueryDatabase database = open(kind)) {
       chain.next();
-      refused(database, chain.next(), "one is missing");
+      refused(database, chain.next(), "blocks are missing");
     }
   }
 
