@@ -38,8 +38,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** N-16: whole nodes, in virtual time, some of them with clocks that are wrong. */
 class WrongClocksTest {
@@ -111,21 +112,35 @@ class WrongClocksTest {
       };
 
   /** Seconds by which each clock is ahead; a member without any is dead. */
+  private static List<String> clocks() {
+    return List.of(
+        "-11,0,-11,0",
+        "-13,0,0,0",
+        "-13,0,-13,0",
+        "-13,0,0,",
+        "0,13,,0",
+        "-300,0,0,",
+        "0,600,0,",
+        "-300,0,600,",
+        "-300,0,600,1800");
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "'-11,0,-11,0'",
-    "'-13,0,0,0'",
-    "'-13,0,-13,0'",
-    "'-13,0,0,'",
-    "'0,13,,0'",
-    "'-300,0,0,'",
-    "'0,600,0,'",
-    "'-300,0,600,'",
-    "'-300,0,600,1800'"
-  })
+  @MethodSource("clocks")
   void blocksAreDecidedAsIfAllWereRight(String clocks) {
+    assertDecides(clocks, 1, 1);
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @MethodSource("clocks")
+  void blocksAreDecidedWithMoreSeeds(String clocks) {
+    assertDecides(clocks, 2, 5);
+  }
+
+  private static void assertDecides(String clocks, long firstSeed, long lastSeed) {
     String[] offsets = clocks.split(",", -1);
-    for (long seed = 1; seed <= 5; seed++) {
+    for (long seed = firstSeed; seed <= lastSeed; seed++) {
       List<List<Long>> decided = run(offsets, seed);
       for (List<Long> ahead : decided) {
         String what = "seed " + seed + ", ahead by " + ahead;

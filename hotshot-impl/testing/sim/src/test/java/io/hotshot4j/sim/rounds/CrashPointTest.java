@@ -26,6 +26,7 @@ class CrashPointTest {
   private static final int VIEWS = 30;
   private static final int ROUNDS = VIEWS + RoundRobin.bound(4);
   private static final int PAIRS = Integer.getInteger("crash.pairs", 300);
+  private static final int FAST_PAIRS = 50;
 
   private final Members members = Members.of(4);
   private int runs;
@@ -47,27 +48,31 @@ class CrashPointTest {
   @Test
   @DisplayName("C-01 C-03: two crashes, of two members or of one while it comes back")
   void pairs() {
-    playPairs(1);
+    playPairs(1, 0, FAST_PAIRS);
   }
 
   @Test
   @Tag("slow")
-  void pairsOfAFreshSeed() {
-    playPairs(FreshSeeds.first("pairs of crashes"));
+  void morePairs() {
+    playPairs(1, FAST_PAIRS, PAIRS);
+    playPairs(FreshSeeds.first("pairs of crashes"), 0, PAIRS);
   }
 
-  private void playPairs(long seed) {
+  /** Plays the pairs of a seed whose index is at least {@code from} and below {@code to}. */
+  private void playPairs(long seed, int from, int to) {
     int points = points(RoundRobin.set()).points(0).size();
     System.out.println("crash points: pairs with seed " + seed);
     Dice dice = Dice.of(seed);
-    for (int i = 0; i < PAIRS; i++) {
+    for (int i = 0; i < to; i++) {
       Crash first = random(dice, dice.below(points));
       Crash second =
           dice.chance(0.5)
               ? new Crash(first.seat(), first.point() + 1 + dice.below(12), dice.below(4), false)
               : random(dice, Math.max(0, first.point() + dice.below(40) - 20));
-      play(Mutant.NONE, RoundRobin.set(), List.of(first, second), checked())
-          .ifPresent(violation -> fail(first + ", " + second, violation));
+      if (i >= from) {
+        play(Mutant.NONE, RoundRobin.set(), List.of(first, second), checked())
+            .ifPresent(violation -> fail(first + ", " + second, violation));
+      }
     }
   }
 
