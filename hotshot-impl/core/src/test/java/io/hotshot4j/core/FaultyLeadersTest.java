@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,9 +43,7 @@ class FaultyLeadersTest {
     "7, 2, 1, 2000, 1000",
     "7, 2, 2, 2100, 1000",
     "31, 10, 1, 10000, 2000",
-    "31, 10, 2, 10000, 3000",
-    "100, 33, 1, 10000, 5000",
-    "100, 33, 2, 10000, 10000"
+    "31, 10, 2, 10000, 3000"
   })
   void silentMembersAreNotWaitedForTwice(
       int members, int silent, int apart, long firstMillis, long laterMillis) {
@@ -64,6 +63,13 @@ class FaultyLeadersTest {
       slowest = Math.max(slowest, client.decide(1));
     }
     assertTrue(slowest <= laterMillis, "one took " + slowest + " ms later");
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"1, 5000", "2, 10000"})
+  void silentMembersAreNotWaitedForTwiceAmongAHundred(int apart, long laterMillis) {
+    silentMembersAreNotWaitedForTwice(100, 33, apart, 10_000, laterMillis);
   }
 
   /** Who leads the view after next collects the votes of a view if its own collector is dead. */
