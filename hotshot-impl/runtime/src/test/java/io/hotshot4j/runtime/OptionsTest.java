@@ -84,7 +84,7 @@ class OptionsTest {
       NodeBuilder builder = network.builder(0);
       for (Duration wrong : List.of(Duration.ofNanos(-1), Duration.ofMillis(10).plusNanos(1))) {
         assertEquals(
-            "spin wait is " + wrong + ", not 0 to 10 ms",
+            "spin wait is " + wrong + ", but must be 0 to 10 ms",
             assertThrows(IllegalArgumentException.class, () -> builder.spinWait(wrong))
                 .getMessage());
       }

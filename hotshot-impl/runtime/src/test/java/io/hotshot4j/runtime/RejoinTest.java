@@ -223,8 +223,8 @@ class RejoinTest {
       network.stop(2);
       Files.delete(directory.resolve("2-0").resolve("safety"));
       String refusal = refusal(network, 2, storage(2, 0));
-      assertTrue(refusal.contains("missing beside a log"), refusal);
-      assertTrue(refusal.contains("rejoins"), refusal);
+      assertTrue(refusal.contains("missing although a log exists"), refusal);
+      assertTrue(refusal.contains("rejoin mode"), refusal);
       assertRejoins(network, storage(2, 0));
     }
   }
