@@ -60,12 +60,13 @@ record EdwardsPoint(BigInteger x, BigInteger y) {
     BigInteger x1y2 = x.multiply(other.y);
     BigInteger y1x2 = y.multiply(other.x);
     BigInteger product = D.multiply(x).multiply(other.x).multiply(y).multiply(other.y).mod(P);
-    BigInteger newX = x1y2.add(y1x2).multiply(BigInteger.ONE.add(product).modInverse(P)).mod(P);
+    BigInteger onePlus = BigInteger.ONE.add(product);
+    BigInteger oneMinus = BigInteger.ONE.subtract(product);
+    // One inversion serves both divisions.
+    BigInteger inverse = onePlus.multiply(oneMinus).mod(P).modInverse(P);
+    BigInteger newX = x1y2.add(y1x2).multiply(oneMinus).multiply(inverse).mod(P);
     BigInteger newY =
-        y.multiply(other.y)
-            .add(x.multiply(other.x))
-            .multiply(BigInteger.ONE.subtract(product).modInverse(P))
-            .mod(P);
+        y.multiply(other.y).add(x.multiply(other.x)).multiply(onePlus).multiply(inverse).mod(P);
     return new EdwardsPoint(newX, newY);
   }
 

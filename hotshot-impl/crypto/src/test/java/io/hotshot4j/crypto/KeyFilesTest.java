@@ -122,7 +122,8 @@ class KeyFilesTest {
 
   @Test
   void spaceAroundAWrongPasswordIsNamed() throws IOException {
-    KeyFiles.write(file(), pair, PASSWORD);
+    byte[] der = Pbes2.encrypt(Pkcs8.encode(pair), PASSWORD.orElseThrow(), 1, new Random(1));
+    Files.write(file(), new Pem(Pem.ENCRYPTED, der).encoded());
     String message =
         failure(() -> KeyFiles.read(file(), Optional.of("correct horse ".toCharArray())));
     assertTrue(

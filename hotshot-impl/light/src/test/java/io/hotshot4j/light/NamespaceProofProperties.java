@@ -111,6 +111,7 @@ class NamespaceProofProperties {
   /** Tries all proofs of absence of present namespaces. */
   private static void absences(
       NamespaceTree tree, int claimed, List<NamespaceProof.Located> convincing) {
+    Hash commitment = tree.commitment();
     List<List<NamespaceProof.Located>> choices = new ArrayList<>();
     choices.add(List.of());
     for (NamespaceProof.Located first : convincing) {
@@ -120,13 +121,14 @@ class NamespaceProofProperties {
     for (List<NamespaceProof.Located> choice : choices) {
       for (NamespaceEntry present : tree.entries()) {
         NamespaceProof forged = new NamespaceProof(present.namespace(), claimed, choice);
-        assertFalse(forged.verify(List.of(), tree.commitment()), forged.toString());
+        assertFalse(forged.verify(List.of(), commitment), forged::toString);
       }
     }
   }
 
   /** Every entry with every index and path of the tree's own hashes that leads to its root. */
   private static List<NamespaceProof.Located> convincing(NamespaceTree tree, int claimed) {
+    Hash commitment = tree.commitment();
     List<Hash> nodes = nodes(tree.entries().stream().map(NamespaceEntry::leafHash).toList());
     List<List<Hash>> paths = new ArrayList<>(List.of(List.of()));
     for (int from = 0, length = 1; length <= 3; length++) {
@@ -144,7 +146,7 @@ class NamespaceProofProperties {
       for (int index = 0; index < claimed; index++) {
         for (List<Hash> path : paths) {
           NamespaceProof.Located located = new NamespaceProof.Located(entry, index, path);
-          if (located.leadsTo(tree.commitment(), claimed)) {
+          if (located.leadsTo(commitment, claimed)) {
             found.add(located);
           }
         }
