@@ -30,7 +30,7 @@ public final class Contracts {
     String file = contract + ".json";
     try (InputStream in = Contracts.class.getResourceAsStream(file)) {
       if (in == null) {
-        throw new IllegalStateException(file + " is missing beside " + Contracts.class);
+        throw new IllegalStateException(file + " is missing next to " + Contracts.class);
       }
       return Bytes.ofHex(new ObjectMapper().readTree(in).required("bytecode").textValue());
     } catch (IOException e) {

@@ -91,7 +91,7 @@ final class Packages {
   private static String resource(String name) throws IOException {
     try (InputStream in = Packages.class.getResourceAsStream(name)) {
       if (in == null) {
-        throw new IOException(name + " is missing beside " + Packages.class);
+        throw new IOException(name + " is missing next to " + Packages.class);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }

@@ -42,8 +42,8 @@ public final class Tools {
                 npm.isPresent()
                     ? "npm installs anvil only with Node.js 20 or later on Linux and macOS; update"
                         + " Node.js, or install Foundry, so that anvil is on the PATH"
-                    : "there is neither npm nor anvil on the PATH; install Node.js 20 or later with"
-                        + " npm, or Foundry"));
+                    : "npm and anvil are not on the PATH; install Node.js 20 or later with npm,"
+                        + " or Foundry"));
   }
 
   /**
@@ -59,7 +59,7 @@ public final class Tools {
             .orElseThrow(
                 () ->
                     new IOException(
-                        "there is no npm on the PATH; install Node.js 20 or later with npm"));
+                        "npm is not on the PATH; install Node.js 20 or later with npm"));
     new Packages(cache, npm).install(all);
     return cache.toAbsolutePath();
   }

@@ -4,10 +4,10 @@ import io.hotshot4j.api.types.Hash;
 import java.util.List;
 
 /**
- * What a transaction says it will touch.
+ * An entry of an EIP-2930 access list.
  *
  * @param address an account
- * @param keys places in its storage
+ * @param keys storage keys of that account
  */
 public record AccessEntry(EthereumAddress address, List<Hash> keys) {
   /** Copies the list. */

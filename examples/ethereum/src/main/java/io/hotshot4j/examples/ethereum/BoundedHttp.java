@@ -1,8 +1,11 @@
 package io.hotshot4j.examples.ethereum;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -12,27 +15,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks HTTP servers that may be slow or hostile: an answer is bounded in length, and in time until
- * its last byte. The timeout of a request ends when its answer begins. Thread-safe.
+ * An HTTP client for slow or hostile servers. Limits a response's size and the time until its last
+ * byte, whereas the JDK's request timeout ends at the headers. Thread-safe.
  */
 public final class BoundedHttp {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
   private final Duration patience;
   private final int most;
   private final HttpClient http;
 
-  /**
-   * What a server says.
-   *
-   * @param status of HTTP
-   * @param body all of it
-   */
+  /** A response's HTTP status and complete body. */
   public record Answer(int status, byte[] body) {}
 
   /**
-   * For any servers.
+   * Creates a client.
    *
-   * @param patience most time for a connection, and for an answer
-   * @param most bytes of an answer
+   * @param patience the timeout for connecting and for a response
+   * @param most the response size limit, in bytes
    */
   public BoundedHttp(Duration patience, int most) {
     this.patience = patience;
@@ -45,9 +45,9 @@ public final class BoundedHttp {
   }
 
   /**
-   * Sends a request and waits for the answer.
+   * Sends a request and waits for the response.
    *
-   * @throws IOException if there is none, or not all of it in time
+   * @throws IOException if no complete response arrives in time
    */
   public Answer send(HttpRequest.Builder request) throws IOException {
     long end = System.nanoTime() + patience.toNanos();
@@ -59,8 +59,19 @@ public final class BoundedHttp {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while waiting for an answer");
+      throw new InterruptedIOException("interrupted while waiting for a response");
     }
+  }
+
+  /** Gets JSON from a node's API; throws with the node's message unless the status is 200. */
+  public JsonNode getJson(URI node, String path) throws IOException {
+    URI place = URI.create(node.toString().replaceFirst("/+$", "") + path);
+    Answer answer = send(HttpRequest.newBuilder(place));
+    JsonNode body = JSON.readTree(answer.body());
+    if (answer.status() != 200) {
+      throw new IOException(body.path("message").asText("status " + answer.status()));
+    }
+    return body;
   }
 
   /** Closing the stream at the end of patience wakes up who reads it. */
@@ -72,7 +83,7 @@ public final class BoundedHttp {
       byte[] read = body.readNBytes(most + 1);
       if (late.complete(false)) {
         if (read.length > most) {
-          throw new IOException("the answer has more than " + most + " bytes");
+          throw new IOException("the response exceeds " + most + " bytes");
         }
         return read;
       }
@@ -81,7 +92,7 @@ public final class BoundedHttp {
         throw e;
       }
     }
-    throw new HttpTimeoutException("no whole answer within " + patience.toMillis() + " ms");
+    throw new HttpTimeoutException("no complete response within " + patience.toMillis() + " ms");
   }
 
   private static void closeIf(boolean isLate, InputStream body) {

@@ -4,35 +4,30 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.util.Locale;
 
-/**
- * An account or contract.
- *
- * @param bytes 20 of them
- */
+/** The 20-byte address of an account or contract. */
 public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress> {
-  /** Number of bytes. */
+  /** The length of an address, in bytes. */
   public static final int LENGTH = 20;
 
-  /** The address of nobody. */
+  /** The zero address. */
   public static final EthereumAddress ZERO = new EthereumAddress(Bytes.wrap(new byte[LENGTH]));
 
   /** Checks the length. */
   public EthereumAddress {
     if (bytes.length() != LENGTH) {
-      throw new IllegalArgumentException("an address has 20 bytes, not " + bytes.length());
+      throw new IllegalArgumentException("an address must be 20 bytes, not " + bytes.length());
     }
   }
 
   /**
-   * Reads {@code 0x} and 40 hex digits. If upper and lower case are mixed they are a checksum,
-   * which has to be right.
+   * Parses {@code 0x} and 40 hex digits. Mixed-case input must have a valid EIP-55 checksum.
    *
-   * @throws IllegalArgumentException saying what is wrong
+   * @throws IllegalArgumentException if the format or the checksum is wrong
    */
   public static EthereumAddress parse(String text) {
     if (!text.matches("0[xX][0-9a-fA-F]{40}")) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no address: 0x and 40 hex digits are expected");
+          "'" + text + "' is not an address: expected 0x and 40 hex digits");
     }
     EthereumAddress address = new EthereumAddress(Bytes.ofHex(text));
     String digits = text.substring(2);
@@ -41,7 +36,7 @@ public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress
             && !digits.equals(digits.toUpperCase(Locale.ROOT));
     if (mixed && !address.toString().substring(2).equals(digits)) {
       throw new IllegalArgumentException(
-          "'" + text + "' is mistyped: its upper and lower case do not fit the digits");
+          "'" + text + "' has an invalid EIP-55 checksum; check it for typos");
     }
     return address;
   }
@@ -57,7 +52,7 @@ public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress
     return bytes.compareTo(other.bytes);
   }
 
-  /** {@code 0x} and 40 hex digits whose case is the checksum of EIP-55. */
+  /** Returns {@code 0x} and 40 hex digits, with the EIP-55 checksum. */
   @Override
   public String toString() {
     String digits = bytes.toHex();

@@ -97,7 +97,7 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
                 + i
                 + ": the proof for its Ethereum address "
                 + address.address()
-                + " does not belong to the key "
+                + " does not match the key "
                 + member.key());
       }
       if (stakes.put(address.address(), member.stake()) != null) {

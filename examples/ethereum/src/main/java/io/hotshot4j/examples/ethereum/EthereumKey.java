@@ -12,7 +12,7 @@ import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
 import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 
-/** A private key of Ethereum. It never leaves this object and is never printed. */
+/** An Ethereum private key. The secret is never exposed or printed. */
 public final class EthereumKey {
   private static final ECDomainParameters DOMAIN = new ECDomainParameters(Secp256k1.CURVE);
 
@@ -21,40 +21,37 @@ public final class EthereumKey {
 
   private EthereumKey(BigInteger secret) {
     if (secret.signum() <= 0 || secret.compareTo(Secp256k1.ORDER) >= 0) {
-      throw new IllegalArgumentException("this number is no private key of Ethereum");
+      throw new IllegalArgumentException("the number is not a valid Ethereum private key");
     }
     this.secret = secret;
     this.address = Secp256k1.address(multiply(secret));
   }
 
   /**
-   * The key with this number.
+   * Returns the key with this secret.
    *
-   * @throws IllegalArgumentException unless it has 32 bytes and is one
+   * @throws IllegalArgumentException if the secret is not a valid 32-byte key
    */
   public static EthereumKey of(Bytes secret) {
     if (secret.length() != 32) {
       throw new IllegalArgumentException(
-          "a private key of Ethereum has 32 bytes, not " + secret.length());
+          "an Ethereum private key must be 32 bytes, not " + secret.length());
     }
     return new EthereumKey(Words.number(secret));
   }
 
-  /**
-   * The key that belongs to a member of a network: it is computed from the member's own, so there
-   * is one key file to keep.
-   */
+  /** Derives a member's Ethereum key from its consensus key, so that it needs only one key file. */
   public static EthereumKey ofMember(KeyPair member) {
     // A number beyond the order comes up once in 2^128 keys.
     return of(Bytes.wrap(member.deriveSecret("ethereum")));
   }
 
-  /** Its account. */
+  /** Returns the key's address. */
   public EthereumAddress address() {
     return address;
   }
 
-  /** Signs a hash; the same signature each time. */
+  /** Signs a hash deterministically. */
   public EthereumSignature sign(Hash hash) {
     ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
     signer.init(true, new ECPrivateKeyParameters(secret, DOMAIN));
@@ -67,7 +64,7 @@ public final class EthereumKey {
         return candidate;
       }
     }
-    throw new IllegalStateException("a signature that does not lead back to its key");
+    throw new IllegalStateException("the signature does not recover to the signing key");
   }
 
   /** The point that a number leads to. */
@@ -75,7 +72,7 @@ public final class EthereumKey {
     return new FixedPointCombMultiplier().multiply(Secp256k1.CURVE.getG(), number).normalize();
   }
 
-  /** The account. */
+  /** Returns a description that contains only the address. */
   @Override
   public String toString() {
     return "key of " + address;

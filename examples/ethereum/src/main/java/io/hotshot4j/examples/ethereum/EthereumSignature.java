@@ -10,32 +10,32 @@ import org.bouncycastle.math.ec.ECAlgorithms;
 import org.bouncycastle.math.ec.ECPoint;
 
 /**
- * A signature over secp256k1 from which its signer's address can be computed. Only the one of two
- * equivalent ones whose {@code s} is low is valid, so that nobody makes another one of it.
+ * A recoverable secp256k1 signature. Only the low-{@code s} form is valid, which prevents
+ * malleability.
  *
- * @param r 1 to the order of the curve, exclusive
- * @param s 1 to half the order
- * @param parity 0 or 1, of the point with the coordinate r
+ * @param r from 1 to the curve order, exclusive
+ * @param s from 1 to half the curve order
+ * @param parity the y parity, 0 or 1, of the point with x coordinate r
  */
 public record EthereumSignature(BigInteger r, BigInteger s, int parity) {
-  /** Bytes of the encoding. */
+  /** The length of the encoding, in bytes. */
   public static final int LENGTH = 65;
 
   /** Checks the ranges. */
   public EthereumSignature {
     if (r.signum() <= 0 || r.compareTo(Secp256k1.ORDER) >= 0) {
-      throw new IllegalArgumentException("r of a signature is out of range");
+      throw new IllegalArgumentException("the signature's r is out of range");
     }
     if (s.signum() <= 0 || s.compareTo(Secp256k1.HALF_ORDER) > 0) {
       throw new IllegalArgumentException(
-          "s of a signature is not between 1 and half the order of the curve");
+          "the signature's s must be between 1 and half the curve order");
     }
     if (parity != 0 && parity != 1) {
-      throw new IllegalArgumentException("the parity of a signature is " + parity + ", not 0 or 1");
+      throw new IllegalArgumentException("the signature's parity is " + parity + ", not 0 or 1");
     }
   }
 
-  /** 32 bytes r, 32 bytes s, then 27 or 28, as contracts read it. */
+  /** Returns the form that contracts read: r (32 bytes), s (32 bytes), then 27 or 28. */
   public Bytes encoded() {
     return new CanonicalWriter(LENGTH)
         .hash(Words.word(r))
@@ -44,14 +44,14 @@ public record EthereumSignature(BigInteger r, BigInteger s, int parity) {
         .toBytes();
   }
 
-  /** Reads what {@link #encoded} gave. */
+  /** Decodes the result of {@link #encoded}. */
   public static EthereumSignature decode(Bytes encoded) throws DecodeException {
     if (encoded.length() != LENGTH) {
-      throw new DecodeException("a signature has 65 bytes, not " + encoded.length());
+      throw new DecodeException("a signature must be 65 bytes, not " + encoded.length());
     }
     int last = encoded.get(LENGTH - 1);
     if (last != 27 && last != 28) {
-      throw new DecodeException("a signature ends with 27 or 28, not " + (last & 0xff));
+      throw new DecodeException("a signature must end with 27 or 28, not " + (last & 0xff));
     }
     try {
       return new EthereumSignature(
@@ -61,7 +61,7 @@ public record EthereumSignature(BigInteger r, BigInteger s, int parity) {
     }
   }
 
-  /** Who signed a hash, if this is a signature of it by anybody. */
+  /** Recovers the address that signed the hash; empty if there is none. */
   public Optional<EthereumAddress> signer(Hash hash) {
     ECPoint point = Secp256k1.pointAt(r, parity);
     if (point == null) {

@@ -8,19 +8,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an account orders, without its signature.
+ * An unsigned Ethereum transaction.
  *
- * @param type how it is encoded and pays
- * @param chainId the chain it is for
- * @param nonce number of transactions of the account before it
- * @param maxPriorityFee most that the block's producer gets for a unit of gas; the gas price where
- *     there is but one
- * @param maxFee most that is paid for a unit of gas
- * @param gasLimit most gas it may use
- * @param to whom it calls or pays; absent to make a contract
- * @param value what it pays, in wei
- * @param data of the call
- * @param accessList what it says it will touch
+ * @param type the transaction type, which determines the encoding and the fee model
+ * @param chainId the id of the target chain
+ * @param nonce the number of earlier transactions from the account
+ * @param maxPriorityFee the maximum tip per unit of gas; the gas price for types without a tip
+ * @param maxFee the maximum total price per unit of gas
+ * @param gasLimit the maximum gas to use
+ * @param to the recipient; empty to create a contract
+ * @param value the amount to transfer, in wei
+ * @param data the calldata
+ * @param accessList the accounts and storage keys that it declares it will access
  */
 public record EthereumTransaction(
     Type type,
@@ -34,13 +33,13 @@ public record EthereumTransaction(
     Bytes data,
     List<AccessEntry> accessList) {
 
-  /** Those types that have the ordinal of their constant as their first byte. */
+  /** The supported transaction types. A constant's ordinal is its type number. */
   public enum Type {
-    /** The first one, protected by its chain id (EIP-155). */
+    /** The original format, with replay protection (EIP-155). */
     LEGACY,
     /** With an access list (EIP-2930). */
     ACCESS_LIST,
-    /** With a fee for the producer and a cap (EIP-1559). */
+    /** With a priority fee and a fee cap (EIP-1559). */
     DYNAMIC_FEE
   }
 
@@ -69,7 +68,7 @@ public record EthereumTransaction(
     return Keccak.hash(typed(writer.toBytes()));
   }
 
-  /** Signs it. */
+  /** Signs this transaction. */
   public SignedTransaction sign(EthereumKey key) {
     EthereumSignature signature = key.sign(signingHash());
     RlpWriter writer = new RlpWriter();
@@ -86,10 +85,7 @@ public record EthereumTransaction(
         this, signature, type == Type.LEGACY ? list : typed(list), key.address());
   }
 
-  /**
-   * Gas that is used before anything is executed, and at least: by the rules of the Prague upgrade,
-   * calldata has a floor price.
-   */
+  /** Returns the intrinsic gas, or the Prague calldata floor if that is higher. */
   public long intrinsicGas() {
     long zeros = 0;
     for (int i = 0; i < data.length(); i++) {
@@ -106,7 +102,7 @@ public record EthereumTransaction(
     return Math.max(gas, BASE_GAS + TOKEN_FLOOR_GAS * tokens);
   }
 
-  /** Most that it can cost its sender. */
+  /** Returns the maximum cost to the sender, in wei. */
   public BigInteger upfrontCost() {
     return maxFee.multiply(BigInteger.valueOf(gasLimit)).add(value);
   }

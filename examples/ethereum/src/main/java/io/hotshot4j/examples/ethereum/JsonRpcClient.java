@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;
@@ -25,17 +26,13 @@ public final class JsonRpcClient {
   private final BoundedHttp http;
   private final AtomicLong calls = new AtomicLong();
 
-  /**
-   * For one server.
-   *
-   * @param patience most time for a connection, and for an answer
-   */
+  /** Creates a client; {@code patience} is the timeout for connecting and for a response. */
   public JsonRpcClient(URI server, Duration patience) {
     this.server = server;
     this.http = new BoundedHttp(patience, MAX_ANSWER);
   }
 
-  /** Whom it calls. */
+  /** Returns the server's URL. */
   public URI server() {
     return server;
   }
@@ -43,30 +40,24 @@ public final class JsonRpcClient {
   /**
    * Calls a method.
    *
-   * @param parameters anything that Jackson can write
-   * @return the result; a null node if the server says null
-   * @throws JsonRpcException if the server refuses
-   * @throws IOException if there is no answer, or none that is one
+   * @param parameters any values that Jackson can serialize
+   * @return the result; a null node if the server returns null
+   * @throws JsonRpcException if the server returns an error
+   * @throws IOException if there is no valid response
    */
   public JsonNode call(String method, Object... parameters) throws IOException {
     return result(method, post(request(new Call(method, parameters))));
   }
 
-  /**
-   * A call among others.
-   *
-   * @param method its name
-   * @param parameters anything that Jackson can write
-   */
+  /** One call in a batch: a method name and any values that Jackson can serialize. */
   public record Call(String method, Object... parameters) {}
 
   /**
-   * Calls one method after the other in one request.
+   * Sends several calls in one batch request.
    *
-   * @return the results in the same order
-   * @throws JsonRpcException if the server refuses one of them; the others may have been carried
-   *     out
-   * @throws IOException if there is no answer, or none that is one
+   * @return the results, in the order of the calls
+   * @throws JsonRpcException if any call returns an error; the others may have been executed
+   * @throws IOException if there is no valid response
    */
   public List<JsonNode> call(List<Call> all) throws IOException {
     ArrayNode requests = JSON.createArrayNode();
@@ -77,6 +68,15 @@ public final class JsonRpcClient {
       results.add(result(all.get(i).method(), answerTo(requests.get(i), answers)));
     }
     return results;
+  }
+
+  /** Parses a hex quantity; {@code source} names the server in the exception's message. */
+  public static BigInteger quantity(JsonNode quantity, String source) throws IOException {
+    String text = quantity.asText();
+    if (!text.matches("0x[0-9a-fA-F]{1,64}")) {
+      throw new IOException(source + " returned '" + text + "' instead of a number");
+    }
+    return new BigInteger(text.substring(2), 16);
   }
 
   /** A server may answer in another order. */
@@ -102,12 +102,12 @@ public final class JsonRpcClient {
       throw new JsonRpcException(error.path("code").asInt(), error.path("message").asText());
     }
     if (!answer.has("result")) {
-      throw new IOException(server + " answers " + method + " with neither result nor error");
+      throw new IOException(server + " responded to " + method + " with neither result nor error");
     }
     return answer.get("result");
   }
 
-  /** Sends a request as it is and gives the whole answer. */
+  /** Sends a raw request and returns the whole response. */
   public JsonNode post(JsonNode request) throws IOException {
     HttpRequest.Builder call =
         HttpRequest.newBuilder(server)
@@ -126,6 +126,6 @@ public final class JsonRpcClient {
     } catch (JacksonException e) {
       // Said below, with the status, which tells more.
     }
-    throw new IOException(server + " answers with status " + status + " and no JSON-RPC");
+    throw new IOException(server + " returned status " + status + " without a JSON-RPC body");
   }
 }

@@ -40,7 +40,7 @@ public record MemberAddress(EthereumAddress address, EthereumSignature proof) {
   public static MemberAddress decode(Bytes encoded) throws DecodeException {
     if (encoded.length() != LENGTH) {
       throw new DecodeException(
-          "a member's address and its proof have " + LENGTH + " bytes, not " + encoded.length());
+          "a member's address and proof must be " + LENGTH + " bytes, not " + encoded.length());
     }
     return new MemberAddress(
         new EthereumAddress(encoded.slice(0, EthereumAddress.LENGTH)),

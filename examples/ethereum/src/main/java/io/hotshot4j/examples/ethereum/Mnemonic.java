@@ -30,7 +30,7 @@ public final class Mnemonic {
     String[] each = Normalizer.normalize(words, Normalizer.Form.NFKD).strip().split("\\s+");
     if (each.length < 12 || each.length > 24 || each.length % 3 != 0) {
       throw new IllegalArgumentException(
-          "a mnemonic has 12, 15, 18, 21 or 24 words, not " + each.length);
+          "a mnemonic must have 12, 15, 18, 21 or 24 words, not " + each.length);
     }
     byte[] node =
         hmac("Bitcoin seed".getBytes(StandardCharsets.UTF_8), seed(String.join(" ", each)));

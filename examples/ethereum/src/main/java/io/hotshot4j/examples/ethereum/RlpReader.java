@@ -11,7 +11,7 @@ import java.math.BigInteger;
 public final class RlpReader {
   private static final int SHORT = 55;
   private static final int TEXT = 0x80;
-  private static final int LIST = 0xc0;
+  static final int LIST = 0xc0;
 
   private final Bytes source;
   private int position;
@@ -41,7 +41,7 @@ public final class RlpReader {
     }
     Bytes content = content(first - TEXT, what);
     if (content.length() == 1 && content.get(0) >= 0) {
-      throw new DecodeException(what + " is encoded in a longer way than needed");
+      throw new DecodeException(what + " has a non-canonical encoding");
     }
     return content;
   }
@@ -54,7 +54,7 @@ public final class RlpReader {
     }
     BigInteger value = Words.number(content);
     if (value.bitLength() > bits) {
-      throw new DecodeException(what + " has " + value.bitLength() + " bits, at most " + bits);
+      throw new DecodeException(what + " has " + value.bitLength() + " bits; the limit is " + bits);
     }
     return value;
   }
@@ -63,7 +63,7 @@ public final class RlpReader {
   public RlpReader list(String what) throws DecodeException {
     int first = first(what);
     if (first < LIST) {
-      throw new DecodeException(what + " is no list");
+      throw new DecodeException(what + " is not a list");
     }
     return new RlpReader(content(first - LIST, what));
   }
@@ -72,7 +72,7 @@ public final class RlpReader {
   public void end(String what) throws DecodeException {
     if (hasMore()) {
       throw new DecodeException(
-          (source.length() - position) + " bytes are left over behind " + what);
+          (source.length() - position) + " bytes are left over after " + what);
     }
   }
 
@@ -101,7 +101,7 @@ public final class RlpReader {
     }
     BigInteger length = Words.number(source.slice(position + 1, bytes));
     if (source.get(position + 1) == 0 || length.compareTo(BigInteger.valueOf(SHORT)) <= 0) {
-      throw new DecodeException(what + " is encoded in a longer way than needed");
+      throw new DecodeException(what + " has a non-canonical encoding");
     }
     return length.bitLength() > 31 ? Integer.MAX_VALUE : length.longValue();
   }

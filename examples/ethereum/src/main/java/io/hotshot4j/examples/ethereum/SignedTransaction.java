@@ -5,12 +5,12 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 
 /**
- * A transaction as wallets send it.
+ * A signed Ethereum transaction.
  *
- * @param transaction what is signed
- * @param signature of its sender
- * @param encoded the bytes that wallets send
- * @param sender who signed it
+ * @param transaction the signed content
+ * @param signature the sender's signature
+ * @param encoded the raw bytes, as wallets send them
+ * @param sender the address that signed it
  */
 public record SignedTransaction(
     EthereumTransaction transaction,
@@ -18,15 +18,15 @@ public record SignedTransaction(
     Bytes encoded,
     EthereumAddress sender) {
   /**
-   * Reads what a wallet sends.
+   * Decodes a raw transaction.
    *
-   * @throws DecodeException saying what is wrong with it or which kinds are taken
+   * @throws DecodeException if it is malformed or of an unsupported type
    */
   public static SignedTransaction decode(Bytes encoded) throws DecodeException {
     return new TransactionDecoder(encoded).decode();
   }
 
-  /** What wallets and explorers call it by. */
+  /** Returns the transaction hash. */
   public Hash hash() {
     return Keccak.hash(encoded);
   }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -38,15 +39,10 @@ public final class StateCertificate {
 
   /** Takes a signature; false if it is not that of a member. */
   public boolean add(EthereumSignature signature) {
-    return signature
-        .signer(signed)
-        .filter(signer -> committee.stakeOf(signer) > 0)
-        .map(
-            signer -> {
-              signatures.put(signer, signature);
-              return true;
-            })
-        .orElse(false);
+    Optional<EthereumAddress> member =
+        signature.signer(signed).filter(signer -> committee.stakeOf(signer) > 0);
+    member.ifPresent(signer -> signatures.put(signer, signature));
+    return member.isPresent();
   }
 
   /** Whether contracts accept it. */

@@ -11,9 +11,9 @@ import java.util.Optional;
 
 /** Reads one signed transaction of a wallet. */
 final class TransactionDecoder {
-  private static final int LIST = 0xc0;
+
   private static final String ALLOWED =
-      ": transactions of type 0 with a chain id (EIP-155), 1 (EIP-2930) and 2 (EIP-1559) are taken";
+      ": supported types are 0 with a chain id (EIP-155), 1 (EIP-2930) and 2 (EIP-1559)";
 
   private final Bytes encoded;
 
@@ -26,16 +26,16 @@ final class TransactionDecoder {
       throw new DecodeException("the transaction is empty");
     }
     int first = encoded.get(0) & 0xff;
-    if (first >= LIST) {
+    if (first >= RlpReader.LIST) {
       return read(Type.LEGACY, encoded);
     }
     Bytes list = encoded.slice(1, encoded.length() - 1);
     return switch (first) {
       case 1 -> read(Type.ACCESS_LIST, list);
       case 2 -> read(Type.DYNAMIC_FEE, list);
-      case 3 -> throw new DecodeException("blob transactions are not taken" + ALLOWED);
-      case 4 -> throw new DecodeException("set-code transactions are not taken" + ALLOWED);
-      default -> throw new DecodeException("a transaction of type " + first + ALLOWED);
+      case 3 -> throw new DecodeException("blob transactions are not supported" + ALLOWED);
+      case 4 -> throw new DecodeException("set-code transactions are not supported" + ALLOWED);
+      default -> throw new DecodeException("unknown transaction type " + first + ALLOWED);
     };
   }
 
@@ -49,19 +49,19 @@ final class TransactionDecoder {
         type == Type.DYNAMIC_FEE ? fields.number(256, "the priority fee") : BigInteger.ZERO;
     BigInteger fee = fields.number(256, "the gas price");
     long gas = counter(fields, "the gas limit");
-    Optional<EthereumAddress> to = receiver(fields.bytes("the receiver"));
+    Optional<EthereumAddress> to = receiver(fields.bytes("the recipient"));
     BigInteger value = fields.number(256, "the value");
     Bytes data = fields.bytes("the data");
     List<AccessEntry> accessList =
         type == Type.LEGACY ? List.of() : accessList(fields.list("the access list"));
-    BigInteger last = fields.number(256, "v of the signature");
-    BigInteger r = fields.number(256, "r of the signature");
-    BigInteger s = fields.number(256, "s of the signature");
+    BigInteger last = fields.number(256, "the signature's v");
+    BigInteger r = fields.number(256, "the signature's r");
+    BigInteger s = fields.number(256, "the signature's s");
     fields.end("the signature");
     if (type == Type.LEGACY) {
       chainId = protectedChain(last);
     } else if (last.bitLength() > 1) {
-      throw new DecodeException("v of the signature is " + last + ", not 0 or 1");
+      throw new DecodeException("the signature's v is " + last + ", not 0 or 1");
     }
     int parity = type == Type.LEGACY ? (last.testBit(0) ? 0 : 1) : last.intValue();
     return signed(
@@ -93,7 +93,7 @@ final class TransactionDecoder {
     EthereumAddress sender =
         signature
             .signer(transaction.signingHash())
-            .orElseThrow(() -> new DecodeException("the signature is nobody's"));
+            .orElseThrow(() -> new DecodeException("cannot recover the sender from the signature"));
     return new SignedTransaction(transaction, signature, encoded, sender);
   }
 
@@ -101,11 +101,11 @@ final class TransactionDecoder {
   private static long protectedChain(BigInteger last) throws DecodeException {
     if (last.equals(BigInteger.valueOf(27)) || last.equals(BigInteger.valueOf(28))) {
       throw new DecodeException(
-          "the transaction has no chain id, so it could be repeated on any chain" + ALLOWED);
+          "the transaction has no chain id, so it could be replayed on any chain" + ALLOWED);
     }
     BigInteger chainId = last.subtract(BigInteger.valueOf(35)).shiftRight(1);
     if (chainId.signum() < 0 || chainId.bitLength() > 63) {
-      throw new DecodeException("v of the signature is " + last + ", which names no chain");
+      throw new DecodeException("the signature's v is " + last + ", which encodes no chain id");
     }
     return chainId.longValue();
   }
@@ -120,7 +120,7 @@ final class TransactionDecoder {
 
   private static EthereumAddress address(Bytes bytes) throws DecodeException {
     if (bytes.length() != EthereumAddress.LENGTH) {
-      throw new DecodeException("an address has 20 bytes, not " + bytes.length());
+      throw new DecodeException("an address must be 20 bytes, not " + bytes.length());
     }
     return new EthereumAddress(bytes);
   }
@@ -130,7 +130,7 @@ final class TransactionDecoder {
     while (list.hasMore()) {
       RlpReader entry = list.list("an entry of the access list");
       EthereumAddress address = address(entry.bytes("an address of the access list"));
-      RlpReader keys = entry.list("keys of the access list");
+      RlpReader keys = entry.list("the access list's key list");
       entry.end("an entry of the access list");
       entries.add(new AccessEntry(address, keys(keys)));
     }
@@ -142,7 +142,7 @@ final class TransactionDecoder {
     while (list.hasMore()) {
       Bytes key = list.bytes("a key of the access list");
       if (key.length() != Hash.LENGTH) {
-        throw new DecodeException("a key of the access list has 32 bytes, not " + key.length());
+        throw new DecodeException("an access list key must be 32 bytes, not " + key.length());
       }
       keys.add(Hash.of(key.toByteArray()));
     }

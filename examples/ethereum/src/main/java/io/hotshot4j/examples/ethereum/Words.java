@@ -11,7 +11,7 @@ final class Words {
   /** The word of a number from 0 to 2^256, exclusive. */
   static Hash word(BigInteger number) {
     if (number.signum() < 0 || number.bitLength() > 256) {
-      throw new IllegalArgumentException(number + " does not fit 256 bits");
+      throw new IllegalArgumentException(number + " does not fit in 256 bits");
     }
     byte[] bytes = number.toByteArray();
     byte[] word = new byte[Hash.LENGTH];
@@ -22,11 +22,7 @@ final class Words {
   }
 
   static Hash word(long unsigned) {
-    byte[] word = new byte[Hash.LENGTH];
-    for (int i = 0; i < Long.BYTES; i++) {
-      word[word.length - 1 - i] = (byte) (unsigned >>> 8 * i);
-    }
-    return Hash.of(word);
+    return word(new BigInteger(Long.toUnsignedString(unsigned)));
   }
 
   static BigInteger number(Bytes bytes) {

@@ -67,7 +67,7 @@ class JsonRpcClientTest {
             },
             Duration.ofMillis(300));
     IOException failure = assertThrows(IOException.class, () -> client.call("eth_chainId"));
-    assertEquals("no whole answer within 300 ms", failure.getMessage());
+    assertEquals("no complete response within 300 ms", failure.getMessage());
   }
 
   private static void begin(HttpExchange exchange) throws IOException {

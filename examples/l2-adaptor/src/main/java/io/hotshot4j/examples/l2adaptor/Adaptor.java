@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Between the wallets of a rollup, HotShot, the rollup node and L1. Runs from its construction
- * until it is closed; also inside a node's own process. Thread-safe.
+ * Connects a rollup's wallets, HotShot, the rollup node and L1. Runs from construction until it is
+ * closed, and can be embedded in a rollup node's process. Thread-safe.
  */
 public final class Adaptor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Adaptor.class);
@@ -44,9 +44,9 @@ public final class Adaptor implements AutoCloseable {
   private final RpcServer server;
 
   /**
-   * Starts one.
+   * Starts an adaptor.
    *
-   * @throws IllegalArgumentException with a message for the operator if a part cannot be used
+   * @throws IllegalArgumentException with a message for the operator if a component cannot start
    */
   public Adaptor(AdaptorSettings settings) {
     try {
@@ -72,7 +72,7 @@ public final class Adaptor implements AutoCloseable {
                   new Methods(rollup, rules, outbox),
                   () -> problem(feed, writer)));
       LOG.info(
-          "rollup of chain {} is namespace {} of the network {}; wallets use port {}",
+          "rollup chain {} uses namespace {} of network {}; serving wallets on port {}",
           rules.chainId(),
           Long.toUnsignedString(namespace),
           genesis,
@@ -83,7 +83,7 @@ public final class Adaptor implements AutoCloseable {
     }
   }
 
-  /** The port that wallets use. */
+  /** Returns the JSON-RPC port that wallets connect to. */
   public int port() {
     return server.port();
   }
@@ -99,7 +99,7 @@ public final class Adaptor implements AutoCloseable {
       return new BigInteger(chainId.replaceFirst("0x", ""), 16).longValueExact();
     } catch (IOException | JsonRpcException | ArithmeticException | NumberFormatException e) {
       throw new IllegalArgumentException(
-          "the rollup node at " + rollup.server() + " does not tell its chain id: " + e, e);
+          "cannot get the chain id from " + rollup.server() + ": " + e, e);
     }
   }
 
@@ -125,8 +125,7 @@ public final class Adaptor implements AutoCloseable {
             rollup.call("eth_getTransactionCount", account.toString(), "latest").asText();
         return Long.parseLong(nonce.replaceFirst("0x", ""), 16);
       } catch (JsonRpcException | NumberFormatException e) {
-        throw new IOException(
-            "the rollup node at " + rollup.server() + " does not tell a nonce: " + e, e);
+        throw new IOException("cannot get a nonce from " + rollup.server() + ": " + e, e);
       }
     };
   }
@@ -135,7 +134,7 @@ public final class Adaptor implements AutoCloseable {
   private static void resume(Outbox outbox, Nonces nonces) {
     List<EthereumAddress> accounts = outbox.unfinished();
     if (!accounts.isEmpty()) {
-      LOG.info("{} transactions were accepted before the last end", outbox.size());
+      LOG.info("recovered {} pending transactions from the previous run", outbox.size());
     }
     for (EthereumAddress account : accounts) {
       try {
@@ -158,7 +157,7 @@ public final class Adaptor implements AutoCloseable {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "writing to L1 needs an account that pays: --sequencer-mnemonic"));
+                        "writing to L1 requires a funded account: set --sequencer-mnemonic"));
     return BatchWriter.start(
         how,
         key,

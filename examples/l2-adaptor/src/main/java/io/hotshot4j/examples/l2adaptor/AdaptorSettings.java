@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an adaptor is told.
+ * The configuration of an {@link Adaptor}.
  *
- * @param host address that wallets connect to; absent for all interfaces
- * @param port 0 for any free one
- * @param trustedProxies who is believed to say whose request it is
- * @param sequencers where nodes of the HotShot network serve their API
- * @param token that these nodes want with a transaction; absent if they want none
- * @param genesis hash of that network's genesis; absent to believe the first node once
- * @param rollup JSON-RPC of the rollup node that is fed
- * @param namespace of the rollup; absent for its chain id
- * @param storage directory for what waits; absent for none
- * @param writer what is written to L1 and how; absent to write nothing
- * @param key that pays for it
+ * @param host the address to listen on; empty for all interfaces
+ * @param port the port to listen on; 0 for any free port
+ * @param trustedProxies reverse proxies trusted to report the client's address
+ * @param sequencers API URLs of HotShot nodes
+ * @param token the bearer token for submitting transactions; empty if the nodes require none
+ * @param genesis the network's genesis hash; empty to trust the first node on first use
+ * @param rollup the JSON-RPC URL of the rollup node
+ * @param namespace the rollup's namespace; empty to use its chain id
+ * @param storage the directory for pending transactions; empty to keep them in memory
+ * @param writer the L1 batch writer's settings; empty to write nothing to L1
+ * @param key the account that pays for L1 transactions
  */
 public record AdaptorSettings(
     Optional<String> host,
@@ -41,7 +41,7 @@ public record AdaptorSettings(
     sequencers = List.copyOf(sequencers);
   }
 
-  /** For nodes that take transactions from everybody. */
+  /** Creates settings for nodes that require no token. */
   public AdaptorSettings(
       Optional<String> host,
       int port,

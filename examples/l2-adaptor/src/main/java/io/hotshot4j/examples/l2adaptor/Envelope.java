@@ -6,17 +6,16 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 
 /**
- * What HotShot orders for a rollup. HotShot decides the same bytes once only, and a transaction
- * that came when its account could not send it must be able to come again: so each attempt has a
- * number.
+ * Wraps a rollup transaction for HotShot. HotShot decides identical bytes only once, so the attempt
+ * number allows resubmitting a transaction that was ordered before it could be executed.
  *
- * @param attempt 0, 1, 2 ...
- * @param transaction as its wallet signed it
+ * @param attempt the attempt number, starting at 0
+ * @param transaction the signed transaction, as the wallet sent it
  */
 public record Envelope(int attempt, Bytes transaction) {
   private static final int VERSION = 1;
 
-  /** Version (1), attempt (4), then the transaction. */
+  /** Returns the encoding: version (1 byte), attempt (4 bytes), transaction. */
   public Bytes encoded() {
     return new CanonicalWriter(5 + transaction.length())
         .u8(VERSION)
@@ -25,12 +24,13 @@ public record Envelope(int attempt, Bytes transaction) {
         .toBytes();
   }
 
-  /** Reads what {@link #encoded} gave. */
+  /** Decodes the result of {@link #encoded}. */
   public static Envelope decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
     int version = reader.u8();
     if (version != VERSION) {
-      throw new DecodeException("an envelope of version " + version + ", not " + VERSION);
+      throw new DecodeException(
+          "unsupported envelope version " + version + "; expected " + VERSION);
     }
     int attempt = reader.i32();
     return new Envelope(attempt, encoded.slice(5, encoded.length() - 5));

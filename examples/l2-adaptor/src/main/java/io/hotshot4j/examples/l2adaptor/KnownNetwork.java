@@ -1,12 +1,9 @@
 package io.hotshot4j.examples.l2adaptor;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.ethereum.BoundedHttp;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which HotShot network an adaptor belongs to. All that it believes follows from the hash of the
- * genesis: it is told, or taken from the first node that answers and kept.
+ * Determines the adaptor's root of trust, the genesis hash of its HotShot network. The hash is
+ * configured, or fetched from the first node that responds, and then stored.
  */
 public final class KnownNetwork {
   private static final Logger LOG = LoggerFactory.getLogger(KnownNetwork.class);
@@ -27,11 +24,10 @@ public final class KnownNetwork {
   private KnownNetwork() {}
 
   /**
-   * The hash of its genesis.
+   * Returns the genesis hash: the configured one, the stored one, or a node's, in that order.
    *
-   * @param told by the operator
-   * @param directory where it is kept
-   * @throws IllegalArgumentException if no node answers, or another network was told than is kept
+   * @throws IllegalArgumentException if no node responds, or the configured and stored hashes
+   *     differ
    */
   public static Hash genesis(Optional<Hash> told, Optional<Path> directory, List<URI> nodes) {
     Optional<Path> file = directory.map(path -> path.resolve("genesis"));
@@ -55,7 +51,8 @@ public final class KnownNetwork {
     try {
       return Hash.parse(Files.readString(file).strip());
     } catch (IOException | IllegalArgumentException e) {
-      throw new IllegalArgumentException(file + " is no hash of a genesis: " + e.getMessage(), e);
+      throw new IllegalArgumentException(
+          file + " does not contain a genesis hash: " + e.getMessage(), e);
     }
   }
 
@@ -72,21 +69,13 @@ public final class KnownNetwork {
     BoundedHttp http = new BoundedHttp(PATIENCE, MAX_ANSWER);
     String problem = "";
     for (URI node : nodes) {
-      URI place = URI.create(node.toString().replaceFirst("/+$", "") + "/v0/config/genesis");
       try {
-        BoundedHttp.Answer answer = http.send(HttpRequest.newBuilder(place));
-        JsonNode body = new ObjectMapper().readTree(answer.body());
-        if (answer.status() != 200) {
-          throw new IOException(body.path("message").asText("status " + answer.status()));
-        }
-        Hash genesis = Hash.parse(body.path("hash").asText());
+        Hash genesis = Hash.parse(http.getJson(node, "/v0/config/genesis").path("hash").asText());
         LOG.warn(
-            "believing {} that the network has genesis {}: say so with --genesis to be sure",
-            node,
-            genesis);
+            "trusting {} that the network has genesis {}; set --genesis to pin it", node, genesis);
         return genesis;
       } catch (IOException | IllegalArgumentException e) {
-        problem = place + " does not tell the genesis: " + e.getMessage();
+        problem = node + " did not return the genesis: " + e.getMessage();
       }
     }
     throw new IllegalArgumentException(problem);

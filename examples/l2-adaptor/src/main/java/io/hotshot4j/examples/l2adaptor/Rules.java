@@ -6,24 +6,24 @@ import io.hotshot4j.examples.ethereum.EthereumTransaction;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
 
 /**
- * Which transactions a rollup can ever execute, whatever its state. Everybody who follows the same
- * namespace leaves out the same ones.
+ * The stateless validity rules for rollup transactions. All followers of a namespace skip the same
+ * invalid transactions.
  *
- * @param chainId of the rollup
+ * @param chainId the rollup's chain id
  */
 public record Rules(long chainId) {
-  /** Most bytes of a transaction: with its length it fits a call of the rollup contract. */
+  /** The transaction size limit, in bytes. With its length prefix it fits in one contract call. */
   public static final int MAX_BYTES = 96 * 1024 - 4;
 
   /**
-   * Reads an ordered transaction.
+   * Decodes and validates an ordered transaction.
    *
-   * @throws DecodeException saying why it can never be executed
+   * @throws DecodeException if the transaction can never be executed
    */
   public SignedTransaction read(Bytes ordered) throws DecodeException {
     Bytes raw = Envelope.decode(ordered).transaction();
     if (raw.length() > MAX_BYTES) {
-      throw new DecodeException("the transaction has more than " + MAX_BYTES + " bytes");
+      throw new DecodeException("the transaction exceeds " + MAX_BYTES + " bytes");
     }
     SignedTransaction transaction = SignedTransaction.decode(raw);
     EthereumTransaction content = transaction.transaction();
@@ -31,10 +31,10 @@ public record Rules(long chainId) {
       throw new DecodeException("it is for chain " + content.chainId() + ", not " + chainId);
     }
     if (content.intrinsicGas() > content.gasLimit()) {
-      throw new DecodeException("intrinsic gas too low: it needs " + content.intrinsicGas());
+      throw new DecodeException("intrinsic gas too low: needs " + content.intrinsicGas());
     }
     if (content.maxPriorityFee().compareTo(content.maxFee()) > 0) {
-      throw new DecodeException("its priority fee is above its fee cap");
+      throw new DecodeException("the priority fee exceeds the fee cap");
     }
     return transaction;
   }

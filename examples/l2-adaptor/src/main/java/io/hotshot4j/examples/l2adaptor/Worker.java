@@ -3,25 +3,23 @@ package io.hotshot4j.examples.l2adaptor;
 import java.time.Duration;
 import java.util.function.Function;
 
-/** A thread that does its work in rounds until it is closed; no failure ends it unseen. */
+/** A thread that runs a task in rounds until it is closed, and reports every failure. */
 public final class Worker implements AutoCloseable {
   private final Round round;
   private final Function<RuntimeException, Duration> failed;
   private final Thread thread;
   private volatile boolean closed;
 
-  /** Does what there is to do. */
+  /** One round of work. */
   @FunctionalInterface
   public interface Round {
-    /** The pause until the next round. */
+    /** Runs the round and returns the delay before the next one. */
     Duration run() throws InterruptedException;
   }
 
   /**
-   * Begins with {@link #start}.
-   *
-   * @param name of the thread
-   * @param failed is told what a round threw, and says how long to pause
+   * Creates a worker with a thread of this name. {@code failed} receives any exception that a round
+   * throws and returns the delay before the next round.
    */
   public Worker(String name, Round round, Function<RuntimeException, Duration> failed) {
     this.round = round;
@@ -29,12 +27,12 @@ public final class Worker implements AutoCloseable {
     this.thread = new Thread(this::run, name);
   }
 
-  /** Begins; once. */
+  /** Starts the thread. Call at most once. */
   public void start() {
     thread.start();
   }
 
-  /** Whether a long round is to end. */
+  /** Returns whether the worker is closed, in which case a long round should return. */
   public boolean isClosed() {
     return closed;
   }
@@ -58,7 +56,7 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /** Returns when the thread has ended. */
+  /** Stops the thread and waits for it to exit. */
   @Override
   public void close() {
     closed = true;

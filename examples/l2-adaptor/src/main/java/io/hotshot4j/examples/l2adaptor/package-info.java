@@ -1,8 +1,8 @@
 /**
- * Puts HotShot in the place of a rollup's sequencer: takes the transactions of wallets, has HotShot
- * order them, feeds them to the rollup node in that order, and fixes the order on L1. What all
- * parts of it agree on is in this package: the form of a transaction on its way, which ones a
- * rollup can execute at all, and how a part works in the background. May be used by any thread.
+ * Replaces a rollup's sequencer with HotShot: accepts transactions from wallets, submits them to
+ * HotShot, feeds them to the rollup node in the decided order, and records that order on L1. This
+ * package holds the entry point and the shared parts: the transaction envelope, the validity rules
+ * and the background worker. All of them are thread-safe.
  */
 @NullMarked
 package io.hotshot4j.examples.l2adaptor;

@@ -27,9 +27,9 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     usageHelpAutoWidth = true,
     description =
-        "Forwards TCP connections, as badly as it is told by lines on its standard input or by a"
-            + " script. Put it between a node and the CDN server: let it listen on a free port and"
-            + " give that port to the node as --cdn-url.",
+        "Forwards TCP connections and injects faults, controlled by commands on standard "
+            + "input or in a script. To put it between a node and the CDN server, listen on a "
+            + "free port and use that port in the node's --cdn-url.",
     footerHeading = "%nCommands:%n")
 public final class ChaosProxyProgram implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
@@ -37,14 +37,14 @@ public final class ChaosProxyProgram implements Callable<Integer> {
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Show this help and end.")
+      description = "Show this help and exit.")
   private boolean help;
 
   @Option(
       names = "--listen",
       required = true,
       paramLabel = "PORT",
-      description = "Port to listen on, on this machine only; 0 for any free one. Required.")
+      description = "Loopback port to listen on; 0 for any free port. Required.")
   private int listen;
 
   @Option(
@@ -58,18 +58,18 @@ public final class ChaosProxyProgram implements Callable<Integer> {
       names = "--seed",
       defaultValue = "1",
       paramLabel = "NUMBER",
-      description = "Decides everything random. [default: 1]")
+      description = "Random seed. [default: 1]")
   private long seed;
 
   @Option(
       names = "--script",
       paramLabel = "FILE",
       description =
-          "Lines of TIME COMMAND, such as '5s cut reset': what to do so long after the line before."
-              + " Ends with its last line, without faults.")
+          "File of TIME COMMAND lines, such as '5s cut reset'. TIME is the delay after the "
+              + "previous line. The proxy exits after the last line.")
   private @Nullable Path script;
 
-  @Option(names = "--repeat", description = "Begin the script again at its end.")
+  @Option(names = "--repeat", description = "Run the script in a loop.")
   private boolean repeat;
 
   private ChaosProxyProgram() {}

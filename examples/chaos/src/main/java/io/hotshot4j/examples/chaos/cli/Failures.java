@@ -16,11 +16,10 @@ final class Failures {
             })
         .setExecutionExceptionHandler(
             (failure, command, parsed) -> {
+              say(command, String.valueOf(failure.getMessage()));
               if (failure instanceof IllegalArgumentException) {
-                say(command, String.valueOf(failure.getMessage()));
                 return 2;
               }
-              say(command, String.valueOf(failure.getMessage()));
               if (!(failure instanceof ScenarioException) && !(failure instanceof IOException)) {
                 failure.printStackTrace(command.getErr());
               }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,26 +31,26 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     usageHelpAutoWidth = true,
     description =
-        "Starts a CDN server and sequencers as processes of this machine, loads them with"
-            + " transactions, and kills, pauses and disconnects them in every number. Judges by"
-            + " their HTTP API alone: every decided transaction stays where it is, once; every node"
-            + " has the same chain; nothing is decided without a quorum, and everything goes on"
-            + " once it is back. Ends with 1 and says why if that does not hold.",
-    footerHeading = "%nFor --one-by-one:%n")
+        "Starts a CDN server and sequencers as local processes, submits transactions, and "
+            + "kills, pauses and disconnects varying numbers of them. Uses only their HTTP API to"
+            + " check that every decided transaction appears once and never moves, all nodes have"
+            + " the same chain, nothing is decided without a quorum, and progress resumes with "
+            + "one. If a check fails, prints the reason and exits with status 1.",
+    footerHeading = "%nAttacks for --one-by-one:%n")
 public final class RestartMatrixProgram implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Show this help and end.")
+      description = "Show this help and exit.")
   private boolean help;
 
   @Option(
       names = "--nodes",
       defaultValue = "7",
       paramLabel = "COUNT",
-      description = "Members, 1 to 40. [default: 7]")
+      description = "Number of members, 1 to 40. [default: 7]")
   private int nodes;
 
   @Option(
@@ -57,9 +58,9 @@ public final class RestartMatrixProgram implements Callable<Integer> {
       split = ",",
       paramLabel = "ATTACK",
       description =
-          "Instead of all that, does these things, separated by commas, to one member after the"
-              + " other, while all others are left alone and outsiders come and go. The network"
-              + " has the default timing. 'all' or some of the list below.")
+          "Instead of the full matrix, apply these attacks to each member in turn, while the "
+              + "others stay healthy and observers join and leave. Uses the default timing. Either "
+              + "'all' or a comma-separated list of the attacks below.")
   private List<String> oneByOne = List.of();
 
   @Option(
@@ -67,8 +68,8 @@ public final class RestartMatrixProgram implements Callable<Integer> {
       defaultValue = "5",
       paramLabel = "SECONDS",
       description =
-          "While enough members are left alone, a client that has a transaction waiting sees some"
-              + " transaction decided, and /readyz says ready, at least this often. [default: 5]")
+          "While a quorum is healthy, the longest allowed time without a decided transaction "
+              + "(if one is pending) or without a ready /readyz. [default: 5]")
   private int longestPause;
 
   @Option(
@@ -76,37 +77,35 @@ public final class RestartMatrixProgram implements Callable<Integer> {
       defaultValue = "1",
       paramLabel = "COUNT",
       description =
-          "With --one-by-one: sequencers that are no members and come, ask for all blocks, submit"
-              + " and go, at a time. [default: 1]")
+          "With --one-by-one: number of concurrent observers (non-members) that join, fetch "
+              + "all blocks, submit transactions and leave. [default: 1]")
   private int observers;
 
   @Option(
       names = "--rounds",
       defaultValue = "1",
       paramLabel = "COUNT",
-      description = "How many times through, on one network. [default: 1]")
+      description = "Number of rounds to run on the same network. [default: 1]")
   private int rounds;
 
   @Option(
       names = "--minutes",
       defaultValue = "0",
       paramLabel = "COUNT",
-      description = "Begin further rounds until so many minutes are over. [default: 0]")
+      description = "Keep starting rounds for this many minutes. [default: 0]")
   private long minutes;
 
   @Option(
       names = "--seed",
       defaultValue = "1",
       paramLabel = "NUMBER",
-      description = "Decides who is hit, and what is sent. [default: 1]")
+      description = "Random seed for choosing targets and transactions. [default: 1]")
   private long seed;
 
   @Option(
       names = "--directory",
       paramLabel = "DIR",
-      description =
-          "For state and logs, a new directory is made in it. [default: the one for temporary"
-              + " files]")
+      description = "Parent directory for state and logs. [default: the temporary directory]")
   private @Nullable Path directory;
 
   private final List<Row> rows = new ArrayList<>();
@@ -133,13 +132,14 @@ public final class RestartMatrixProgram implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (nodes < 1 || nodes > 40) {
-      throw new IllegalArgumentException("--nodes is " + nodes + ", not from 1 to 40");
+      throw new IllegalArgumentException("--nodes is " + nodes + "; must be 1 to 40");
     }
     if (longestPause < 1) {
-      throw new IllegalArgumentException("--longest-pause is " + longestPause + ", not 1 or more");
+      throw new IllegalArgumentException(
+          "--longest-pause is " + longestPause + "; must be at least 1");
     }
     if (observers < 0 || observers > 40) {
-      throw new IllegalArgumentException("--observers is " + observers + ", not from 0 to 40");
+      throw new IllegalArgumentException("--observers is " + observers + "; must be 0 to 40");
     }
     List<MemberAttack> chosen = chosen();
     Path bin = Path.of(System.getProperty("hotshot4j.bin", "examples/bin"));
@@ -190,7 +190,7 @@ public final class RestartMatrixProgram implements Callable<Integer> {
           known.stream().filter(each -> code.equals("all") || code.equals(each.code())).toList();
       if (found.isEmpty()) {
         throw new IllegalArgumentException(
-            "--one-by-one has '"
+            "--one-by-one contains '"
                 + code
                 + "', not one of all, "
                 + String.join(", ", known.stream().map(MemberAttack::code).toList()));
@@ -207,19 +207,15 @@ public final class RestartMatrixProgram implements Callable<Integer> {
     long end = begin + Duration.ofMinutes(minutes).toNanos();
     for (int round = 1; round <= rounds || System.nanoTime() < end; round++) {
       long height = chosen.isEmpty() ? matrix.run() : attacks.run(possible);
-      say("round " + round + ": one chain of height " + height + " on every node");
+      say("round " + round + ": all nodes have the same chain, height " + height);
     }
   }
 
   private boolean isPossible(MemberAttack attack) {
-    attack
-        .obstacle()
-        .ifPresent(
-            obstacle -> {
-              skipped.add("skipped " + attack.code() + ": " + obstacle);
-              say("skipped " + attack.code() + ": " + obstacle);
-            });
-    return attack.obstacle().isEmpty();
+    Optional<String> notice = attack.obstacle().map(why -> "skipped " + attack.code() + ": " + why);
+    notice.ifPresent(skipped::add);
+    notice.ifPresent(this::say);
+    return notice.isEmpty();
   }
 
   private void note(Row row) {

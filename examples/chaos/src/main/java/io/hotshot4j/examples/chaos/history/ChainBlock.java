@@ -35,12 +35,12 @@ public record ChainBlock(
     if (!hash.equals(block.path("hash").asText())
         || !leafAnswer.path("header").equals(header)
         || leaf.path("height").longValue() != header.path("height").longValue()) {
-      throw new IllegalArgumentException("leaf " + leafAnswer + " is not of block " + block);
+      throw new IllegalArgumentException("leaf " + leafAnswer + " does not match block " + block);
     }
     List<String> transactions = transactions(block);
     if (transactions.size() != block.path("num_transactions").intValue()) {
       throw new IllegalArgumentException(
-          "block " + hash + " does not have the number of transactions it says");
+          "block " + hash + " has a different number of transactions than it declares");
     }
     return new ChainBlock(
         leaf.path("height").longValue(),

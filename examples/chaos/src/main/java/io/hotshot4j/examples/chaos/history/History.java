@@ -51,7 +51,7 @@ public final class History {
     Place before = seen.putIfAbsent(hash, place);
     if (before != null && !before.equals(place)) {
       complain(
-          "node " + node + " has " + name(hash) + " at " + place + ", it was seen at " + before);
+          "node " + node + " has " + name(hash) + " at " + place + "; it was seen at " + before);
     }
     reached.merge(node, place.height(), Math::max);
   }
@@ -94,7 +94,7 @@ public final class History {
     readings++;
     String before = digests.putIfAbsent(height, digest);
     if (before != null && !before.equals(digest)) {
-      complain("node " + node + " has another block at height " + height + " than was seen before");
+      complain("node " + node + " has a different block at height " + height);
     }
   }
 
@@ -103,7 +103,7 @@ public final class History {
     readings++;
     String before = digestsByHash.putIfAbsent(hash, digest);
     if (before != null && !before.equals(digest)) {
-      complain("node " + node + " has another block with hash " + hash + " than was seen before");
+      complain("node " + node + " has a different block with hash " + hash);
     }
   }
 
@@ -160,7 +160,7 @@ public final class History {
         + seen.size()
         + " seen decided, "
         + readings
-        + " readings";
+        + " reads";
   }
 
   /** How many transactions were seen decided. */

@@ -83,7 +83,7 @@ public final class HistoryChecker {
   private void checkReached(NodeChain chain) {
     long told = history.reached().getOrDefault(chain.node(), 0L);
     if (chain.height() < told) {
-      complain(chain, "has height " + chain.height() + " after it told " + told);
+      complain(chain, "has height " + chain.height() + " after reporting " + told);
     }
   }
 
@@ -93,9 +93,9 @@ public final class HistoryChecker {
         .forEach(
             (height, digest) -> {
               if (height > longest.height()) {
-                complaints.add("block " + height + " was read and is gone");
+                complaints.add("block " + height + " was read earlier and is gone");
               } else if (!longest.digests().get(Math.toIntExact(height)).equals(digest)) {
-                complaints.add("block " + height + " was read with other bytes");
+                complaints.add("block " + height + " was read earlier with different content");
               }
             });
     Map<String, String> byHash = new HashMap<>();
@@ -107,7 +107,7 @@ public final class HistoryChecker {
         .forEach(
             (hash, digest) -> {
               if (!Objects.equals(byHash.get(hash), digest)) {
-                complaints.add("block " + hash + " was read and is gone or has other bytes");
+                complaints.add("block " + hash + " was read earlier and is gone or has changed");
               }
             });
   }
@@ -123,7 +123,7 @@ public final class HistoryChecker {
           complaints.add(name(hash) + " is decided twice, at " + other + " and at " + place);
         }
         if (history.submission(hash).isEmpty() && !history.allowsStrangers(place.height())) {
-          complaints.add("nobody submitted transaction " + hash + " at " + place);
+          complaints.add("no client submitted transaction " + hash + " at " + place);
         }
       }
     }

@@ -46,11 +46,12 @@ public final class Transactions {
 
   private static int number(ByteBuffer rest) {
     if (rest.remaining() < 4) {
-      throw new IllegalArgumentException("the payload ends within a length");
+      throw new IllegalArgumentException("the payload ends inside a length field");
     }
     int value = rest.getInt();
     if (value < 0 || value > rest.remaining()) {
-      throw new IllegalArgumentException(value + " is no length within " + rest.remaining());
+      throw new IllegalArgumentException(
+          value + " is not a valid length; bytes left: " + rest.remaining());
     }
     return value;
   }
@@ -65,7 +66,7 @@ public final class Transactions {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is unavailable", e);
     }
   }
 }

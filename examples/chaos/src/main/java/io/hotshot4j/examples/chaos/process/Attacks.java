@@ -41,7 +41,7 @@ public final class Attacks {
   public void killForEver(int count) {
     dead = trial.anyOf(count);
     trial.kill(dead);
-    done("kill -9", dead, "goes on", trial.awaitProgress("without " + dead));
+    done("kill -9", dead, "progresses", trial.awaitProgress("without " + dead));
   }
 
   /** Brings the dead back to life. */
@@ -49,7 +49,7 @@ public final class Attacks {
     List<Integer> back = dead;
     dead = List.of();
     trial.restart(back);
-    done("start again", back, "-", trial.awaitProgress("with " + back + " back"));
+    done("restart", back, "-", trial.awaitProgress("with " + back + " back"));
   }
 
   /** Kills some nodes at once and starts them again. */
@@ -80,14 +80,14 @@ public final class Attacks {
     int few = network.quorum() - 1;
     for (int node : order.subList(0, few)) {
       trial.restart(List.of(node));
-      Eventually.until("node " + node + " serves", () -> network.api(node).height().isPresent());
+      Eventually.until("node " + node + " responds", () -> network.api(node).height().isPresent());
     }
     trial.awaitStandstill("with " + few + " of " + order.size() + " back");
     trial.restart(order.subList(few, few + 1));
     List<Integer> quorum = order.subList(0, few + 1);
     trial.awaitProgress("with a quorum back", quorum);
     trial.restart(order.subList(few + 1, order.size()));
-    done("staggered restart", order, "stands still", trial.awaitProgress("with all back"));
+    done("staggered restart", order, "halts", trial.awaitProgress("with all back"));
   }
 
   /** Kills one node again and again, at any moment of its start and of its work. */
@@ -112,12 +112,12 @@ public final class Attacks {
     trial.awaitStandstill("without a CDN server");
     for (int node : network.running()) {
       Eventually.until(
-          "node " + node + " is not called ready without a CDN server",
+          "node " + node + " reports not ready without a CDN server",
           () -> !network.api(node).isReady());
     }
     network.cdn().start();
     Duration resumed = trial.awaitProgress("with the CDN server back");
-    done("kill -9, restart of CDN server", List.of(), "stands still", resumed);
+    done("kill -9, restart of CDN server", List.of(), "halts", resumed);
   }
 
   /** SIGSTOP of some nodes for a time. */
@@ -141,17 +141,17 @@ public final class Attacks {
     Eventually.pauseUntil(end);
     network.cdn().resume();
     Duration resumed = trial.awaitProgress("with the CDN server resumed");
-    done("SIGSTOP, SIGCONT of CDN server", List.of(), "stands still", resumed);
+    done("SIGSTOP, SIGCONT of CDN server", List.of(), "halts", resumed);
   }
 
   /** Checks that the network does what it must with the nodes that run now. */
   private String meanwhile(String when) {
     if (network.running().size() < network.quorum()) {
       trial.awaitStandstill(when);
-      return "stands still";
+      return "halts";
     }
     trial.awaitProgress(when);
-    return "goes on";
+    return "progresses";
   }
 
   private void done(String what, List<Integer> hit, String meanwhile, Duration resumed) {

@@ -42,10 +42,7 @@ final class Clients implements AutoCloseable {
   /** No new transactions; returns when all are decided. */
   void drain() {
     draining = true;
-    threads.forEach(
-        thread ->
-            Eventually.until(
-                thread.getName() + " has all its transactions decided", () -> !thread.isAlive()));
+    Eventually.ended(threads, "has all its transactions decided");
   }
 
   @Override

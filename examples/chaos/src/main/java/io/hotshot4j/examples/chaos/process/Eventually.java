@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.chaos.process;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -16,6 +17,10 @@ final class Eventually {
     value(what, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
   }
 
+  static void ended(List<Thread> threads, String what) {
+    threads.forEach(thread -> until(thread.getName() + " " + what, () -> !thread.isAlive()));
+  }
+
   static <T> T value(String what, Supplier<Optional<T>> source) {
     long end = System.nanoTime() + LIMIT.toNanos();
     while (true) {
@@ -24,7 +29,7 @@ final class Eventually {
         return value.get();
       }
       if (System.nanoTime() > end) {
-        throw new ScenarioException(what + ": not within " + LIMIT.toSeconds() + " s");
+        throw new ScenarioException(what + ": timed out after " + LIMIT.toSeconds() + " s");
       }
       pause(PAUSE_MILLIS);
     }

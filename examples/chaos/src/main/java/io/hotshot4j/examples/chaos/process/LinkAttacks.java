@@ -35,7 +35,7 @@ public final class LinkAttacks {
     List<Integer> hit = network.members();
     on(hit, proxy -> proxy.conditions(Conditions.NONE.withDelay(least, more)));
     trial.awaitProgress("with delays");
-    heal("delay and jitter", hit, "goes on");
+    heal("delay and jitter", hit, "progresses");
   }
 
   /** One node has hardly any bandwidth. */
@@ -43,7 +43,7 @@ public final class LinkAttacks {
     List<Integer> hit = trial.anyOf(1);
     on(hit, proxy -> proxy.conditions(Conditions.NONE.withRate(bytesPerSecond)));
     awaitRest("with throttled " + hit, hit);
-    heal("throttle to " + bytesPerSecond + " bytes/s", hit, "goes on");
+    heal("throttle to " + bytesPerSecond + " bytes/s", hit, "progresses");
   }
 
   /** Nothing passes for some nodes, and nothing is lost. */
@@ -61,7 +61,7 @@ public final class LinkAttacks {
       on(hit, proxy -> proxy.cut(reset));
       trial.awaitProgress("after cut " + (i + 1));
     }
-    heal(times + " cuts" + (reset ? ", resets" : ""), hit, "goes on");
+    heal(times + " cuts" + (reset ? ", resets" : ""), hit, "progresses");
   }
 
   /** Both ways are swallowed and nobody is told; the silence has to be noticed. */
@@ -73,7 +73,7 @@ public final class LinkAttacks {
     awaitNewConnections(before, "half-open");
     for (int node : hit) {
       Eventually.until(
-          "node " + node + " is not called ready behind a half-open connection",
+          "node " + node + " reports not ready on a half-open connection",
           () -> !network.api(node).isReady());
     }
     heal("half-open", hit, meanwhile);
@@ -84,10 +84,10 @@ public final class LinkAttacks {
     List<Integer> hit = trial.anyOf(1);
     Map<Integer, Integer> before = accepted(hit);
     on(hit, proxy -> proxy.conditions(direction, Conditions.NONE.withSwallow(true)));
-    awaitRest("with one way of " + hit + " lost", hit);
+    awaitRest("with one direction of " + hit + " dropped", hit);
     awaitNewConnections(before, "one-way");
     String lost = direction == Direction.TO_SERVER ? "to the CDN" : "from the CDN";
-    heal("all swallowed " + lost, hit, "goes on");
+    heal("drop all traffic " + lost, hit, "progresses");
   }
 
   /**
@@ -102,7 +102,7 @@ public final class LinkAttacks {
     on(hit, proxy -> proxy.conditions(Conditions.NONE.withCorruption(perByte)));
     awaitNewConnections(before, "corrupted");
     awaitRest("with corrupted " + hit, hit);
-    heal("corruption, " + perByte + " per byte", hit, "goes on");
+    heal("corruption, " + perByte + " per byte", hit, "progresses");
   }
 
   /** Connections are accepted and closed at once; the node must not hammer. */
@@ -115,7 +115,7 @@ public final class LinkAttacks {
     awaitNewConnections(before, "closed");
     awaitRest("with refused " + hit, hit);
     requireFewAttempts(before, System.nanoTime() - begin);
-    heal("accept, then close", hit, "goes on");
+    heal("accept, then close", hit, "progresses");
   }
 
   /** All connections of all nodes break within moments, for a while. */
@@ -130,7 +130,7 @@ public final class LinkAttacks {
     }
     heal("reconnect storm", hit, "-");
     Eventually.until(
-        "the CDN server lets go of what the storm left behind, it had " + files + " files open",
+        "the CDN server closes the storm's connections; it had " + files + " files open before",
         () -> network.cdn().openFiles() <= files + 2L * hit.size());
   }
 
@@ -149,7 +149,7 @@ public final class LinkAttacks {
     before.forEach(
         (node, count) ->
             Eventually.until(
-                "node " + node + " gives up its " + what + " connection and makes another",
+                "node " + node + " replaces its " + what + " connection",
                 () -> network.proxy(node).accepted() > count));
   }
 
@@ -159,7 +159,8 @@ public final class LinkAttacks {
         (node, count) -> {
           int attempts = network.proxy(node).accepted() - count;
           if (attempts > most) {
-            throw new ScenarioException("node " + node + " tried " + attempts + " connections");
+            throw new ScenarioException(
+                "node " + node + " made too many connection attempts: " + attempts);
           }
         });
   }
@@ -167,10 +168,10 @@ public final class LinkAttacks {
   private String meanwhile(String when, List<Integer> hit) {
     if (network.members().size() - hit.size() < network.quorum()) {
       trial.awaitStandstill(when);
-      return "stands still";
+      return "halts";
     }
     awaitRest(when, hit);
-    return "goes on";
+    return "progresses";
   }
 
   private void awaitRest(String when, List<Integer> hit) {

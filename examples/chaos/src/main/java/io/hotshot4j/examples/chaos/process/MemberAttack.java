@@ -6,16 +6,16 @@ import java.util.Optional;
 
 /** What can happen to one member while all others are left alone. */
 public enum MemberAttack {
-  KILL("killed, started again", 10),
-  FREEZE("stopped for less than the silence after which it counts as gone", 3),
-  LONG_FREEZE("stopped for longer than that", 15),
-  WIPE("killed, started again with nothing but its key", 0),
-  CLOCK_AHEAD("started again with a clock five minutes ahead", 15),
-  CLOCK_BEHIND("started again with a clock five minutes behind", 15),
-  SLOW_DISK("its disk takes half a second longer for each sync", 15),
-  HUNG_DISK("its disk does not answer", 15),
-  CUT("its connection is reset, new ones are refused", 15),
-  HALF_OPEN("what it sends and gets is lost, nobody is told", 15);
+  KILL("killed and restarted", 10),
+  FREEZE("paused for less than the idle timeout", 3),
+  LONG_FREEZE("paused for longer than the idle timeout", 15),
+  WIPE("killed and restarted with only its key", 0),
+  CLOCK_AHEAD("restarted with its clock 5 minutes ahead", 15),
+  CLOCK_BEHIND("restarted with its clock 5 minutes behind", 15),
+  SLOW_DISK("each disk sync takes 0.5 s longer", 15),
+  HUNG_DISK("disk syncs hang", 15),
+  CUT("its connection is reset and new ones are refused", 15),
+  HALF_OPEN("its traffic is silently dropped in both directions", 15);
 
   private final String description;
   private final Duration time;

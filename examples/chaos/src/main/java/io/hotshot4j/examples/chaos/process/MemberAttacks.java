@@ -62,53 +62,44 @@ public final class MemberAttacks {
     trial.awaitProgress("after " + what);
     network.awaitReady(node);
     Duration resumed = Duration.ofNanos(System.nanoTime() - cured);
-    report.accept(trial.row(attack.code(), hit, List.of(), "goes on", resumed));
+    report.accept(trial.row(attack.code(), hit, List.of(), "progresses", resumed));
   }
 
   /** Returns what puts an end to it. */
   private Runnable begin(MemberAttack attack, int node) {
     Program member = network.sequencer(node);
-    switch (attack) {
+    return switch (attack) {
       case KILL -> {
         member.kill();
-        return member::start;
+        yield member::start;
       }
       case FREEZE, LONG_FREEZE -> {
         member.pause();
-        return member::resume;
+        yield member::resume;
       }
       case WIPE -> {
         member.kill();
         network.wipe(node);
         trial.history().wiped(node);
         member.start();
-        return () -> {};
+        yield () -> {};
       }
-      case CLOCK_AHEAD -> {
-        return clock(node, "+5m");
-      }
-      case CLOCK_BEHIND -> {
-        return clock(node, "-5m");
-      }
-      case SLOW_DISK -> {
-        return network.slowDisk(node, SLOW)::close;
-      }
-      case HUNG_DISK -> {
-        return network.slowDisk(node, NEVER)::close;
-      }
+      case CLOCK_AHEAD -> clock(node, "+5m");
+      case CLOCK_BEHIND -> clock(node, "-5m");
+      case SLOW_DISK -> network.slowDisk(node, SLOW)::close;
+      case HUNG_DISK -> network.slowDisk(node, NEVER)::close;
       case CUT -> {
         ChaosProxy proxy = network.proxy(node);
         proxy.shortLives(Duration.ZERO, true);
         proxy.cut(true);
-        return proxy::heal;
+        yield proxy::heal;
       }
       case HALF_OPEN -> {
         ChaosProxy proxy = network.proxy(node);
         proxy.conditions(Conditions.NONE.withSwallow(true));
-        return proxy::heal;
+        yield proxy::heal;
       }
-    }
-    throw new IllegalStateException("no way to do " + attack);
+    };
   }
 
   /** With its false clock the member takes part, or nothing would have been tried. */

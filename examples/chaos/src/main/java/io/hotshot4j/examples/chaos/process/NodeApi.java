@@ -121,7 +121,7 @@ public final class NodeApi {
       JsonNode leaves = required("/v0/availability/leaf/" + range);
       JsonNode bodies = required("/v0/availability/block/" + range);
       if (leaves.size() != bodies.size()) {
-        throw new IllegalStateException("node " + node + " gives other leaves than blocks");
+        throw new IllegalStateException("node " + node + " returned mismatched leaves and blocks");
       }
       for (int i = 0; i < bodies.size(); i++) {
         blocks.add(ChainBlock.of(leaves.get(i), bodies.get(i)));
@@ -133,8 +133,7 @@ public final class NodeApi {
 
   private JsonNode required(String path) {
     return Eventually.value(
-        "node " + node + " answers " + path,
-        () -> get(path).filter(Answer::isOk).map(Answer::body));
+        "node " + node + " serves " + path, () -> get(path).filter(Answer::isOk).map(Answer::body));
   }
 
   private Optional<Answer> send(HttpRequest.Builder request) {

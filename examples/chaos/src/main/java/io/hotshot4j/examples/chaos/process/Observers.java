@@ -37,9 +37,7 @@ final class Observers implements AutoCloseable {
   /** Nobody comes any more; returns when the last one is gone. */
   void leave() {
     leaving = true;
-    for (Thread thread : threads) {
-      Eventually.until(thread.getName() + " goes", () -> !thread.isAlive());
-    }
+    Eventually.ended(threads, "exits");
   }
 
   /** Ends them; their processes go with the network. */

@@ -223,7 +223,7 @@ final class Patient {
       idle.since(now);
     }
     idle.look(now);
-    String text = ready ? "ready" : answer.map(Patient::reason).orElse("no answer");
+    String text = ready ? "ready" : answer.map(Patient::reason).orElse("no response");
     String form = text.replaceAll("[0-9]+", "0");
     if (answers.isEmpty() || !answers.get(answers.size() - 1).form.equals(form)) {
       answers.add(new Answer(text, form, told));

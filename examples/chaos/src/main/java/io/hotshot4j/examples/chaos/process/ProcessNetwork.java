@@ -195,7 +195,7 @@ public final class ProcessNetwork implements AutoCloseable {
         "node " + node + " is ready",
         () -> {
           if (!sequencer(node).isAlive()) {
-            throw new ScenarioException("node " + node + " has ended: " + tail(node));
+            throw new ScenarioException("node " + node + " has exited: " + tail(node));
           }
           return api(node).isReady();
         });
@@ -212,7 +212,7 @@ public final class ProcessNetwork implements AutoCloseable {
     List<Program> all = new ArrayList<>(sequencers.values());
     all.add(cdn);
     all.addAll(others);
-    all.stream().filter(Program::isAlive).forEach(Program::kill);
+    all.forEach(Program::stopIfAlive);
     proxies.values().forEach(ChaosProxy::close);
   }
 
@@ -253,7 +253,7 @@ public final class ProcessNetwork implements AutoCloseable {
   private static <T> T find(Map<Integer, T> all, int node) {
     T found = all.get(node);
     if (found == null) {
-      throw new IllegalArgumentException("there is no node " + node + " with that");
+      throw new IllegalArgumentException("node " + node + " does not exist or has no proxy");
     }
     return found;
   }

@@ -57,7 +57,7 @@ final class Program {
   /** With these environment variables beside those of this process. */
   void start(Map<String, String> environment) {
     if (isAlive()) {
-      throw new ScenarioException(name + " runs already");
+      throw new ScenarioException(name + " is already running");
     }
     ProcessBuilder builder =
         new ProcessBuilder(command)
@@ -114,7 +114,7 @@ final class Program {
     Process started = process.orElseThrow(() -> new ScenarioException(name + " was not started"));
     try {
       if (!started.waitFor(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-        throw new ScenarioException(name + " does not end");
+        throw new ScenarioException(name + " did not exit");
       }
       return started.exitValue();
     } catch (InterruptedException e) {
@@ -153,7 +153,7 @@ final class Program {
               .start()
               .waitFor();
       if (code != 0) {
-        throw new ScenarioException("kill -" + which + " of " + name + " ended with " + code);
+        throw new ScenarioException("kill -" + which + " of " + name + " exited with " + code);
       }
     } catch (IOException e) {
       throw new ScenarioException("cannot run kill: " + e.getMessage(), e);

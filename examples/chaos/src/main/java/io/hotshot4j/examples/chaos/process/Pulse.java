@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -63,7 +64,7 @@ final class Pulse implements AutoCloseable {
       // What it sees now belongs to what comes to an end here.
       Patient patient = find(node);
       long looks = patient.looks();
-      Eventually.until("the client of node " + node + " looks", () -> patient.looks() > looks + 1);
+      Eventually.until("the client of node " + node + " polls", () -> patient.looks() > looks + 1);
     }
     List<Seen> all = patients.values().stream().map(Patient::take).toList();
     List<Seen> sound = all.stream().filter(seen -> !hit.contains(seen.node())).toList();
@@ -86,10 +87,7 @@ final class Pulse implements AutoCloseable {
   /** Submits nothing new; returns when everything is decided. */
   void drain() {
     draining = true;
-    threads.forEach(
-        thread ->
-            Eventually.until(
-                thread.getName() + " has all its transactions decided", () -> !thread.isAlive()));
+    Eventually.ended(threads, "has all its transactions decided");
   }
 
   @Override
@@ -104,11 +102,7 @@ final class Pulse implements AutoCloseable {
   }
 
   private Patient find(int node) {
-    Patient patient = patients.get(node);
-    if (patient == null) {
-      throw new IllegalArgumentException("there is no node " + node);
-    }
-    return patient;
+    return Objects.requireNonNull(patients.get(node));
   }
 
   private static Duration longest(List<Seen> seen, Function<Seen, Duration> what) {

@@ -30,8 +30,8 @@ public record Row(
     return String.format(
         Locale.ROOT,
         FORMAT,
-        "done",
-        "to",
+        "attack",
+        "targets",
         "dead",
         "meanwhile",
         "resumed",

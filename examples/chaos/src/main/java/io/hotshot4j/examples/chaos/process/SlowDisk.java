@@ -27,7 +27,7 @@ final class SlowDisk implements AutoCloseable {
    * @throws ScenarioException if strace may not watch the process
    */
   static SlowDisk begin(Program process, Duration delay, Path log) {
-    long pid = process.pid().orElseThrow(() -> new ScenarioException("the process has ended"));
+    long pid = process.pid().orElseThrow(() -> new ScenarioException("the process has exited"));
     Program strace =
         new Program(
             "strace",
@@ -45,10 +45,10 @@ final class SlowDisk implements AutoCloseable {
                 "inject=" + CALLS + ":delay_enter=" + delay.toMillis() * 1000));
     strace.start();
     Eventually.until(
-        "strace watches " + process.name() + ": " + strace.log(),
+        "strace attaches to " + process.name() + ": " + strace.log(),
         () -> {
           if (!strace.isAlive()) {
-            throw new ScenarioException("strace cannot watch: " + strace.log());
+            throw new ScenarioException("strace cannot attach: " + strace.log());
           }
           return strace.log().contains("attached");
         });

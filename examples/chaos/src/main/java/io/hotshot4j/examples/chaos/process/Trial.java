@@ -58,7 +58,7 @@ public final class Trial implements AutoCloseable {
     try {
       network.start();
       Trial trial = new Trial(setup, network);
-      trial.awaitProgress("after the start");
+      trial.awaitProgress("after startup");
       trial.pulse.next();
       return trial;
     } catch (RuntimeException e) {
@@ -128,8 +128,7 @@ public final class Trial implements AutoCloseable {
             return network.api(node).height().orElse(0) > height + 1;
           });
     }
-    Eventually.until(
-        when + ": a further transaction is decided", () -> history.decided() > decided);
+    Eventually.until(when + ": another transaction is decided", () -> history.decided() > decided);
     requireNoComplaint(when);
     return Duration.ofNanos(System.nanoTime() - begin);
   }
@@ -153,7 +152,7 @@ public final class Trial implements AutoCloseable {
       }
       requireFew(when, before, now);
       if (System.nanoTime() > end) {
-        throw new ScenarioException(when + ": the network does not stand still: " + now);
+        throw new ScenarioException(when + ": the network did not halt: " + now);
       }
     }
   }
@@ -162,7 +161,7 @@ public final class Trial implements AutoCloseable {
     long after = now.values().stream().mapToLong(Long::longValue).max().orElse(0);
     if (after > before + LEFT_OVER_BLOCKS) {
       throw new ScenarioException(
-          when + ": without a quorum the network went on from height " + before + " to " + after);
+          when + ": without a quorum the network advanced from height " + before + " to " + after);
     }
   }
 
@@ -198,7 +197,7 @@ public final class Trial implements AutoCloseable {
     List<Integer> nodes = network.running();
     for (int node : nodes) {
       Eventually.until(
-          "node " + node + " has height " + height,
+          "node " + node + " reaches height " + height,
           () -> network.api(node).height().orElse(0) >= height);
     }
     List<NodeChain> chains = nodes.stream().map(node -> network.api(node).chain(height)).toList();
@@ -215,7 +214,7 @@ public final class Trial implements AutoCloseable {
 
   private void requireAlive(int node) {
     if (!network.sequencer(node).isAlive()) {
-      throw new ScenarioException("node " + node + " has ended:\n" + network.tail(node));
+      throw new ScenarioException("node " + node + " has exited:\n" + network.tail(node));
     }
   }
 

@@ -35,14 +35,14 @@ public record Vitals(
   public List<String> faults() {
     List<String> faults = new ArrayList<>();
     if (hasQuorum && pause.compareTo(limit) > 0) {
-      faults.add("sound members decided nothing for " + Row.seconds(pause));
+      faults.add("healthy members decided nothing for " + Row.seconds(pause));
     }
     if (unready.compareTo(limit) > 0) {
-      faults.add("a sound member was not called ready for " + Row.seconds(unready));
+      faults.add("a healthy member was not ready for " + Row.seconds(unready));
     }
     // Whether nothing comes any more can only be known after a while.
     if (idle.compareTo(limit.multipliedBy(2)) > 0) {
-      faults.add("a member that decided nothing was called ready for " + Row.seconds(idle));
+      faults.add("a member reported ready but decided nothing for " + Row.seconds(idle));
     }
     return faults;
   }
@@ -50,7 +50,7 @@ public record Vitals(
   /** What {@code /readyz} of the members that were hit said. */
   public List<String> answers() {
     return hit.stream()
-        .map(seen -> "  node " + seen.node() + " said: " + String.join("; ", seen.said()))
+        .map(seen -> "  node " + seen.node() + " /readyz: " + String.join("; ", seen.said()))
         .toList();
   }
 }

@@ -35,9 +35,7 @@ final class Watchers implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    for (Thread thread : threads) {
-      Eventually.until(thread.getName() + " ends", () -> !thread.isAlive());
-    }
+    Eventually.ended(threads, "exits");
   }
 
   private void run(int node, Random random) {

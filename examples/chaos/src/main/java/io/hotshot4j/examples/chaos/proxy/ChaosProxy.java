@@ -210,7 +210,7 @@ public final class ChaosProxy implements AutoCloseable {
     return Duration.ofNanos((long) (random.nextDouble() * longest.toNanos()));
   }
 
-  private static Thread daemon(Runnable body, String name) {
+  static Thread daemon(Runnable body, String name) {
     Thread thread = new Thread(body, name);
     thread.setDaemon(true);
     return thread;

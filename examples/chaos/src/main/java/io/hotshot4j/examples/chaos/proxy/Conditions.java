@@ -32,11 +32,11 @@ public record Conditions(
     check("jitter", jitter);
     if (bytesPerSecond < 0) {
       throw new IllegalArgumentException(
-          "a rate of " + bytesPerSecond + " bytes per second is not 0 or more");
+          "the rate is " + bytesPerSecond + " bytes per second; must be at least 0");
     }
     if (!(corruption >= 0 && corruption < 1)) {
       throw new IllegalArgumentException(
-          "a corruption of " + corruption + " per byte is not from 0 to less than 1");
+          "the corruption probability is " + corruption + "; must be at least 0 and below 1");
     }
   }
 
@@ -67,7 +67,7 @@ public record Conditions(
 
   private static void check(String what, Duration value) {
     if (value.isNegative() || value.compareTo(LONGEST) > 0) {
-      throw new IllegalArgumentException("a " + what + " of " + value + " is not from 0 to 1 h");
+      throw new IllegalArgumentException("the " + what + " is " + value + "; must be 0 to 1 h");
     }
   }
 }

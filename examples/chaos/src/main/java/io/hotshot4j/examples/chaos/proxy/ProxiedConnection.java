@@ -109,9 +109,7 @@ public final class ProxiedConnection {
   }
 
   private void thread(String what, Runnable body) {
-    Thread thread = new Thread(body, "chaos-" + number + "-" + what);
-    thread.setDaemon(true);
-    thread.start();
+    ChaosProxy.daemon(body, "chaos-" + number + "-" + what).start();
   }
 
   @Override

@@ -13,19 +13,19 @@ public final class ProxyCommand {
   /** What can be said, for a help text. */
   public static final List<String> GRAMMAR =
       List.of(
-          "delay TIME [JITTER]   each byte takes so long, and up to JITTER more",
-          "rate BYTES            so many bytes a second, 0 for no limit",
-          "corrupt PROBABILITY   per byte, of one flipped bit",
-          "stall                 nothing passes, nothing is lost",
-          "swallow               everything is thrown away, no side is told: a",
+          "delay TIME [JITTER]   delay each byte by TIME plus up to JITTER",
+          "rate BYTES            limit bytes per second; 0 for no limit",
+          "corrupt PROBABILITY   flip one bit of a byte with this probability",
+          "stall                 hold all traffic without losing any",
+          "swallow               silently drop all traffic, simulating a",
           "                      half-open connection",
-          "cut [reset]           ends what is open, in order or with a reset",
-          "lives TIME [reset]    new connections end after up to TIME; 0s at once",
-          "heal                  no faults any more",
+          "cut [reset]           close open connections, gracefully or with a reset",
+          "lives TIME [reset]    close new connections within TIME; 0s for immediately",
+          "heal                  remove all faults",
           "",
-          "'to-server' or 'to-client' before a command restricts it to a direction,",
-          "'#NUMBER' to a connection: 'to-client delay 50ms', '#3 swallow'.",
-          "'status' or an empty line shows the connections.");
+          "Prefix a command with 'to-server' or 'to-client' for one direction, or with",
+          "'#NUMBER' for one connection: 'to-client delay 50ms', '#3 swallow'.",
+          "'status' or an empty line lists the connections.");
 
   private final Consumer<ChaosProxy> action;
 

@@ -54,7 +54,7 @@ class HistoryCheckerTest {
   void i8_aLostBlockAtTheEnd() {
     List<ChainBlock> shorter = chain.subList(0, BLOCKS - 1);
     complains("is gone", chain(1, shorter));
-    complains("has height 4 after it told 5", chain(1, chain), chain(2, shorter));
+    complains("has height 4 after reporting 5", chain(1, chain), chain(2, shorter));
   }
 
   @Test
@@ -100,7 +100,7 @@ class HistoryCheckerTest {
 
   @Test
   void aTransactionFromNowhere() {
-    complains("nobody submitted transaction t77", chain(1, with(block(5, "t10", "t11", "t77"))));
+    complains("no client submitted transaction t77", chain(1, with(block(5, "t10", "t11", "t77"))));
   }
 
   @Test
@@ -121,20 +121,20 @@ class HistoryCheckerTest {
     ChainBlock changed =
         new ChainBlock(2, sound.view(), sound.hash(), sound.parent(), "x", sound.transactions());
     complains("differs from node 1 at height 2", chain(1, chain), chain(2, with(changed)));
-    complains("was read with other bytes", chain(1, with(changed)));
-    complains("or has other bytes", chain(1, with(changed)));
+    complains("was read earlier with different content", chain(1, with(changed)));
+    complains("or has changed", chain(1, with(changed)));
   }
 
   @Test
   void h14_twoReadingsOfOneBlockDiffer() {
     history.block(3, 2L, "other");
-    complains("node 3 has another block at height 2", chain(1, chain));
+    complains("node 3 has a different block at height 2", chain(1, chain));
   }
 
   @Test
   void h14_twoReadingsByHashDiffer() {
     history.block(3, "h2", "other");
-    complains("node 3 has another block with hash h2", chain(1, chain));
+    complains("node 3 has a different block with hash h2", chain(1, chain));
   }
 
   @Test
@@ -179,7 +179,7 @@ class HistoryCheckerTest {
   @Test
   void aForkBehindAReadingIsSeen() {
     history.block(1, 6L, "of the fork");
-    complains("block 6 was read and is gone", chain(1, chain));
+    complains("block 6 was read earlier and is gone", chain(1, chain));
   }
 
   @Test

@@ -39,7 +39,7 @@ class ProxyCommandTest {
             "delay 5", "'5' is not a time",
             "rate fast", "'fast' is not a number",
             "rate -1", "'-1' is not a number",
-            "corrupt 1", "not from 0 to less than 1",
+            "corrupt 1", "must be at least 0 and below 1",
             "cut gently", "'gently' is not 'reset'",
             "to-server", "a command is missing",
             "lives 1s now", "'now' is not 'reset'")

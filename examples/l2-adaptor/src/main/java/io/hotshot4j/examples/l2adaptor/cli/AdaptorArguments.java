@@ -49,17 +49,17 @@ final class AdaptorArguments {
       paramLabel = "URL",
       converter = Values.Http.class,
       description =
-          "API of a HotShot node; several, with commas between them, stand in for each other. For"
-              + " batches on L1 name members with more than two thirds of the stake. Required.")
+          "Comma-separated API URLs of HotShot nodes, used for failover. To write batches to "
+              + "L1, list members that hold more than two thirds of the stake. Required.")
   List<URI> sequencers = new ArrayList<>();
 
   @Option(
       names = "--submit-token-file",
       paramLabel = "FILE",
       description =
-          "File with the token that these nodes want with a transaction; the variable "
+          "File with the bearer token for submitting transactions. Alternatively, set "
               + TOKEN_VARIABLE
-              + " may hold it instead. [default: none]")
+              + ". [default: none]")
   @Nullable Path tokenFile;
 
   @Option(
@@ -67,8 +67,8 @@ final class AdaptorArguments {
       paramLabel = "HASH",
       converter = Converters.HashValue.class,
       description =
-          "Hash of the HotShot network's genesis: no node is believed anything that does not follow"
-              + " from it. [default: what the first node says at the first start]")
+          "Genesis hash of the HotShot network. Data from nodes is verified against it. "
+              + "[default: the hash that the first node reports on the first start]")
   @Nullable Hash genesis;
 
   @Option(
@@ -77,8 +77,8 @@ final class AdaptorArguments {
       paramLabel = "URL",
       converter = Values.Http.class,
       description =
-          "JSON-RPC of the rollup node, which is fed by this adaptor and nobody else: an anvil with"
-              + " --no-mining and --timestamp 1600000000. Required.")
+          "JSON-RPC URL of the rollup node: anvil, started with --no-mining and --timestamp "
+              + "1600000000. Only this adaptor may send it transactions. Required.")
   URI rollup = URI.create("");
 
   @Option(
@@ -93,8 +93,8 @@ final class AdaptorArguments {
       paramLabel = "ADDRESS",
       converter = Values.Address.class,
       description =
-          "The rollup contract on L1, made with 'l2-adaptor deploy'; without it nothing is written"
-              + " there.")
+          "Address of the L1 rollup contract, from 'l2-adaptor deploy'. If omitted, nothing "
+              + "is written to L1.")
   @Nullable EthereumAddress contract;
 
   @Option(
@@ -102,7 +102,8 @@ final class AdaptorArguments {
       defaultValue = "1m",
       paramLabel = "DURATION",
       converter = Converters.Timeout.class,
-      description = "Time between two looks at the contract when it had everything. [default: 1m]")
+      description =
+          "How often to check for a new batch once the contract is up to date. [default: 1m]")
   Duration interval = Duration.ZERO;
 
   @Option(
@@ -111,8 +112,8 @@ final class AdaptorArguments {
       paramLabel = "GAS",
       converter = Converters.Height.class,
       description =
-          "Most gas to pay for on L1 in 24 hours: others can submit to HotShot for nothing."
-              + " [default: 500000000]")
+          "Maximum L1 gas to spend in 24 hours; submitting to HotShot is free for others. "
+              + "[default: 500000000]")
   long gasPerDay;
 
   @Option(
@@ -120,7 +121,7 @@ final class AdaptorArguments {
       defaultValue = "500",
       paramLabel = "GWEI",
       converter = Converters.Count.class,
-      description = "Most to pay for a unit of gas on L1; above it batches wait. [default: 500]")
+      description = "Maximum L1 gas price. Batches wait while the price is higher. [default: 500]")
   int maxGasPrice;
 
   @Option(
@@ -143,16 +144,15 @@ final class AdaptorArguments {
       names = "--trusted-proxies",
       paramLabel = "ADDRESSES",
       converter = Converters.Proxies.class,
-      description =
-          "Reverse proxies that are believed when they say whose request it is. [default: none]")
+      description = "Reverse proxies trusted to report the client's address. [default: none]")
   TrustedProxies trustedProxies = TrustedProxies.NONE;
 
   @Option(
       names = "--storage",
       paramLabel = "DIR",
       description =
-          "Directory for transactions that wait, or 'memory' for none. [default:"
-              + " .state/l2-adaptor-PORT]")
+          "Directory for pending transactions, or 'memory' to store nothing. [default: "
+              + ".state/l2-adaptor-PORT]")
   @Nullable String storage;
 
   /** Where what waits is kept; absent if in memory. */

@@ -41,8 +41,8 @@ import picocli.CommandLine.Spec;
     usageHelpAutoWidth = true,
     versionProvider = Version.class,
     description =
-        "Makes the rollup contract on L1, and for phase 2 the light client that it believes; prints"
-            + " their addresses.")
+        "Deploys the rollup contract on L1 and, for phase 2, its light client. Prints their"
+            + " addresses.")
 final class DeployProgram implements Callable<Integer> {
   /** What makes it of l2-adaptor. */
   static final String NAME = "deploy";
@@ -58,7 +58,7 @@ final class DeployProgram implements Callable<Integer> {
       split = ",",
       paramLabel = "URL",
       converter = Values.Http.class,
-      description = "API of a node of the HotShot network. Required.")
+      description = "API URL of a HotShot node. Required.")
   private List<URI> sequencers = new ArrayList<>();
 
   @Option(
@@ -66,8 +66,8 @@ final class DeployProgram implements Callable<Integer> {
       paramLabel = "HASH",
       converter = Converters.HashValue.class,
       description =
-          "Hash of that network's genesis. The contract believes its committee, so make sure of it."
-              + " [default: what the first node says]")
+          "Genesis hash of the network. Verify it: the contract trusts its committee. "
+              + "[default: the hash that the first node reports]")
   private @Nullable Hash genesis;
 
   @Option(
@@ -75,7 +75,7 @@ final class DeployProgram implements Callable<Integer> {
       required = true,
       paramLabel = "NUMBER",
       converter = Converters.Namespace.class,
-      description = "The rollup's namespace in HotShot, by default its chain id. Required.")
+      description = "The rollup's namespace in HotShot, usually its chain id. Required.")
   private long namespace;
 
   @Option(
@@ -83,7 +83,7 @@ final class DeployProgram implements Callable<Integer> {
       defaultValue = "1",
       paramLabel = "HEIGHT",
       converter = Converters.Height.class,
-      description = "First HotShot block that concerns the rollup. [default: 1]")
+      description = "Height of the first HotShot block that the rollup uses. [default: 1]")
   private long firstHeight;
 
   @Option(
@@ -91,8 +91,8 @@ final class DeployProgram implements Callable<Integer> {
       defaultValue = "2",
       paramLabel = "1|2",
       description =
-          "1: this account brings the transactions and is trusted with them; 2: anybody brings"
-              + " finalized states that the members have signed. [default: 2]")
+          "1: this account is trusted to post the transactions; 2: anyone can post finalized "
+              + "states signed by the members. [default: 2]")
   private int phase;
 
   static CommandLine commandLine(Map<String, String> environment) {
@@ -102,12 +102,12 @@ final class DeployProgram implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     EthereumKey key =
-        l1.key().orElseThrow(() -> new ProgramException("missing --sequencer-mnemonic: who pays"));
+        l1.key().orElseThrow(() -> new ProgramException("--sequencer-mnemonic is required"));
     if (l1.providers.isEmpty()) {
-      throw new ProgramException("missing --l1-provider: where the contracts are to be");
+      throw new ProgramException("--l1-provider is required: the JSON-RPC URL of L1");
     }
     if (phase != 1 && phase != 2) {
-      throw new ProgramException("--phase is " + phase + ", not 1 or 2");
+      throw new ProgramException("--phase is " + phase + "; must be 1 or 2");
     }
     Deployment deployment = new Deployment(new JsonRpcClient(l1.providers.get(0), PATIENCE), key);
     try {

@@ -18,7 +18,7 @@ final class L1Arguments {
       split = ",",
       paramLabel = "URL",
       converter = Values.Http.class,
-      description = "JSON-RPC of L1; several, with commas between them, take turns.")
+      description = "Comma-separated JSON-RPC URLs of L1 providers, used in rotation.")
   List<URI> providers = new ArrayList<>();
 
   @Secret
@@ -26,8 +26,8 @@ final class L1Arguments {
       names = "--sequencer-mnemonic",
       paramLabel = "WORDS",
       description =
-          "Words of the wallet whose first account pays on L1. Other users of this machine can read"
-              + " options; better use the variable.")
+          "Mnemonic of the wallet whose first account pays on L1. Prefer the environment "
+              + "variable: other users of this machine can read options.")
   private @Nullable String mnemonic;
 
   Optional<EthereumKey> key() {

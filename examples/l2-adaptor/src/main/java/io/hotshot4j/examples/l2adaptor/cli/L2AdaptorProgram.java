@@ -28,10 +28,11 @@ import picocli.CommandLine.Mixin;
     usageHelpAutoWidth = true,
     versionProvider = Version.class,
     description =
-        "Serves the JSON-RPC of a rollup whose transactions HotShot orders: takes them from"
-            + " wallets, feeds them to the rollup node in their order and, with --rollup-address,"
-            + " fixes that order on L1. An option wins over its environment variable.",
-    footer = "%n'l2-adaptor deploy' makes the contracts for that; see l2-adaptor deploy --help.")
+        "Serves JSON-RPC for a rollup that HotShot sequences. Accepts transactions from "
+            + "wallets, feeds them to the rollup node in the decided order and, with "
+            + "--rollup-address, records that order on L1. Options override environment "
+            + "variables.",
+    footer = "%nTo deploy the contracts, see 'l2-adaptor deploy --help'.")
 public final class L2AdaptorProgram implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(L2AdaptorProgram.class);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -68,8 +69,8 @@ public final class L2AdaptorProgram implements Callable<Integer> {
     service.begin();
     if (settings.host().isEmpty()) {
       LOG.warn(
-          "listening on all interfaces, and whoever reaches port {} may use it: --host 127.0.0.1"
-              + " binds it to this machine, --host 0.0.0.0 says that all are meant",
+          "listening on all interfaces: anyone who can reach port {} can use it; set --host "
+              + "127.0.0.1 for local access only, or --host 0.0.0.0 to silence this warning",
           settings.port());
     }
     try (Adaptor adaptor = Programs.expecting(() -> new Adaptor(settings))) {
@@ -101,8 +102,7 @@ public final class L2AdaptorProgram implements Callable<Integer> {
     }
     if (l1.providers.isEmpty() || l1.key().isEmpty()) {
       throw new ProgramException(
-          "--rollup-address needs --l1-provider and --sequencer-mnemonic: where the contract is, and"
-              + " who pays for batches");
+          "--rollup-address requires --l1-provider and --sequencer-mnemonic");
     }
     return Optional.of(
         new WriterSettings(

@@ -22,12 +22,12 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     versionProvider = Version.class,
     description =
-        "Starts an L1, a HotShot network, a rollup node and the adaptor between them as processes"
-            + " of this machine, and follows a wallet's transfer to L1. Needs Node.js 20 or later.")
+        "Starts an L1, a HotShot network, a rollup node and an adaptor as local processes, "
+            + "and traces a wallet's transfer to L1. Requires Node.js 20 or later.")
 public final class RollupDemoProgram implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
 
-  @Option(names = "--rollup", required = true, description = "This demo.")
+  @Option(names = "--rollup", required = true, description = "Run the rollup demo.")
   private boolean rollup;
 
   @Option(
@@ -35,11 +35,11 @@ public final class RollupDemoProgram implements Callable<Integer> {
       defaultValue = "2",
       paramLabel = "1|2",
       description =
-          "1: an operator writes the transactions to L1; 2: a commitment that the members have"
-              + " signed. [default: 2]")
+          "1: an operator posts the transactions to L1; 2: L1 gets a commitment signed by the"
+              + " members. [default: 2]")
   private int phase;
 
-  @Option(names = "--background", description = "Return once the transfer stands on L1.")
+  @Option(names = "--background", description = "Return once the transfer is recorded on L1.")
   private boolean background;
 
   @Option(
@@ -47,8 +47,8 @@ public final class RollupDemoProgram implements Callable<Integer> {
       paramLabel = "PORT",
       converter = Converters.Port.class,
       description =
-          "Port of the CDN server; the others follow. [default: 20000, or 20100, 20200 ... if one"
-              + " of them is taken]")
+          "Port of the CDN server; the other processes use the next ports. [default: 20000, "
+              + "or 20100, 20200 ... if a port is in use]")
   private @Nullable Integer port;
 
   private RollupDemoProgram() {}
@@ -62,7 +62,7 @@ public final class RollupDemoProgram implements Callable<Integer> {
   @Override
   public Integer call() {
     if (phase != 1 && phase != 2) {
-      throw new ProgramException("--phase is " + phase + ", not 1 or 2");
+      throw new ProgramException("--phase is " + phase + "; must be 1 or 2");
     }
     return DemoSteps.start(
         spec,

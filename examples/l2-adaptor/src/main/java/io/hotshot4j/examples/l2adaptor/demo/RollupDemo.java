@@ -44,12 +44,8 @@ public final class RollupDemo {
   private final int phase;
 
   /**
-   * A demo.
-   *
-   * @param demo starts and stops processes
-   * @param bin directory of the launchers
-   * @param cache directory for programs from elsewhere
-   * @param phase 1 or 2
+   * Creates a demo of phase 1 or 2 that runs the launchers in {@code bin} and installs third-party
+   * tools in {@code cache}.
    */
   public RollupDemo(Demo demo, Path bin, Path cache, int phase) {
     this.demo = demo;
@@ -60,7 +56,7 @@ public final class RollupDemo {
 
   /** Starts everything and shows a transfer; returns when it stands on L1. */
   public void up(Optional<Integer> port) {
-    demo.say("installing an EVM node and a wallet library, the first time only ...");
+    demo.say("installing an EVM node and a wallet library (first run only) ...");
     try {
       Wallet wallet = Wallet.in(cache);
       Path anvil = Tools.anvil(cache);
@@ -110,13 +106,13 @@ public final class RollupDemo {
     URI adaptor = adaptor(first + 2, genesis, sequencers, chain, rollup, contract);
     show(wallet, adaptor, chain, rollup, contract);
     demo.say(
-        "wallets use "
+        "connect wallets to "
             + adaptor
             + " with chain id "
             + CHAIN
             + "; the accounts of '"
             + MNEMONIC
-            + "' have money");
+            + "' are funded");
   }
 
   private JsonRpcClient node(String name, int port, Path anvil, List<String> options) {
@@ -125,7 +121,7 @@ public final class RollupDemo {
             .toList();
     demo.start(name, port, anvil, arguments, Map.of());
     JsonRpcClient client = new JsonRpcClient(local(port), PATIENCE);
-    demo.await("answer of " + name, () -> answers(client));
+    demo.await("response from " + name, () -> answers(client));
     return client;
   }
 
@@ -146,7 +142,7 @@ public final class RollupDemo {
     Deployment deployment = new Deployment(chain, Mnemonic.account(MNEMONIC, 0));
     if (phase == 1) {
       EthereumAddress rollup = deployment.operatedRollup(CHAIN, 1);
-      demo.say("L1 has the rollup contract " + rollup + ", which one operator gives transactions");
+      demo.say("deployed the rollup contract " + rollup + " on L1; one operator posts to it");
       return rollup;
     }
     try (HotShotClient client = HotShotClient.connect(genesis, sequencers)) {
@@ -155,10 +151,7 @@ public final class RollupDemo {
           deployment.lightClient(client.genesis(), signatures.committee());
       EthereumAddress rollup = deployment.rollup(CHAIN, lightClient, 1);
       demo.say(
-          "L1 has the rollup contract "
-              + rollup
-              + ", which believes the members through "
-              + lightClient);
+          "deployed the rollup contract " + rollup + " on L1, with light client " + lightClient);
       return rollup;
     }
   }
@@ -207,7 +200,7 @@ public final class RollupDemo {
     say("HotShot block", place.height() + ", view " + view);
     say(
         "L2 receipt",
-        "%s in L2 block %s; balance %s, before %s"
+        "%s in L2 block %s; recipient's balance %s (was %s)"
             .formatted(
                 sent.path("status").asText(),
                 sent.path("block"),
@@ -216,7 +209,7 @@ public final class RollupDemo {
     FixedBlocks.Fixed fixed =
         demo.await("batch on L1", () -> fixed(new FixedBlocks(chain, contract), place.height()));
     say("L1 transaction", fixed.transaction() + ", " + fixed.what());
-    say("stored there", fixed.accumulator() + "");
+    say("L1 accumulator", fixed.accumulator() + "");
   }
 
   private long view(long height) {

@@ -18,12 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An anvil that mines on demand only ({@code --no-mining}, and a {@code --timestamp} before the
- * first block of HotShot): one block for each transaction, at the time of its HotShot block. Who
- * receives the fees of a block names its place in the order, so the node's own chain is the cursor.
+ * Drives an anvil node started with {@code --no-mining} and a {@code --timestamp} before HotShot's
+ * first block. Mines one block per transaction, with the timestamp of its HotShot block. The
+ * block's fee recipient encodes the {@link Position}, so the node's own chain is the cursor.
  *
- * <p>Its pool is emptied before each transaction: it keeps what comes too early, replaces by fee
- * and takes what is left into the next block, each of which would be another order than HotShot's.
+ * <p>Anvil's pool is cleared before each transaction. Otherwise it would queue early transactions,
+ * replace them by fee and carry leftovers into the next block, departing from HotShot's order.
  */
 public final class AnvilNode implements RollupNode {
   private static final Logger LOG = LoggerFactory.getLogger(AnvilNode.class);
@@ -38,7 +38,7 @@ public final class AnvilNode implements RollupNode {
   /** What was executed last, as far as is known here. */
   private Position last = Position.START;
 
-  /** With a client for its JSON-RPC. */
+  /** Creates a driver that calls anvil through this client. */
   public AnvilNode(JsonRpcClient rpc) {
     this.rpc = rpc;
   }
@@ -49,7 +49,7 @@ public final class AnvilNode implements RollupNode {
     return last;
   }
 
-  /** The place in the order of HotShot that a block of the rollup node has. */
+  /** Returns the position of the transaction in the given L2 block. */
   public Position positionOf(long block) throws IOException {
     return positionOf(rpc.call("eth_getBlockByNumber", "0x" + Long.toHexString(block), false));
   }
@@ -95,7 +95,7 @@ public final class AnvilNode implements RollupNode {
                 new Call("eth_getBlockByNumber", LATEST, false)));
     JsonNode head = state.get(4);
     if (!positionOf(head).equals(last)) {
-      throw new IOException("it has lost blocks, or somebody else feeds it");
+      throw new IOException("the node has lost blocks, or another process is feeding it");
     }
     Optional<Skip> skip =
         objection(
@@ -118,16 +118,20 @@ public final class AnvilNode implements RollupNode {
     int order = BigInteger.valueOf(transaction.nonce()).compareTo(nonce);
     if (order != 0) {
       return Optional.of(
-          new Skip("its nonce is " + transaction.nonce() + ", the account's " + nonce, order > 0));
+          new Skip(
+              "nonce is " + transaction.nonce() + ", but the account's next nonce is " + nonce,
+              order > 0));
     }
     if (transaction.upfrontCost().compareTo(balance) > 0) {
-      return skip("it may cost " + transaction.upfrontCost() + " wei, the account has " + balance);
+      return skip(
+          "costs up to " + transaction.upfrontCost() + " wei, but the balance is " + balance);
     }
     if (transaction.maxFee().compareTo(baseFee) < 0) {
-      return skip("it pays " + transaction.maxFee() + " wei for gas, the base fee is " + baseFee);
+      return skip("fee cap is " + transaction.maxFee() + " wei, but the base fee is " + baseFee);
     }
     if (BigInteger.valueOf(transaction.gasLimit()).compareTo(gasLimit) > 0) {
-      return skip("it may use " + transaction.gasLimit() + " gas, a block has " + gasLimit);
+      return skip(
+          "gas limit is " + transaction.gasLimit() + ", but the block limit is " + gasLimit);
     }
     return Optional.empty();
   }
@@ -144,22 +148,18 @@ public final class AnvilNode implements RollupNode {
       rpc.call("eth_sendRawTransaction", "0x" + transaction.encoded().toHex());
     } catch (JsonRpcException e) {
       // The same everywhere, since the same program refuses it in the same state.
-      return skip("the rollup node refuses it: " + e.getMessage());
+      return skip("the rollup node rejected it: " + e.getMessage());
     }
     rpc.call("evm_mine", Map.of("timestamp", time));
     last = at;
     if (rpc.call("eth_getTransactionReceipt", transaction.hash().toString()).isNull()) {
-      LOG.warn("transaction {} was taken and is not in its block", transaction.hash());
-      return skip("the rollup node left it out of its block");
+      LOG.warn("transaction {} was accepted but is missing from its block", transaction.hash());
+      return skip("the rollup node did not include it in the block");
     }
     return Optional.empty();
   }
 
   private static BigInteger number(JsonNode quantity) throws IOException {
-    String text = quantity.asText();
-    if (!text.matches("0x[0-9a-fA-F]{1,64}")) {
-      throw new IOException("the rollup node says '" + text + "' where a number is expected");
-    }
-    return new BigInteger(text.substring(2), 16);
+    return JsonRpcClient.quantity(quantity, "the rollup node");
   }
 }

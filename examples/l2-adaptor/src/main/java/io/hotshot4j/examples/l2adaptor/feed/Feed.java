@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a rollup node what HotShot has ordered for it, from where the node stands. Has a thread of
- * its own until it is closed.
+ * Feeds a rollup node the transactions that HotShot has ordered for it, starting after the node's
+ * current position. Runs on its own thread until it is closed.
  */
 public final class Feed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
@@ -31,10 +31,10 @@ public final class Feed implements AutoCloseable {
   private final RollupNode node;
   private final FeedListener listener;
   private final Worker worker = new Worker("rollup-feed", this::round, this::failed);
-  private volatile String problem = "the rollup node has not been asked yet";
+  private volatile String problem = "the rollup node has not been contacted yet";
   private Duration pause = FIRST_PAUSE;
 
-  /** Begins at once. */
+  /** Starts a feed. */
   public static Feed start(
       HotShotClient hotshot, long namespace, Rules rules, RollupNode node, FeedListener listener) {
     Feed feed = new Feed(hotshot, namespace, rules, node, listener);
@@ -51,7 +51,7 @@ public final class Feed implements AutoCloseable {
     this.listener = listener;
   }
 
-  /** What keeps it from feeding; empty if nothing does. */
+  /** Returns why the feed is stalled, or an empty string if it is not. */
   public String problem() {
     return problem;
   }
@@ -59,15 +59,15 @@ public final class Feed implements AutoCloseable {
   private Duration round() throws InterruptedException {
     try {
       Position last = node.position();
-      LOG.info("feeding the rollup node from height {} on", new BlockHeight(last.height()));
+      LOG.info("feeding the rollup node from height {}", new BlockHeight(last.height()));
       pause = FIRST_PAUSE;
       follow(last);
       return Duration.ZERO;
     } catch (IOException | JsonRpcException e) {
       if (problem.isEmpty() || pause.equals(LONGEST_PAUSE)) {
-        LOG.warn("the rollup node takes no transactions, trying again: {}", e.getMessage());
+        LOG.warn("cannot feed the rollup node, retrying: {}", e.getMessage());
       }
-      problem = "the rollup node does not answer: " + e.getMessage();
+      problem = "the rollup node is unavailable: " + e.getMessage();
       Duration longer = pause.multipliedBy(2);
       pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
       return pause;
@@ -105,12 +105,12 @@ public final class Feed implements AutoCloseable {
     try {
       transaction = rules.read(ordered.payload());
     } catch (DecodeException e) {
-      LOG.debug("leaving out transaction {} at {}: {}", ordered.hash(), at, e.getMessage());
+      LOG.debug("skipping transaction {} at {}: {}", ordered.hash(), at, e.getMessage());
       return;
     }
     Optional<Skip> skipped = node.execute(transaction, at, ordered.timestampMillis() / 1000);
     skipped.ifPresent(
-        why -> LOG.debug("leaving out {} at {}: {}", transaction.hash(), at, why.reason()));
+        why -> LOG.debug("skipping {} at {}: {}", transaction.hash(), at, why.reason()));
     listener.ordered(transaction, skipped);
   }
 

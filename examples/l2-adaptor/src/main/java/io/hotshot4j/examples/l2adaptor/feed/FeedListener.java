@@ -3,11 +3,11 @@ package io.hotshot4j.examples.l2adaptor.feed;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
 import java.util.Optional;
 
-/** Told what becomes of ordered transactions, on the feed's thread. */
+/** Receives the outcome of ordered transactions, on the feed's thread. */
 public interface FeedListener {
-  /** A transaction was executed, or left out for a reason that depends on the state. */
+  /** Called when a transaction was executed, or skipped because of the rollup's state. */
   void ordered(SignedTransaction transaction, Optional<Skip> skipped);
 
-  /** All transactions below a height are dealt with. */
+  /** Called when all transactions below this height have been processed. */
   void reached(long height);
 }

@@ -1,13 +1,13 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
 /**
- * A place in the order of HotShot.
+ * The position of a transaction in HotShot's order.
  *
- * @param height of the block
- * @param index among the transactions of the namespace in that block
+ * @param height the height of its block
+ * @param index its index among the namespace's transactions in that block
  */
 public record Position(long height, int index) implements Comparable<Position> {
-  /** Before all transactions. */
+  /** The position before the first transaction. */
   public static final Position START = new Position(0, -1);
 
   @Override

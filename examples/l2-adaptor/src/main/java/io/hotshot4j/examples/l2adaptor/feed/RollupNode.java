@@ -5,21 +5,21 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * A rollup's execution. It keeps how far it is itself, with what it has executed: after a crash of
- * either side nothing is left out and nothing done twice.
+ * A rollup's execution engine. It must store its position together with its state, so that no
+ * transaction is missed or executed twice after the node or the adaptor crashes.
  */
 public interface RollupNode {
-  /** The last transaction that it has executed; {@link Position#START} if none. */
+  /** Returns the position of the last executed transaction, or {@link Position#START} if none. */
   Position position() throws IOException;
 
   /**
-   * Executes the next transaction if the state allows it: the very nonce of the account, balance,
-   * fee and gas. Nodes in the same state decide the same.
+   * Executes the next transaction if it has the account's next nonce and passes the balance, fee
+   * and gas checks. Nodes in the same state must produce the same result.
    *
-   * @param at where it stands
-   * @param timeSeconds of its block
-   * @return why it was left out; empty if it was executed, successfully or not
-   * @throws IOException if the node did not answer; the same transaction comes again
+   * @param at the transaction's position
+   * @param timeSeconds the timestamp of its HotShot block
+   * @return why the transaction was skipped; empty if it was executed, even if it reverted
+   * @throws IOException if the node did not respond; the transaction will be delivered again
    */
   Optional<Skip> execute(SignedTransaction transaction, Position at, long timeSeconds)
       throws IOException;

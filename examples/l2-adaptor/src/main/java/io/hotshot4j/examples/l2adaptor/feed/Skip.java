@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
 /**
- * Why a transaction was not executed.
+ * The reason why a transaction was not executed.
  *
- * @param reason in words
- * @param tooEarly whether it may come again once others of its account have been executed
+ * @param reason a description for the log
+ * @param tooEarly whether it can be resubmitted after the account's earlier transactions execute
  */
 public record Skip(String reason, boolean tooEarly) {}

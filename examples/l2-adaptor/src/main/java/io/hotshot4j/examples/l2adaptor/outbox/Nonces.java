@@ -3,12 +3,12 @@ package io.hotshot4j.examples.l2adaptor.outbox;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import java.io.IOException;
 
-/** How far accounts are in the rollup's state. */
+/** Looks up account nonces in the rollup's state. */
 public interface Nonces {
   /**
-   * The nonce of an account's next transaction.
+   * Returns the nonce of an account's next transaction.
    *
-   * @throws IOException if the rollup node does not answer
+   * @throws IOException if the rollup node does not respond
    */
   long of(EthereumAddress account) throws IOException;
 }

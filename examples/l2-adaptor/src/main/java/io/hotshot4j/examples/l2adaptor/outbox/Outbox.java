@@ -30,9 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives HotShot one transaction of an account after the other: leaders order what they have, and a
- * later nonce that comes first is left out by the rollup. What was accepted stays until it is
- * executed, through failures of nodes and, with a file, restarts.
+ * Submits each account's transactions to HotShot one at a time, because the rollup skips a
+ * transaction that is ordered ahead of a lower nonce. An accepted transaction stays here until it
+ * is executed, surviving node failures and, with a storage directory, restarts.
  */
 public final class Outbox implements FeedListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
@@ -66,11 +66,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
   private long bytes;
   private long fedUntil;
 
-  /**
-   * An empty one, or what was left in a file.
-   *
-   * @param directory where accepted transactions are kept; absent for none
-   */
+  /** Opens an outbox and recovers any transactions stored in {@code directory}. */
   public static Outbox open(Hotshot hotshot, Nonces rollup, Optional<Path> directory) {
     ScheduledExecutorService sender =
         Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "rollup-outbox"));
@@ -136,7 +132,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
       requireReplaceable(before, transaction);
     } else if (queue.size() >= MAX_OF_ACCOUNT) {
       throw OutboxException.full(
-          "account " + account + " has " + MAX_OF_ACCOUNT + " transactions waiting already");
+          "account " + account + " already has " + MAX_OF_ACCOUNT + " pending transactions");
     }
     boolean isNext = transaction.transaction().nonce() == nonces.getOrDefault(account, nonce);
     requireRoom(before == null ? 0 : before.length(), transaction, isNext);
@@ -156,9 +152,9 @@ public final class Outbox implements FeedListener, AutoCloseable {
     while ((freed == 0 && all.size() >= MAX_TRANSACTIONS) || bytes + more > MAX_BYTES) {
       Optional<Waiting> stuck = isNext ? lastWithoutTurn() : Optional.empty();
       if (stuck.isEmpty()) {
-        throw OutboxException.full("too many transactions wait; try again later");
+        throw OutboxException.full("too many pending transactions; try again later");
       }
-      drop(stuck.get(), "there is no room, and one before it is missing");
+      drop(stuck.get(), "the outbox is full and an earlier nonce is missing");
     }
   }
 
@@ -173,7 +169,8 @@ public final class Outbox implements FeedListener, AutoCloseable {
       throws OutboxException {
     if (before.sent) {
       throw OutboxException.refused(
-          "replacement transaction underpriced: the one with this nonce is being ordered already");
+          "replacement transaction underpriced: the transaction with this nonce was already "
+              + "submitted");
     }
     if (!isTenthHigher(
             transaction.transaction().maxFee(), before.transaction.transaction().maxFee())
@@ -181,8 +178,8 @@ public final class Outbox implements FeedListener, AutoCloseable {
             transaction.transaction().maxPriorityFee(),
             before.transaction.transaction().maxPriorityFee())) {
       throw OutboxException.refused(
-          "replacement transaction underpriced: both fees have to be a tenth above those of the one"
-              + " that waits with this nonce");
+          "replacement transaction underpriced: both fees must be at least 10% higher than "
+              + "those of the pending transaction");
     }
   }
 
@@ -281,7 +278,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
 
   /** Gives one up that was accepted. */
   private void drop(Waiting waiting, String reason) {
-    LOG.info("transaction {} is not executed: {}", waiting.transaction.hash(), reason);
+    LOG.info("dropped transaction {}: {}", waiting.transaction.hash(), reason);
     file.drop(waiting.transaction);
     remove(waiting.transaction.sender(), waiting);
   }
@@ -317,7 +314,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
     try {
       sender.execute(() -> submit(waiting, envelope));
     } catch (RejectedExecutionException e) {
-      LOG.debug("closing; the file keeps {}", waiting.transaction.hash());
+      LOG.debug("shutting down; {} remains in the outbox file", waiting.transaction.hash());
     }
   }
 
@@ -325,7 +322,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
     try {
       hotshot.submit(envelope);
     } catch (RuntimeException e) {
-      LOG.warn("transaction {} stays here for now: {}", waiting.transaction.hash(), e.getMessage());
+      LOG.warn("cannot submit {}, will retry: {}", waiting.transaction.hash(), e.getMessage());
       synchronized (this) {
         waiting.sent = false;
       }
@@ -339,7 +336,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
         askAfter(waiting);
       }
     } catch (IOException | RuntimeException e) {
-      LOG.debug("asking after transactions failed: {}", e.getMessage());
+      LOG.debug("cannot check pending transactions: {}", e.getMessage());
     }
   }
 

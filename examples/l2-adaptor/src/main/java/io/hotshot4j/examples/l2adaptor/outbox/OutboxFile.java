@@ -27,10 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The transactions of an outbox, so that a killed process forgets none that it has accepted: length
- * and CRC-32C, four bytes each, then the transaction, or the hash of one that was given up. They
- * are not synced; a loss of power may take the last ones. Written anew when most of it is done. Not
- * thread-safe.
+ * Persists an outbox's transactions so that they survive a process crash. A record is its length
+ * and CRC-32C (4 bytes each), then a transaction or the hash of a dropped one. Writes are not
+ * synced, so a power failure can lose the last records. The file is compacted when most records are
+ * obsolete. Not thread-safe.
  */
 final class OutboxFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OutboxFile.class);
@@ -88,7 +88,7 @@ final class OutboxFile implements AutoCloseable {
     } catch (EOFException e) {
       // The end, perhaps of a record that was cut off.
     } catch (IOException | DecodeException e) {
-      LOG.warn("{} is damaged; what is behind that place is lost: {}", file.get(), e.getMessage());
+      LOG.warn("{} is corrupt; the remaining records are lost: {}", file.get(), e.getMessage());
     }
     rewrite(List.copyOf(found.values()));
     found.values().forEach(each);
@@ -119,7 +119,7 @@ final class OutboxFile implements AutoCloseable {
       out.flush();
       length += 8 + record.length();
     } catch (IOException e) {
-      LOG.warn("accepted transactions are in memory only, {} cannot be written: {}", file, e + "");
+      LOG.warn("cannot write {}; accepted transactions are in memory only: {}", file, e + "");
       close();
     }
   }
@@ -145,7 +145,7 @@ final class OutboxFile implements AutoCloseable {
       }
       Files.move(next, path, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      LOG.warn("{} keeps what is done for longer, it cannot be rewritten: {}", path, e + "");
+      LOG.warn("cannot compact {}; it will keep growing: {}", path, e + "");
     }
   }
 
@@ -171,7 +171,7 @@ final class OutboxFile implements AutoCloseable {
         open.close();
       }
     } catch (IOException e) {
-      LOG.debug("closing {} failed; every record was flushed before", file, e);
+      LOG.debug("closing {} failed; all records were already flushed", file, e);
     }
   }
 }

@@ -63,7 +63,7 @@ public final class Methods {
               RpcError.METHOD_NOT_FOUND,
               "the method "
                   + shown(method)
-                  + " does not exist here: there are eth_sendRawTransaction and methods that read");
+                  + " does not exist here; use eth_sendRawTransaction or a read-only method");
         }
         yield ask(method, parameters);
       }
@@ -94,7 +94,7 @@ public final class Methods {
   }
 
   private static RpcError unavailable() {
-    return new RpcError(RpcError.UNAVAILABLE, "the rollup node does not answer; try again later");
+    return new RpcError(RpcError.UNAVAILABLE, "the rollup node is unavailable; try again later");
   }
 
   // ---------------------------------------------------------------- transactions
@@ -122,11 +122,11 @@ public final class Methods {
     if (hex.length() > 2 * Rules.MAX_BYTES + 2) {
       throw new RpcError(
           RpcError.LIMIT,
-          "oversized data: a transaction has at most " + Rules.MAX_BYTES + " bytes");
+          "oversized data: the transaction size limit is " + Rules.MAX_BYTES + " bytes");
     }
     if (!hex.matches("0x([0-9a-fA-F]{2})*")) {
       throw new RpcError(
-          RpcError.INVALID_PARAMS, "the transaction is not 0x and pairs of hex digits");
+          RpcError.INVALID_PARAMS, "the transaction must be 0x followed by pairs of hex digits");
     }
     Bytes raw = Bytes.ofHex(hex);
     try {
@@ -137,7 +137,7 @@ public final class Methods {
             RpcError.REFUSED,
             "invalid chain id: the transaction is for chain "
                 + content.chainId()
-                + ", this one is "
+                + ", but this is chain "
                 + rules.chainId());
       }
       if (content.intrinsicGas() > content.gasLimit()) {
@@ -145,7 +145,7 @@ public final class Methods {
             RpcError.INTRINSIC_GAS,
             "intrinsic gas too low: the transaction needs "
                 + content.intrinsicGas()
-                + " before anything is executed, and may use "
+                + " gas before execution, but its gas limit is "
                 + content.gasLimit());
       }
       // The rest of what everybody who follows the namespace leaves out.
@@ -177,27 +177,27 @@ public final class Methods {
     if (transaction.nonce() < nonce) {
       throw new RpcError(
           RpcError.NONCE_TOO_LOW,
-          "nonce too low: the account's next one is " + nonce + ", not " + transaction.nonce());
+          "nonce too low: the next nonce is " + nonce + ", not " + transaction.nonce());
     }
     if (transaction.upfrontCost().compareTo(balance) > 0) {
       throw new RpcError(
           RpcError.BALANCE,
           "insufficient funds for gas * price + value: the account has "
               + balance
-              + " wei, the transaction may cost "
+              + " wei, but the transaction costs up to "
               + transaction.upfrontCost());
     }
     if (BigInteger.valueOf(transaction.gasLimit()).compareTo(gasLimit) > 0) {
       throw new RpcError(
           RpcError.LIMIT,
-          "exceeds block gas limit: a block has " + gasLimit + ", not " + transaction.gasLimit());
+          "exceeds block gas limit: the limit is " + gasLimit + ", got " + transaction.gasLimit());
     }
     if (transaction.maxFee().compareTo(baseFee) < 0) {
       throw new RpcError(
           RpcError.FEE_TOO_LOW,
-          "max fee per gas less than block base fee: that is "
+          "max fee per gas less than block base fee: the base fee is "
               + baseFee
-              + " wei, the transaction pays "
+              + " wei, but the fee cap is "
               + transaction.maxFee());
     }
   }
@@ -262,7 +262,7 @@ public final class Methods {
   private static String text(String method, JsonNode parameters) throws RpcError {
     if (!parameters.isArray() || parameters.size() != 1 || !parameters.get(0).isTextual()) {
       throw new RpcError(
-          RpcError.INVALID_PARAMS, method + " has one parameter, a transaction in hex");
+          RpcError.INVALID_PARAMS, method + " takes one parameter, a hex-encoded transaction");
     }
     return parameters.get(0).textValue();
   }

@@ -34,12 +34,12 @@ public final class RpcServer implements AutoCloseable {
   private final Javalin server;
 
   /**
-   * Starts to serve.
+   * Starts the server.
    *
-   * @param host address to listen on; absent for all interfaces
-   * @param port 0 for any free one
-   * @param problem what keeps the adaptor from its work; empty if nothing does
-   * @throws IllegalArgumentException if the port cannot be had; the message says why
+   * @param host the address to listen on; empty for all interfaces
+   * @param port the port to listen on; 0 for any free port
+   * @param problem returns why the adaptor is not ready, or an empty string if it is
+   * @throws IllegalArgumentException if the port cannot be bound
    */
   public RpcServer(
       Optional<String> host,
@@ -87,7 +87,7 @@ public final class RpcServer implements AutoCloseable {
   private static void explain(Context context) {
     context
         .contentType("text/plain; charset=utf-8")
-        .result("This is the JSON-RPC address of a rollup: give it to a wallet, or POST to it.\n");
+        .result("This is a rollup's JSON-RPC endpoint. Add it to a wallet, or POST to it.\n");
   }
 
   private static void ready(Context context, String problem) throws IOException {
@@ -110,11 +110,11 @@ public final class RpcServer implements AutoCloseable {
     try {
       request = JSON.readTree(body);
     } catch (JacksonException e) {
-      return bytes(failure(NullNode.instance, new RpcError(RpcError.PARSE, "this is not JSON")));
+      return bytes(
+          failure(NullNode.instance, new RpcError(RpcError.PARSE, "the body is not JSON")));
     }
     if (request.isMissingNode()) {
-      return bytes(
-          failure(request, new RpcError(RpcError.PARSE, "this is not JSON: the body is empty")));
+      return bytes(failure(request, new RpcError(RpcError.PARSE, "the body is empty, not JSON")));
     }
     if (!request.isArray()) {
       return answerTo(request).map(RpcServer::bytes).orElse(new byte[0]);
@@ -126,7 +126,7 @@ public final class RpcServer implements AutoCloseable {
               request.isEmpty()
                   ? new RpcError(RpcError.INVALID_REQUEST, "the batch is empty")
                   : new RpcError(
-                      RpcError.LIMIT, "a batch has at most " + MAX_BATCH + " requests")));
+                      RpcError.LIMIT, "a batch may contain at most " + MAX_BATCH + " requests")));
     }
     ArrayNode answers = JsonNodeFactory.instance.arrayNode();
     request.forEach(each -> answerTo(each).ifPresent(answers::add));
@@ -160,9 +160,9 @@ public final class RpcServer implements AutoCloseable {
           : Optional.of(failure(isId(id) ? id : NullNode.instance, e));
     } catch (RuntimeException e) {
       // A bug of ours must not take the others of a batch with it.
-      LOG.error("a call of {} failed", Methods.shown(request.path("method").asText()), e);
+      LOG.error("call to {} failed", Methods.shown(request.path("method").asText()), e);
       return Optional.of(
-          failure(id, new RpcError(RpcError.INTERNAL, "the call failed for a reason of ours")));
+          failure(id, new RpcError(RpcError.INTERNAL, "internal error in the adaptor")));
     }
   }
 
@@ -181,7 +181,7 @@ public final class RpcServer implements AutoCloseable {
     try {
       return JSON.writeValueAsBytes(answer);
     } catch (JacksonException e) {
-      throw new IllegalStateException("an answer cannot be written", e);
+      throw new IllegalStateException("cannot serialize the response", e);
     }
   }
 

@@ -74,20 +74,22 @@ final class Account {
   JsonNode send(JsonRpcClient provider, Optional<EthereumAddress> to, Bytes data, long gas)
       throws IOException, InterruptedException {
     long chainId = number(provider.call("eth_chainId")).longValue();
-    long nonce = count(provider);
+    long nonce =
+        number(provider.call("eth_getTransactionCount", address().toString(), "latest"))
+            .longValue();
     BigInteger tip = number(provider.call("eth_maxPriorityFeePerGas")).max(BigInteger.ONE);
     BigInteger baseFee =
         number(provider.call("eth_getBlockByNumber", "latest", false).path("baseFeePerGas"));
     BigInteger fee = baseFee.shiftLeft(1).add(tip);
     if (baseFee.add(tip).compareTo(maxGasPrice) > 0) {
       throw new IOException(
-          "gas costs "
+          "the L1 gas price is "
               + baseFee.add(tip)
-              + " wei on L1, as "
+              + " wei according to "
               + provider.server()
-              + " says, and at most "
+              + ", above the limit of "
               + maxGasPrice
-              + " are paid (--max-gas-price)");
+              + " wei (--max-gas-price)");
     }
     List<SignedTransaction> sent = new ArrayList<>();
     for (int raise = 0; raise <= MOST_RAISES; raise++) {
@@ -110,17 +112,13 @@ final class Account {
         if (receipt.isPresent()) {
           return receipt.get();
         }
-        LOG.info("L1 transaction {} waits, raising its fee", transaction.hash());
+        LOG.info("L1 transaction {} is still pending, raising its fee", transaction.hash());
       }
       tip = raised(tip);
       fee = raised(fee);
     }
     throw new IOException(
-        "no block has taken the L1 transaction with nonce "
-            + nonce
-            + ", at "
-            + fee
-            + " wei for gas");
+        "the L1 transaction with nonce " + nonce + " was not mined; fee cap " + fee + " wei");
   }
 
   /** By an eighth and a bit: nodes want a tenth more. */
@@ -142,7 +140,7 @@ final class Account {
       if (message.contains("underpriced")) {
         return false;
       }
-      throw new IOException(provider.server() + " refuses a transaction: " + message, e);
+      throw new IOException(provider.server() + " rejected the transaction: " + message, e);
     }
   }
 
@@ -164,16 +162,7 @@ final class Account {
     return Optional.empty();
   }
 
-  private long count(JsonRpcClient provider) throws IOException {
-    return number(provider.call("eth_getTransactionCount", key.address().toString(), "latest"))
-        .longValue();
-  }
-
   static BigInteger number(JsonNode quantity) throws IOException {
-    String text = quantity.asText();
-    if (!text.matches("0x[0-9a-fA-F]{1,64}")) {
-      throw new IOException("the L1 provider says '" + text + "' where a number is expected");
-    }
-    return new BigInteger(text.substring(2), 16);
+    return JsonRpcClient.quantity(quantity, "the L1 provider");
   }
 }

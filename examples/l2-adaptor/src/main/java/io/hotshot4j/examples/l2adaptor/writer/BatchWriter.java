@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes to the rollup contract at intervals: reads what stands there, makes what comes next, tries
- * it without sending it, sends it, and looks again. Each round uses the next provider, so one that
- * lags or lies costs a round or the gas of a refused transaction.
+ * Writes batches to the rollup contract periodically. Each round reads the contract's state, builds
+ * the next batch, simulates the call and sends it. Rounds rotate through the providers, so a stale
+ * or dishonest provider costs one round or the gas of a reverted transaction.
  */
 public final class BatchWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
@@ -48,7 +48,7 @@ public final class BatchWriter implements AutoCloseable {
       Rules rules,
       Supplier<StateSignatures> signatures) {
     BatchWriter writer = new BatchWriter(settings, key, hotshot, namespace, rules, signatures);
-    LOG.info("writing batches to {} as {}", settings.rollup(), writer.account.address());
+    LOG.info("writing batches to {} from account {}", settings.rollup(), writer.account.address());
     writer.worker.start();
     return writer;
   }
@@ -105,10 +105,7 @@ public final class BatchWriter implements AutoCloseable {
     }
     if (!operator.equals(account.address())) {
       throw new IOException(
-          "the rollup contract takes batches of "
-              + operator
-              + " only, this is "
-              + account.address());
+          "the contract's operator is " + operator + ", not " + account.address());
     }
     return new TransactionBatches(hotshot, namespace, rules);
   }
@@ -124,7 +121,10 @@ public final class BatchWriter implements AutoCloseable {
     Optional<EthereumAddress> to = Optional.of(settings.rollup());
     long gas = account.estimate(rollup.provider(), to, call);
     if (!budget.allows(gas)) {
-      report("no batch is written: the day's " + budget.limit() + " gas are spent (--gas-per-day)");
+      report(
+          "batches paused: the daily limit of "
+              + budget.limit()
+              + " gas is reached (--gas-per-day)");
       return false;
     }
     // Counted before it is sent: it may be paid for though no receipt comes.
@@ -137,7 +137,7 @@ public final class BatchWriter implements AutoCloseable {
       LOG.info("batch written in L1 transaction {} for {} gas", hash, used);
       report("");
     } else {
-      LOG.warn("L1 transaction {} was refused by the contract and cost {} gas", hash, used);
+      LOG.warn("L1 transaction {} reverted and used {} gas", hash, used);
     }
     return batch.get().isFull();
   }
@@ -146,7 +146,7 @@ public final class BatchWriter implements AutoCloseable {
   private void report(String now) {
     if (!now.equals(problem)) {
       if (now.isEmpty()) {
-        LOG.info("batches are written again");
+        LOG.info("writing batches has resumed");
       } else {
         LOG.warn("{}", now);
       }

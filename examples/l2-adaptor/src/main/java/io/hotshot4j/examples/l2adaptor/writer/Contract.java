@@ -32,13 +32,13 @@ record Contract(JsonRpcClient provider, EthereumAddress address) {
     if (!text.matches("0x[0-9a-fA-F]{" + 2 * WORD * words + "}")) {
       throw new IOException(
           provider.server()
-              + " says that "
+              + ": calling "
               + function
-              + " of "
+              + " on "
               + address
-              + " gives '"
+              + " returned '"
               + text
-              + "': is this the address of the rollup contract?");
+              + "'; check that this is the rollup contract's address");
     }
     return Bytes.ofHex(text);
   }
@@ -47,7 +47,7 @@ record Contract(JsonRpcClient provider, EthereumAddress address) {
   static long number(Bytes words, int index) throws IOException {
     long value = words.asReadOnlyBuffer().getLong(WORD * index + WORD - Long.BYTES);
     if (value < 0) {
-      throw new IOException("a number of the contract is out of range");
+      throw new IOException("the contract returned a number that is out of range");
     }
     return value;
   }

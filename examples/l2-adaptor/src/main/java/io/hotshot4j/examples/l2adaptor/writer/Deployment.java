@@ -69,7 +69,7 @@ public final class Deployment {
     JsonNode receipt = account.send(provider, Optional.empty(), data, gas);
     if (!receipt.path("status").asText().equals("0x1")) {
       throw new IOException(
-          "L1 refused to make the contract, in transaction "
+          "contract deployment failed in L1 transaction "
               + receipt.path("transactionHash").asText());
     }
     return EthereumAddress.parse(receipt.path("contractAddress").asText());

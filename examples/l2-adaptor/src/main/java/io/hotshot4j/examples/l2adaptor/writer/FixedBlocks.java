@@ -47,7 +47,7 @@ public final class FixedBlocks {
       if (height >= from && height < until) {
         String what =
             isRange
-                ? "a commitment to the blocks from " + from + " until " + until
+                ? "a commitment to blocks " + from + " up to but excluding " + until
                 : "the transactions of block " + from;
         Hash accumulator = Hash.of(contract.read("accumulator()", 1).toByteArray());
         return Optional.of(new Fixed(event.path("transactionHash").asText(), what, accumulator));

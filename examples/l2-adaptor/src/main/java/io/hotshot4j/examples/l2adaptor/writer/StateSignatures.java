@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
@@ -13,7 +12,6 @@ import io.hotshot4j.examples.ethereum.FinalizedState;
 import io.hotshot4j.examples.ethereum.StateCertificate;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +22,6 @@ import java.util.Map;
 public final class StateSignatures {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final int MAX_ANSWER = 64 * 1024;
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Hash genesis;
   private final EthereumCommittee committee;
@@ -46,8 +43,7 @@ public final class StateSignatures {
               .orElseThrow(
                   () ->
                       new IllegalArgumentException(
-                          "the network was founded without Ethereum addresses of its members, so no"
-                              + " contract can know them"));
+                          "the genesis lacks the Ethereum addresses that contracts need"));
     } catch (DecodeException e) {
       throw new IllegalArgumentException(
           "the Ethereum addresses in the genesis are not valid: " + e.getMessage(), e);
@@ -69,14 +65,14 @@ public final class StateSignatures {
     List<String> problems = new ArrayList<>();
     for (URI member : members) {
       try {
-        JsonNode answer = ask(member, height);
+        JsonNode answer = http.getJson(member, "/v0/state-signature/block/" + height);
         FinalizedState state = state(answer.path("state"));
+        Bytes signature = Bytes.ofHex(answer.path("signature").asText());
         StateCertificate certificate =
             certificates.computeIfAbsent(
                 state, one -> new StateCertificate(genesis, one, committee));
-        if (state.height() != height
-            || !certificate.add(EthereumSignature.decode(hex(answer, "signature")))) {
-          problems.add(member + " gives no signature that counts");
+        if (state.height() != height || !certificate.add(EthereumSignature.decode(signature))) {
+          problems.add(member + " returned no valid signature");
         }
         if (certificate.isComplete()) {
           return certificate;
@@ -86,21 +82,9 @@ public final class StateSignatures {
       }
     }
     throw new IOException(
-        "too few of the members that --sequencer-url names have signed block "
+        "too few of the members in --sequencer-url have signed block "
             + height
-            + (problems.isEmpty() ? ": name more of them" : ": " + String.join("; ", problems)));
-  }
-
-  private JsonNode ask(URI member, long height) throws IOException {
-    URI place =
-        URI.create(
-            member.toString().replaceFirst("/+$", "") + "/v0/state-signature/block/" + height);
-    BoundedHttp.Answer answer = http.send(HttpRequest.newBuilder(place));
-    JsonNode body = JSON.readTree(answer.body());
-    if (answer.status() != 200) {
-      throw new IOException(body.path("message").asText("status " + answer.status()));
-    }
-    return body;
+            + (problems.isEmpty() ? ": list more members" : ": " + String.join("; ", problems)));
   }
 
   private static FinalizedState state(JsonNode state) {
@@ -112,9 +96,5 @@ public final class StateSignatures {
         state.path("timestamp_millis").asLong(),
         state.path("next_epoch").asLong(),
         Hash.parse(state.path("next_committee").asText()));
-  }
-
-  private static Bytes hex(JsonNode answer, String field) {
-    return Bytes.ofHex(answer.path(field).asText());
   }
 }

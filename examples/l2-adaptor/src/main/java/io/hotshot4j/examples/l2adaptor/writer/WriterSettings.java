@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a batch writer is told.
+ * The configuration of a {@link BatchWriter}.
  *
- * @param providers JSON-RPC of L1, one or more
- * @param rollup the contract
- * @param interval between two looks when there was nothing to write
- * @param patience with a provider, and with a transaction before its fee is raised
- * @param gasPerDay most gas to pay for in 24 hours
- * @param maxGasPrice most wei to pay for a unit of gas
+ * @param providers JSON-RPC URLs of one or more L1 providers
+ * @param rollup the address of the rollup contract
+ * @param interval the delay between checks when there is nothing to write
+ * @param patience the provider timeout, and how long to wait before raising a transaction's fee
+ * @param gasPerDay the maximum gas to spend in 24 hours
+ * @param maxGasPrice the maximum gas price, in wei
  */
 public record WriterSettings(
     List<URI> providers,
