@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -48,6 +49,7 @@ final class Tidy {
   private static final Pattern LINK = Pattern.compile("\\]\\(<?([^)\\s>]+)>?\\)");
   private static final Pattern DOCUMENT =
       Pattern.compile("\\bdoc/[a-z0-9/-]+\\.(md|puml|svg|txt)\\b");
+  private static final Pattern FIGURE = Pattern.compile("\\| (\\d[^|]* (?:tx/s|ms)) \\|");
   private static final Pattern ADR = Pattern.compile("(\\d{4})-[a-z0-9-]+\\.md");
 
   private Tidy() {}
@@ -112,21 +114,44 @@ final class Tidy {
     return complaints;
   }
 
-  /** Links to files that do not exist. */
+  /** Links to files or headings that do not exist. */
   static List<String> brokenLinks(Path root) {
     List<String> complaints = new ArrayList<>();
     for (Path file : SourceTree.files(root, ".md")) {
       Matcher matcher = LINK.matcher(withoutCode(SourceTree.text(file)));
       while (matcher.find()) {
-        String target = matcher.group(1).replaceFirst("#.*", "");
-        if (!target.isEmpty()
-            && !target.matches("[a-z]+:.*")
-            && !Files.exists(file.resolveSibling(target))) {
-          complaints.add(file + ": no such file: " + target);
+        String[] link = matcher.group(1).split("#", 2);
+        if (link[0].matches("[a-z]+:.*")) {
+          continue;
+        }
+        Path target = link[0].isEmpty() ? file : file.resolveSibling(link[0]);
+        if (!Files.exists(target)) {
+          complaints.add(file + ": no such file: " + link[0]);
+        } else if (link.length == 2 && !anchors(target).contains(link[1])) {
+          complaints.add(file + ": no such heading: " + matcher.group(1));
         }
       }
     }
     return complaints;
+  }
+
+  /** The anchors that GitHub gives to the headings of a page. */
+  private static List<String> anchors(Path page) {
+    return SourceTree.text(page)
+        .lines()
+        .filter(line -> line.matches("#+ .*"))
+        .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
+        .map(heading -> heading.replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-'))
+        .toList();
+  }
+
+  /** Results in the README's table of figures that are not among the headline figures. */
+  static List<String> unsupportedFigures(String readme, String results) {
+    String headline = results.split("\n## Headline figures\n", 2)[1].split("\n## ", 2)[0];
+    List<String> figures = FIGURE.matcher(readme).results().map(row -> row.group(1)).toList();
+    return figures.isEmpty()
+        ? List.of("the README has no table of figures")
+        : figures.stream().filter(figure -> !headline.contains("| " + figure + " |")).toList();
   }
 
   /** Documents that the code refers to and that do not exist. */

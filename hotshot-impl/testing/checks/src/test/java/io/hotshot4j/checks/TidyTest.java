@@ -57,10 +57,10 @@ class TidyTest {
   @Test
   void linksResolve() throws IOException {
     assertEquals(List.of(), Tidy.brokenLinks(ROOT));
-    write("do" + "c/there.md", "");
+    write("do" + "c/there.md", "## Part\n");
     write(
         "README.md",
-        "[a](do"
+        "# Here\n[a](do"
             + "c/there.md) [b](do"
             + "c/there.md#part) [c](#here) [d](https://example.org/x)"
             + " `[e](code)` [f](do"
@@ -68,6 +68,16 @@ class TidyTest {
     List<String> complaints = Tidy.brokenLinks(untidy);
     assertEquals(1, complaints.size(), complaints::toString);
     assertTrue(complaints.get(0).endsWith("missing.md"));
+    write("README.md", "# Here\n[a](#there) [b](do" + "c/there.md#here)");
+    assertEquals(2, Tidy.brokenLinks(untidy).size());
+  }
+
+  @Test
+  void theReadmeQuotesTheHeadlineFigures() {
+    String results = SourceTree.text(ROOT.resolve("doc/bench/results.md"));
+    String readme = SourceTree.text(ROOT.resolve("README.md"));
+    assertEquals(List.of(), Tidy.unsupportedFigures(readme, results));
+    assertEquals(List.of("1 ms"), Tidy.unsupportedFigures(readme + "| a | 1 ms |", results));
   }
 
   @Test

@@ -62,7 +62,7 @@ class AlertsTest {
   @BeforeAll
   void begin(@TempDir Path temporary) throws Exception {
     Assumptions.assumeTrue(Prometheus.obstacle().isEmpty(), () -> "" + Prometheus.obstacle());
-    Assumptions.assumeTrue(SmallDisk.isPossible(), "no mounts of its own for a process");
+    Assumptions.assumeTrue(SmallDisk.isPossible(), "the host does not support mount namespaces");
     directory = temporary;
     List<String> cdn =
         Stream.concat(ProcessNetwork.QUICK.stream(), Stream.of("--metrics-port=" + metricsPort))

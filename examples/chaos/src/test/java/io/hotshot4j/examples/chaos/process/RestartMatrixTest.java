@@ -117,7 +117,8 @@ class RestartMatrixTest {
   @Test
   @Order(10)
   void theDiskOfAMemberDoesNotAnswer() {
-    Assumptions.assumeTrue(MemberAttack.HUNG_DISK.obstacle().isEmpty());
+    Assumptions.assumeTrue(
+        MemberAttack.HUNG_DISK.obstacle().isEmpty(), () -> "" + MemberAttack.HUNG_DISK.obstacle());
     launch.member(MemberAttack.HUNG_DISK, 2, Duration.ofSeconds(5));
   }
 

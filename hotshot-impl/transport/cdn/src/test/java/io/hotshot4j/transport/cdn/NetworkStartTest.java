@@ -233,7 +233,7 @@ class NetworkStartTest extends CdnTestBase {
 
   @Test
   void ipVersion6LiteralServes() throws IOException {
-    assumeTrue(hasIpVersion6());
+    assumeTrue(hasIpVersion6(), "the host does not support IPv6");
     CdnServer server = server(1);
     CdnAddress address = CdnAddress.parse("tcp://[::1]:" + server.port());
     closing(Node.connect(1, address)).network();
