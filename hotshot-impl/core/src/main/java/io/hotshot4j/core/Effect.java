@@ -16,26 +16,8 @@ import java.util.Optional;
 /**
  * An action that the replica asks its caller to perform. The caller executes effects in the order
  * in which {@link Replica#step} returns them.
- *
- * <p>The public effects are frozen. A step also returns effects of a non-public class, which are
- * for the runtime and call no method of {@link Visitor}; a {@code switch} needs a default for them.
  */
-public sealed interface Effect
-    permits Effect.Attest,
-        Effect.Return,
-        Effect.Send,
-        Effect.Disseminate,
-        Effect.StoreBlock,
-        Effect.Build,
-        Effect.Validate,
-        Effect.Decide,
-        Effect.SeekSnapshot,
-        Effect.Redeliver,
-        Effect.SetTimer,
-        Effect.CancelTimer,
-        Effect.NextProposer,
-        Effect.Trace,
-        CarriedEffect {
+public sealed interface Effect {
   /** Calls the visitor's method for this effect. */
   void accept(Visitor visitor);
 

@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.EffectList;
 import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.pacemaker.Pacemaker;
@@ -20,7 +21,6 @@ import io.hotshot4j.core.tree.Entry;
 import io.hotshot4j.core.tree.LeafTree;
 import io.hotshot4j.core.tree.PayloadKey;
 import io.hotshot4j.transport.PeerId;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ final class ReplicaState {
   long now;
   private BlockHeight highest = BlockHeight.GENESIS;
   private final Map<TimerKind, Long> timers = new EnumMap<>(TimerKind.class);
-  private List<Effect> effects = new ArrayList<>();
+  private EffectList<Effect> effects = new EffectList<>();
 
   ReplicaState(ReplicaConfig config, Recovered recovered) {
     this.config = config;
@@ -294,7 +294,7 @@ final class ReplicaState {
   }
 
   void emit(InternalEffect effect) {
-    emit(new CarriedEffect(effect));
+    effects.addInternal(effect);
   }
 
   void emit(Effect effect) {
@@ -303,7 +303,7 @@ final class ReplicaState {
 
   List<Effect> takeEffects() {
     List<Effect> taken = effects;
-    effects = new ArrayList<>();
+    effects = new EffectList<>();
     return taken;
   }
 }

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.EffectList;
 import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.internal.InternalEffect.EnterView;
 import io.hotshot4j.core.internal.InternalEffect.Halt;
@@ -40,11 +41,21 @@ class InternalEffectsTest {
     return replica.step(0, new Input.Received(passed.message()));
   }
 
-  private static List<InternalEffect> internal(List<Effect> effects) {
-    return effects.stream()
-        .filter(InternalEffect.Carrier.class::isInstance)
-        .map(effect -> ((InternalEffect.Carrier) effect).effect())
-        .toList();
+  /** The effects that are executed, public and internal, until {@code last} has been. */
+  private static List<Object> executed(List<Effect> effects, Object last) {
+    List<Object> executed = new ArrayList<>();
+    var visitor =
+        (InternalEffect.Visitor)
+            Proxy.newProxyInstance(
+                Effect.class.getClassLoader(),
+                new Class<?>[] {InternalEffect.Visitor.class},
+                (self, method, arguments) -> executed.add(arguments[0]));
+    ((EffectList<Effect>) effects).execute(executed::add, visitor, () -> executed.contains(last));
+    return executed;
+  }
+
+  private static List<Object> internal(List<Effect> effects) {
+    return executed(effects, "none").stream().filter(InternalEffect.class::isInstance).toList();
   }
 
   @Test
@@ -76,34 +87,38 @@ class InternalEffectsTest {
   @Test
   void haltsOnARollbackBeforeItAttestsAnything() {
     receive(four.timeout(1, 1, genesis));
-    List<Effect> effects =
-        receive(four.timeout(0, 1, genesis)).stream()
-            .filter(effect -> effect instanceof CarriedEffect || effect instanceof Effect.Attest)
-            .toList();
-    assertEquals(new CarriedEffect(new Halt("timeout", new View(1), View.GENESIS)), effects.get(0));
-    assertTrue(effects.get(1) instanceof Effect.Attest, effects::toString);
+    List<Effect> effects = receive(four.timeout(0, 1, genesis));
+    Halt halt = new Halt("timeout", new View(1), View.GENESIS);
+    assertTrue(effects.stream().anyMatch(Effect.Attest.class::isInstance), effects::toString);
+    List<Object> executed = executed(effects, halt);
+    assertEquals(halt, executed.get(executed.size() - 1));
+    assertTrue(executed.stream().noneMatch(Effect.Attest.class::isInstance), executed::toString);
   }
 
   @Test
-  void aPublicVisitorSeesTheTraceAndNotTheInternalEffect() {
-    assertEquals(List.of(), calls(new CarriedEffect(new TrustQc(genesis)), Effect.Visitor.class));
-    assertEquals(
-        List.of("onTrustQc"),
-        calls(
-            new CarriedEffect(new TrustQc(genesis)),
-            Effect.Visitor.class,
-            InternalEffect.Visitor.class));
-    var entered = new TraceEvent.ViewEntered(new View(1), 1, TraceEvent.EntryReason.RESTART);
-    assertTrue(started.contains(new Effect.Trace(entered)));
+  void executesBothKindsInOrderAndListsOnlyThePublicOnes() {
+    Effect first = new Effect.CancelTimer(TimerKind.values()[0]);
+    Effect second = new Effect.NextProposer(new View(1), 2);
+    var trust = new TrustQc(genesis);
+    var enter = new EnterView(new View(1), true);
+    EffectList<Effect> effects = new EffectList<>();
+    effects.addInternal(trust);
+    effects.add(first);
+    effects.add(second);
+    effects.addInternal(enter);
+    effects.addInternal(trust);
+    assertEquals(List.of(first, second), effects);
+    assertEquals(List.of(trust, first, second, enter, trust), executed(effects, "none"));
+    assertEquals(List.of(trust, first), executed(effects, first));
   }
 
-  private static List<String> calls(Effect effect, Class<?>... visitors) {
-    List<String> calls = new ArrayList<>();
-    ClassLoader loader = Effect.class.getClassLoader();
-    effect.accept(
-        (Effect.Visitor)
-            Proxy.newProxyInstance(loader, visitors, (self, m, args) -> calls.add(m.getName())));
-    return calls;
+  /** A released program may switch over the effects without a default branch. */
+  @Test
+  void everyKindOfEffectHasAMethodInThePublicVisitor() {
+    assertEquals(14, Effect.class.getPermittedSubclasses().length);
+    assertEquals(14, Effect.Visitor.class.getMethods().length);
+    var entered = new TraceEvent.ViewEntered(new View(1), 1, TraceEvent.EntryReason.RESTART);
+    assertTrue(started.contains(new Effect.Trace(entered)));
   }
 
   @Test

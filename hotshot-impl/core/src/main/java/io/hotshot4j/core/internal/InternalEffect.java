@@ -4,8 +4,8 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 
 /**
- * An effect that is not part of the public API. The replica returns it inside a {@link Carrier}, in
- * order with the public effects. See {@code doc/adr/0025-internal-effects.md}.
+ * An effect that is not part of the public API. The replica returns it in an {@link EffectList}.
+ * See {@code doc/adr/0025-internal-effects.md}.
  */
 public sealed interface InternalEffect {
   /** Calls the visitor's method for this effect. */
@@ -18,11 +18,6 @@ public sealed interface InternalEffect {
     void onEnterView(EnterView effect);
 
     void onHalt(Halt effect);
-  }
-
-  /** Implemented by the {@code Effect} that holds an internal effect. */
-  interface Carrier {
-    InternalEffect effect();
   }
 
   /** The replica formed this certificate from verified votes, so it needs no verification. */

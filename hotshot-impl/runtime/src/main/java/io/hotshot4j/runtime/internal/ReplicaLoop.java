@@ -4,6 +4,7 @@ import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaStatus;
+import io.hotshot4j.core.internal.EffectList;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
@@ -11,7 +12,6 @@ import io.hotshot4j.runtime.internal.verify.Arrival;
 import io.hotshot4j.runtime.internal.verify.Arrivals;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -191,10 +191,8 @@ final class ReplicaLoop implements Executor {
     }
     stepping = true;
     for (Input input = inputs.poll(); input != null && !halted; input = inputs.poll()) {
-      List<Effect> wanted = replica.step(scheduling.nanoTime(), input);
-      for (int i = 0; i < wanted.size() && !halted; i++) {
-        wanted.get(i).accept(visitor);
-      }
+      var wanted = (EffectList<Effect>) replica.step(scheduling.nanoTime(), input);
+      wanted.execute(effect -> effect.accept(visitor), visitor, () -> halted);
     }
     stepping = false;
     publish();

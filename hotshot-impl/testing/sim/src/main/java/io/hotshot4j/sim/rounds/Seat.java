@@ -18,7 +18,6 @@ import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TimerKind;
-import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Message;
@@ -147,7 +146,6 @@ public final class Seat implements Effect.Visitor {
   /** A crash before an effect that leaves no trace is a crash after it. */
   private static boolean outlives(Effect effect) {
     return !(effect instanceof Effect.Trace
-        || effect instanceof InternalEffect.Carrier
         || effect instanceof Effect.SetTimer
         || effect instanceof Effect.CancelTimer
         || effect instanceof Effect.NextProposer);

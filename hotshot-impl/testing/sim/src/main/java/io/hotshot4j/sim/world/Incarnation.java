@@ -206,7 +206,7 @@ public final class Incarnation implements Effect.Visitor {
         world.checkers.bounds.onFootprint(node.index, replica.footprint(), status);
       }
     }
-    for (Effect effect : Unsimulated.removeFrom(effects)) {
+    for (Effect effect : effects) {
       if (cluster.strikesDown(this)) {
         return;
       }
