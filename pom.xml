@@ -227,7 +227,7 @@
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-gpg-plugin</artifactId><version>3.2.8</version></plugin>
-        <!-- 1.2.2 and 1.3.0 write jars that only their owner can read. -->
+        <!-- 1.2.2 and 1.3.0 write jars that only their owner can read. Its jars depend on the time zone, which .mvn/jvm.config sets. -->
         <plugin><groupId>org.moditect</groupId><artifactId>moditect-maven-plugin</artifactId><version>1.1.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -84,8 +84,6 @@
                 <configuration>
                   <overwriteExistingFiles>true</overwriteExistingFiles>
                   <jvmVersion>base</jvmVersion>
-                  <!-- A date before 1980 is stored identically in every time zone, so the jar is reproducible. -->
-                  <outputTimestamp>86400</outputTimestamp>
                   <module>
                     <moduleInfoSource>
                     module io.hotshot4j.transport.netty {
