@@ -35,10 +35,6 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot4j</artifactId>
-      <exclusions>
-        <!-- Guava depends on JSpecify, which would mask a missing JSpecify dependency in the library. -->
-        <exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>

@@ -119,7 +119,7 @@ final class OutboxFile implements AutoCloseable {
       out.flush();
       length += 8 + record.length();
     } catch (IOException e) {
-      LOG.warn("cannot write {}; accepted transactions are in memory only: {}", file, e + "");
+      LOG.warn("cannot write {}; accepted transactions are in memory only: {}", file.get(), e + "");
       close();
     }
   }
