@@ -140,7 +140,7 @@ class StateProgramsTest {
     Path log = state.resolve("consensus/log-0000000000000001");
     Files.write(log, new byte[] {1, 2, 3}, StandardOpenOption.APPEND);
     String text = good("check", state);
-    assertTrue(text.contains("the next start repairs this crash damage: cut 3 bytes"), text);
+    assertTrue(text.contains("the next start repairs this crash damage: truncated 3 bytes"), text);
   }
 
   @Test
