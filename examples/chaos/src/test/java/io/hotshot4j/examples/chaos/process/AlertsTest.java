@@ -153,8 +153,14 @@ class AlertsTest {
   void itsKeySignsWhatContradictsItself() throws Exception {
     try (Impostor impostor = new Impostor(network.state(4).resolve("key.pem"), network.cdnPort())) {
       await("HotShotLeaderFails", isAbout("leader", impostor.member()));
-      long view = (long) prometheus.value("max(hotshot_view)");
-      impostor.contradictItself(new View(view + AHEAD));
+      // The scraped view may be outdated, and members ignore votes for a view that has passed.
+      Eventually.until(
+          "a member has seen both votes",
+          () -> {
+            long view = (long) prometheus.value("max(hotshot_view)");
+            impostor.contradictItself(new View(view + AHEAD));
+            return prometheus.value("sum(hotshot_contradictions_total) or vector(0)") > 0;
+          });
       await("HotShotContradiction", isAbout("member", impostor.member()));
     }
   }
