@@ -115,6 +115,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- The modules that are left wait for this one, so it can use both cores. -->
+          <forkCount>2</forkCount>
           <excludes>
             <!-- Run after packaging, see below. -->
             <exclude>**/process/*Test.java</exclude>

@@ -44,7 +44,12 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot4j</artifactId>
+      <artifactId>hotshot-crypto</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-vid</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -11,6 +11,7 @@ import io.hotshot4j.core.safety.SafetyRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -126,6 +127,7 @@ class FirstStartTest {
    */
   @ParameterizedTest
   @ValueSource(ints = {3, 4})
+  @Tag("slow")
   void aFirstStartThatEndsAtAnyStepIsGoneOnWith(int present) {
     for (int first = 0; first < 120; first += 2) {
       for (int second = 0; second < 100; second += 12) {

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Timeout;
 import java.util.Arrays;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +74,7 @@ class SlowNetworksTest {
    * than a third of the stake. Then another one fails, and is not waited for any longer for that.
    */
   @Test
+  @Tag("slow")
   void whoeverIsLateOnPurposeSlowsNoOthersDown() {
     long[] stakes = new long[36];
     Arrays.fill(stakes, 1);

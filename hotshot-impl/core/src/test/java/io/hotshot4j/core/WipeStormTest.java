@@ -8,6 +8,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Timeout;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 class WipeStormTest {
   private static final int MEMBERS = 7;
+  private static final int FAST_SEEDS = 5;
   private static final int SEEDS = 40;
 
   private void storm(long seed, Availability availability) {
@@ -93,17 +95,24 @@ class WipeStormTest {
 
   @Test
   void c12WhateverIsWipedWheneverNothingIsContradictedAndAllComeBack() {
-    storms(Availability.ALL);
+    storms(Availability.ALL, 1, FAST_SEEDS);
   }
 
   /** DA votes are among what is not contradicted. */
   @Test
   void c12TheSameWhereACommitteeKeepsThePayloads() {
-    storms(Availability.committee(4));
+    storms(Availability.committee(4), 1, FAST_SEEDS);
   }
 
-  private void storms(Availability availability) {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+  @Test
+  @Tag("slow")
+  void c12BothHoldWithMoreSeeds() {
+    storms(Availability.ALL, FAST_SEEDS + 1, SEEDS);
+    storms(Availability.committee(4), FAST_SEEDS + 1, SEEDS);
+  }
+
+  private void storms(Availability availability, long first, long last) {
+    for (long seed = first; seed <= last; seed++) {
       try {
         storm(seed, availability);
       } catch (AssertionError | RuntimeException e) { // Failure policy: say which seed it was.

@@ -203,6 +203,7 @@ class CatchUpTest {
 
   /** C-21: stopped again and again while it catches up, it goes on from where it was. */
   @Test
+  @Tag("slow")
   void c21EveryStartOnTheWayMakesProgress() throws IOException {
     try (TestNetwork network = TestNetwork.of(4)) {
       int length = 2_000;

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -150,6 +151,7 @@ class SnapshotJoinTest {
   /** B-41: what a liar offers is higher than what is true, so it is tried first. */
   @ParameterizedTest
   @EnumSource(Lie.class)
+  @Tag("slow")
   void b41LiarsAreLeftForTheNext(Lie lie) throws IOException {
     startMember(0);
     startMember(1);

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,7 @@ class CdnNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void aWipedMemberCatchesUpAndVotesAgain() throws Exception {
     while (network.node(0).status().appliedHeight().value() < 25) {
       network.transfer();

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fails every single operation of a scripted life, in every way a disk may fail. */
@@ -127,6 +128,7 @@ class DiskStorageFaultTest {
    * C-02: what was renamed and not synced comes back under its old name, and must be what it was.
    */
   @Test
+  @Tag("slow")
   void killAtEveryOperationThenPowerLossAtEveryOneOfTheNextLife() throws IOException {
     int total = operationsOfALife();
     for (int operation = 1; operation <= total; operation++) {

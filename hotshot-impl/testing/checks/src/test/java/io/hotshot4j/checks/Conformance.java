@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,7 +48,37 @@ final class Conformance {
 
   private static final String OWN_TESTS = "hotshot-impl/testing/checks/";
 
+  /** Ends the row of a case that only the slow tier tests. */
+  private static final String SLOW = " (slow tier)";
+
   private Conformance() {}
+
+  /**
+   * The ids that a file names.
+   *
+   * @param fast those that it names outside the classes and methods that are tagged slow
+   */
+  private record Claims(Set<String> all, Set<String> fast) {
+    private static final String TAG = "@Tag(\"slow\")";
+    private static final Map<Path, Claims> READ = new ConcurrentHashMap<>();
+
+    static Claims of(Path file) {
+      return READ.computeIfAbsent(file, key -> in(SourceTree.text(key)));
+    }
+
+    private static Claims in(String source) {
+      Set<String> all = idsIn(source);
+      if (!source.contains(TAG)) {
+        return new Claims(all, all);
+      }
+      Set<String> fast = new TreeSet<>();
+      List<String> members = List.of(source.split("\n\n(?=  \\S)"));
+      if (!source.contains("\n" + TAG)) {
+        members.stream().filter(m -> !m.contains(TAG)).forEach(m -> fast.addAll(idsIn(m)));
+      }
+      return new Claims(all, fast);
+    }
+  }
 
   private static Map<String, Integer> families() {
     Map<String, Integer> sizes = new LinkedHashMap<>();
@@ -168,14 +199,20 @@ final class Conformance {
           : List.of(id + " names neither a test nor a reason: " + column);
     }
     List<String> complaints = new ArrayList<>();
+    boolean isFast = false;
     Matcher links = LINK.matcher(column);
     while (links.find()) {
       Path file = root.resolve(links.group(1));
       if (!Files.isRegularFile(file)) {
         complaints.add(id + " names " + file + ", which is not there");
-      } else if (!idsIn(SourceTree.text(file)).contains(id)) {
+      } else if (!Claims.of(file).all().contains(id)) {
         complaints.add(id + " does not stand in " + file);
+      } else {
+        isFast |= Claims.of(file).fast().contains(id);
       }
+    }
+    if (complaints.isEmpty() && isFast == column.endsWith(SLOW)) {
+      complaints.add(id + (isFast ? " must not" : " must") + " end with" + SLOW);
     }
     return complaints;
   }
@@ -208,7 +245,7 @@ final class Conformance {
           name.contains("/src/test/") && !name.startsWith(OWN_TESTS)
               || KITS.stream().anyMatch(name::startsWith);
       if (isTest) {
-        for (String id : idsIn(SourceTree.text(file))) {
+        for (String id : Claims.of(file).all()) {
           if (!covered.contains(id)) {
             complaints.add(
                 name + " claims " + id + ": name it in the row of " + id + " in " + PAGE);

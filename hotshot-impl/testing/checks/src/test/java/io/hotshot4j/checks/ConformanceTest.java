@@ -75,6 +75,13 @@ class ConformanceTest {
   }
 
   @Test
+  void aWrongTierIsFound() {
+    assertTrue(complaintsAfter(" \\(slow tier\\) \\|", " |").get(0).contains(" must end with"));
+    String row = "(\\| " + CASE + " .*) \\|\n";
+    assertTrue(complaintsAfter(row, "$1 (slow tier) |\n").get(0).contains(" must not end with"));
+  }
+
+  @Test
   void wrongFiguresAreFound() {
     assertTrue(complaintsAfter("Of \\d+ cases", "Of 1 cases").get(0).startsWith("the page counts"));
     assertTrue(complaintsAfter("Of \\d+ cases", "Of many").get(0).startsWith("the page does not"));

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -154,6 +155,7 @@ class OutboxTest implements Hotshot {
 
   /** Whoever leaves out a nonce may wait forever, and would keep everybody else out. */
   @Test
+  @Tag("slow")
   void whoseTurnDoesNotComeMakesRoom() throws OutboxException {
     SignedTransaction cheap = ALICE.transfer(1);
     outbox.add(cheap, 0);

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class KeygenProgramTest {
 
   /** It counts, so that passwords of older keys stay what they are. */
   @Test
+  @Tag("slow")
   void spaceAtTheEndOfAPasswordIsTold() throws Exception {
     Path file = directory.resolve("key.pem");
     Path password = Files.writeString(directory.resolve("password"), "secret \r\n");

@@ -32,6 +32,7 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,6 +150,7 @@ class TlsTest {
 
   /** Each is one connection to the bounds, and none is taken for one that never asks. */
   @Test
+  @Tag("slow")
   void connectionsOverTlsAreCountedOnce() throws Exception {
     try (ApiFixture api = start()) {
       List<SSLSocket> sockets = new ArrayList<>();

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +92,7 @@ class LeavingSequencerTest {
 
   /** An engine that asks for a snapshot is seconds in starting, and has the storage until then. */
   @Test
+  @Tag("slow")
   void whoLeavesWhileItStartsComesBack(@TempDir Path path) throws Exception {
     try (StateDirectory directory = StateDirectory.open(path)) {
       directory.store(GENESIS);

@@ -38,6 +38,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -58,6 +59,7 @@ class PhantomTransactionTest {
 
   @Test
   @Timeout(120)
+  @Tag("slow")
   void aTransactionThatNobodyHasIsNotProven() {
     List<KeyPair> keys = IntStream.range(0, MEMBERS).mapToObj(Ed25519::insecureKeyPair).toList();
     Genesis genesis =

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -319,6 +320,7 @@ class QueryDatabaseTest {
 
   /** Live data is what was told; the files may take twice as much at any time. */
   @Test
+  @Tag("slow")
   void neitherReadingNorSmallBlocksMakeItGrow() throws Exception {
     try (QueryDatabase database = open()) {
       long told = 0;

@@ -21,9 +21,11 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** N-16: networks whose members have wrong clocks, or lie about the time. */
+@Tag("slow")
 class NetworkTimeTest {
   private static final int SEEDS = Integer.getInteger("clocks.seeds", 100);
   private static final int VIEWS = 400;

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class Child implements AutoCloseable {
   }
 
   /**
-   * Starts a JVM whose errors go where this one's go.
+   * Starts a JVM. It shares this one's standard error, unless {@code bench.errors} names a file.
    *
    * @param jvmOptions its flags
    * @param jarsFirst what stands before this JVM's class path
@@ -51,9 +52,9 @@ public final class Child implements AutoCloseable {
     command.addAll(jvmOptions);
     command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), main));
     command.addAll(arguments);
-    Process process =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    return new Child(name, process);
+    String log = System.getProperty("bench.errors");
+    Redirect errors = log == null ? Redirect.INHERIT : Redirect.appendTo(new File(log));
+    return new Child(name, new ProcessBuilder(command).redirectError(errors).start());
   }
 
   /** Flags of a child's JVM: those of an environment variable or, if it is not set, others. */
