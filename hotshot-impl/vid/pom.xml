@@ -12,10 +12,6 @@
   <name>hotshot-vid</name>
   <description>Verifiable information dispersal: Reed-Solomon shares under a Merkle commitment.</description>
 
-  <properties>
-    <argLine>${test.jvm}</argLine>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>

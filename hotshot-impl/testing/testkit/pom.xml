@@ -13,10 +13,6 @@
   <name>hotshot-testkit</name>
   <description>Conformance tests for implementations of the SPIs, to be extended with JUnit 5.</description>
 
-  <properties>
-    <argLine>${test.jvm}</argLine>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeResponse;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +20,7 @@ class LongPathTest {
   private final Cluster cluster = new Cluster(4, 0, Fixture.fastTiming());
 
   @Test
+  @Tag("slow")
   void aDecideOfMoreBlocksThanAProofCanNameReachesAllAndThoseWhoComeLate() {
     cluster.messageLost =
         (to, message) ->

@@ -35,9 +35,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Load, slow listeners and peers that ask for nonsense, on real threads. */
+@Tag("slow")
 class BusyHostTest {
   private static final Topic TOPIC = new Topic("hotshot");
 

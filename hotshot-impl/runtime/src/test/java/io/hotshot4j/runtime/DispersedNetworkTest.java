@@ -32,9 +32,11 @@ import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ten members of which four keep payloads, in one JVM. */
+@Tag("slow")
 class DispersedNetworkTest {
   private static final int MEMBERS = 10;
   private static final int KEEPERS = 4;

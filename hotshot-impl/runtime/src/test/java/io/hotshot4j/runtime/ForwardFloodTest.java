@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Somebody who is no member hands over one frame full of the shortest transactions after another.
  */
+@Tag("slow")
 class ForwardFloodTest {
   private static final int IN_A_FRAME = 10_000;
   private static final int FRAMES = 200;

@@ -8,10 +8,12 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /**
  * Selects the tests of a tier. A test tagged {@code slow} belongs to the slow tier, and any other
- * to the fast tier. The slow tier also repeats the jqwik properties, with fresh seeds.
+ * to the fast tier. The slow tier also repeats the jqwik properties, with fresh seeds, and the
+ * tests tagged {@code each-tier}, which take their arguments from {@link #tier}.
  */
 public final class TierFilter implements PostDiscoveryFilter {
-  static String tier() {
+  /** Returns {@code fast}, {@code slow} or {@code full}. */
+  public static String tier() {
     return System.getProperty("test.tier", "full");
   }
 
@@ -22,7 +24,8 @@ public final class TierFilter implements PostDiscoveryFilter {
     return FilterResult.includedIf(
         switch (tier()) {
           case "fast" -> !isSlow;
-          case "slow" -> isSlow || isProperty;
+          case "slow" ->
+              isSlow || isProperty || test.getTags().contains(TestTag.create("each-tier"));
           case "full" -> true;
           default ->
               throw new IllegalArgumentException(

@@ -10,6 +10,7 @@ import io.hotshot4j.runtimesim.node.Incarnation;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Members whose disks hang: they are connected and say nothing. With the default timing one client
  * of one node submits a transaction, waits until it is decided, and submits the next.
  */
+@Tag("slow")
 class SilentMembersTest {
   private static final long SECOND = 1_000_000_000L;
 

@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -72,6 +73,7 @@ class GuideCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void prometheusTakesItsConfiguration() throws Exception {
     Files.copy(ROOT.resolve("examples/monitoring/alerts.yml"), directory.resolve("alerts.yml"));
     Files.writeString(directory.resolve("prometheus.yml"), Guides.block("operator.md", "yaml"));
@@ -80,6 +82,7 @@ class GuideCommandsTest {
 
   /** Under another name, because the server of the tests has a role of the guide's name. */
   @Test
+  @Tag("slow")
   void postgresqlMakesRoleAndDatabase() throws IOException {
     PostgresServer server = PostgresServer.shared();
     Guides.block("postgresql.md", "sql")
@@ -92,6 +95,7 @@ class GuideCommandsTest {
 
   /** In a temporary directory, to which absolute paths are moved. */
   @Test
+  @Tag("slow")
   void toolsForFilesAndKeysRun() throws Exception {
     String authority =
         "req -x509 -newkey rsa:2048 -nodes -subj /CN=test -keyout ca.key -out ca.pem";
@@ -106,6 +110,7 @@ class GuideCommandsTest {
 
   /** With --version Maven parses its options and builds nothing. */
   @Test
+  @Tag("slow")
   void mavenTakesItsOptionsAndWhatTheyNameExists() throws Exception {
     for (List<String> call : Guides.calls("mvn")) {
       Path project = Files.createDirectories(directory.resolve("hotshot4j"));

@@ -44,6 +44,7 @@ class KeygenProgramTest {
   }
 
   @Test
+  @Tag("slow")
   void encryptsWithAPassword() throws Exception {
     Path file = directory.resolve("key.pem");
     Map<String, String> environment = Map.of(KeygenProgram.PASSWORD_VARIABLE, "secret");

@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,6 +70,7 @@ class DatabaseServerTest {
   }
 
   @Test
+  @Tag("slow")
   void whatIsMissingOnTheServerIsNamedWithItsRemedy() {
     PostgresServer server = PostgresServer.shared();
     String url = server.schema("t_rights");
@@ -82,6 +84,7 @@ class DatabaseServerTest {
   }
 
   @Test
+  @Tag("slow")
   void thePasswordMayStandBesideTheAddress() {
     PostgresServer server = PostgresServer.shared();
     String role = PostgresServer.GUARDED;
@@ -104,6 +107,7 @@ class DatabaseServerTest {
 
   /** A step is done once, in order, and tables of a later version are left alone. */
   @Test
+  @Tag("slow")
   void tablesAreBroughtFromVersionToVersion() throws SQLException {
     DatabaseAddress address = Kind.address("t_steps");
     Dialect dialect = new PostgresDialect("here");

@@ -1,7 +1,9 @@
 package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.query.PostgresServer;
+import io.hotshot4j.tiers.TierFilter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -31,6 +33,14 @@ enum Kind {
   };
 
   private static final AtomicInteger FRESH = new AtomicInteger();
+
+  static List<Kind> ofTier() {
+    return switch (TierFilter.tier()) {
+      case "fast" -> List.of(SQLITE);
+      case "slow" -> List.of(POSTGRESQL);
+      default -> List.of(values());
+    };
+  }
 
   /** The database of a directory: the same one each time. */
   abstract QueryDatabase open(Path directory);

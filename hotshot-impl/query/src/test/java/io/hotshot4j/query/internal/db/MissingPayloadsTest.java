@@ -26,12 +26,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Blocks come in the order of the chain, their payloads in any order, later or never. */
 @ParameterizedClass
-@EnumSource(Kind.class)
+@OnEachDatabase
 class MissingPayloadsTest {
   @Parameter Kind kind = Kind.SQLITE;
 

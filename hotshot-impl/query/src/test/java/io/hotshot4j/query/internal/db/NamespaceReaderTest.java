@@ -20,11 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The namespaces of blocks, which are kept beside their payloads. */
 @ParameterizedClass
-@EnumSource(Kind.class)
+@OnEachDatabase
 class NamespaceReaderTest {
   @Parameter Kind kind = Kind.SQLITE;
 

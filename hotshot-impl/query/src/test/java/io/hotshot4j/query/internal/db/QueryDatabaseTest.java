@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class QueryDatabaseTest {
@@ -44,7 +43,7 @@ class QueryDatabaseTest {
   private final SampleChain chain = new SampleChain();
 
   @ParameterizedTest
-  @EnumSource(Kind.class)
+  @OnEachDatabase
   void keepsBlocksAsTheyWereDecided(Kind kind) {
     try (QueryDatabase database = open(kind)) {
       DecidedBlock block = chain.next(transaction(1, "a"), transaction(2, "b"));
@@ -66,7 +65,7 @@ class QueryDatabaseTest {
 
   /** Any block under any later header, after a restart too. */
   @ParameterizedTest
-  @EnumSource(Kind.class)
+  @OnEachDatabase
   void provesThatBlocksLieBelowOthers(Kind kind) {
     List<DecidedBlock> blocks = new ArrayList<>();
     try (QueryDatabase database = open(kind)) {
@@ -94,7 +93,7 @@ class QueryDatabaseTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Kind.class)
+  @OnEachDatabase
   void genesisIsBlockZero(Kind kind) {
     try (QueryDatabase database = open(kind)) {
       ArchivedBlock genesis = database.reader().blockAt(0).orElseThrow();
@@ -124,7 +123,7 @@ class QueryDatabaseTest {
 
   /** C-24: a block that is told again is kept once. */
   @ParameterizedTest
-  @EnumSource(Kind.class)
+  @OnEachDatabase
   void c24_aRepeatedBlockChangesNothing(Kind kind) {
     // S-28.
     try (QueryDatabase database = open(kind)) {
@@ -154,7 +153,7 @@ class QueryDatabaseTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Kind.class)
+  @OnEachDatabase
   void anotherBlockAtAKnownHeightIsRefused(Kind kind) {
     try (QueryDatabase database = open(kind)) {
       add(database, chain.next());
@@ -164,7 +163,7 @@ class QueryDatabaseTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Kind.class)
+  @OnEachDatabase
   void aGapIsRefused(Kind kind) {
     try (QueryDatabase database = open(kind)) {
       chain.next();
@@ -173,7 +172,7 @@ class QueryDatabaseTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Kind.class)
+  @OnEachDatabase
   void theFirstOccurrenceOfATransactionWins(Kind kind) {
     // B-47, P-14, I-14.
     Transaction repeated = transaction(1, "again");
@@ -188,7 +187,7 @@ class QueryDatabaseTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Kind.class)
+  @OnEachDatabase
   void survivesAndResumes(Kind kind) {
     // S-33.
     DecidedBlock first = chain.next(transaction(5, "kept"));
@@ -205,7 +204,7 @@ class QueryDatabaseTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Kind.class)
+  @OnEachDatabase
   void holdsTheLargestPayload(Kind kind) {
     Transaction large =
         new NamespacedTransaction(1, Bytes.wrap(new byte[(1 << 20) - 8])).toTransaction();
@@ -221,7 +220,7 @@ class QueryDatabaseTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Kind.class)
+  @OnEachDatabase
   void belongsToOneNetwork(Kind kind) {
     open(kind).close();
     try (QueryDatabase database = kind.open(directory)) {

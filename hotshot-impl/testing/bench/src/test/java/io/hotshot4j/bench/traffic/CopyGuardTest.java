@@ -6,10 +6,12 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.bench.Allocation;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.storage.MemoryStorage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How often a payload is copied into new memory, by all threads of all nodes together. */
+@Tag("slow")
 class CopyGuardTest {
   private static final int TRANSACTIONS = 4;
   private static final int BYTES = 500_000;

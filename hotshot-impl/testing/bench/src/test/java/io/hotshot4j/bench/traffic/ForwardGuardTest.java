@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A transaction of one node's client goes to the node that proposes next, to the one after it if it
  * came too late there, and to nobody else. It is decided once.
  */
+@Tag("slow")
 class ForwardGuardTest {
   private static final int NODES = 4;
 

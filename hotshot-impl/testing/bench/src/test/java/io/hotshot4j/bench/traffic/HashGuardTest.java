@@ -3,10 +3,12 @@ package io.hotshot4j.bench.traffic;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every byte of a payload is hashed once on each node. */
+@Tag("slow")
 class HashGuardTest {
   private static final int NODES = 4;
   private static final int TRANSACTION_BYTES = 1024;

@@ -11,9 +11,11 @@ import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the replica thread of a whole node allocates, turn by turn. */
+@Tag("slow")
 class ReplicaThreadGuardTest {
   private static final int NODES = 4;
   private static final int FEW = 50;

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How many signatures a member makes and verifies: most of the price of a small view. */
+@Tag("slow")
 class SignatureGuardTest {
   private static final int FIRST = 4;
 

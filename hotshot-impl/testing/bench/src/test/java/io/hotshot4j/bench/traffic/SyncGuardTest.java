@@ -11,6 +11,7 @@ import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.storage.internal.DiskStorage;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * How often a member waits for its disk: for each vote twice, since the log with the block is
  * synced in front of the safety file, for each proposal once, and for each decision once.
  */
+@Tag("slow")
 class SyncGuardTest {
   private static final int NODES = 4;
   private static final long SYNC_NANOS = 1_000_000;

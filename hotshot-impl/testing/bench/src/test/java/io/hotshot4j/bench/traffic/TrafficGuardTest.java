@@ -7,10 +7,12 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.bench.traffic.Traffic.Count;
 import io.hotshot4j.bench.traffic.Traffic.Kind;
 import io.hotshot4j.core.Limits;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a decided block may cost the network, as a function of its size. */
+@Tag("slow")
 class TrafficGuardTest {
   private static final int FIRST = 4;
   private static final int LAST = 9;

@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With so many members, who comes and goes is told in rounds. */
+@Tag("slow")
 class LargeNetworkTest extends CdnTestBase {
   private static final int MEMBERS = 110;
   private static final CdnTimeouts PATIENT =
