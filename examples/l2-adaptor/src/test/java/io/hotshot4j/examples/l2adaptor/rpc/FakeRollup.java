@@ -62,7 +62,6 @@ final class FakeRollup implements AutoCloseable {
 
   private ObjectNode answerTo(JsonNode request) {
     String method = request.path("method").asText();
-    called.add(method);
     ObjectNode answer = JSON.createObjectNode();
     answer.set("id", request.get("id"));
     switch (method) {
@@ -79,6 +78,8 @@ final class FakeRollup implements AutoCloseable {
           answer.putObject("error").put("code", 3).put("message", "reverted").put("data", "0x1234");
       default -> answer.put("result", "of " + method);
     }
+    // Last, so that a test which waits for the call cannot change its answer.
+    called.add(method);
     return answer;
   }
 
