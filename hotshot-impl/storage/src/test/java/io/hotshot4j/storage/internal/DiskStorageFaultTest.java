@@ -33,6 +33,7 @@ class DiskStorageFaultTest {
 
   /** C-01, C-03, C-04, C-10, C-23. */
   @Test
+  @Tag("slow")
   void crashAtEveryOperationWithEveryLegalLoss() throws IOException {
     // T-1.
     int total = operationsOfALife();

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * Every option of every program means the same as its environment variable and its line in a file,
  * and wins over them.
  */
+@Tag("slow")
 class OptionVariablesTest {
   private static final Pattern VARIABLE = Pattern.compile("\\[env: (\\w+)]");
 

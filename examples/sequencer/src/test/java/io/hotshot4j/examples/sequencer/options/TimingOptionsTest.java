@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  * machine can make a wait longer, never shorter.
  */
 @Timeout(120)
+@Tag("slow")
 class TimingOptionsTest {
   private static final Duration NEVER = Duration.ofMinutes(10);
   private static final Timing QUICK =

@@ -40,12 +40,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member goes on from a backup, after it has signed more than the backup can know. */
 @Timeout(120)
+@Tag("slow")
 class RestoredMemberTest {
   private static final List<KeyPair> KEYS =
       IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
