@@ -64,6 +64,11 @@ final class LocalNetwork implements AutoCloseable {
     return nodes.get(index);
   }
 
+  /** Returns how often the members have timed out, in total. */
+  long timeouts() {
+    return nodes.stream().mapToLong(node -> node.status().viewsTimedOut()).sum();
+  }
+
   /** Waits for the block at a height. */
   DecidedBlock block(long height) {
     return await("block " + height, () -> nodes.get(0).decided(new BlockHeight(height)));

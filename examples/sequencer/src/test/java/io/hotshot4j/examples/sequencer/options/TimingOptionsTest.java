@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +35,13 @@ class TimingOptionsTest {
     // J-5: the longest wait.
     Timing timing = QUICK.withProposeTimes(Duration.ZERO, Duration.ofMillis(300));
     try (LocalNetwork network = new LocalNetwork(timing, 100)) {
-      long apart = timestamp(network.block(3)) - timestamp(network.block(2));
+      long apart =
+          withoutTimeouts(
+              network,
+              attempt -> {
+                long next = network.node(0).status().decidedHeight().value() + 7;
+                return timestamp(network.block(next + 1)) - timestamp(network.block(next));
+              });
       assertTrue(apart >= 290, apart + " ms between empty blocks");
       assertTrue(network.block(3).transactions().isEmpty());
     }
@@ -52,8 +59,7 @@ class TimingOptionsTest {
     // J-5: the least wait.
     Timing timing = QUICK.withProposeTimes(Duration.ofMillis(500), NEVER);
     try (LocalNetwork network = new LocalNetwork(timing, 100)) {
-      long first = timestamp(network.decide(transaction(1, "a")));
-      long apart = timestamp(network.decide(transaction(1, "b"))) - first;
+      long apart = betweenTwoTransactions(network);
       assertTrue(apart >= 490, apart + " ms between blocks");
     }
   }
@@ -73,8 +79,7 @@ class TimingOptionsTest {
   void roundStartDelayPassesBeforeEachProposal() {
     Timing timing = QUICK.withRoundStartDelay(Duration.ofMillis(400));
     try (LocalNetwork network = new LocalNetwork(timing, 100)) {
-      long first = timestamp(network.decide(transaction(1, "a")));
-      long apart = timestamp(network.decide(transaction(1, "b"))) - first;
+      long apart = betweenTwoTransactions(network);
       assertTrue(apart >= 390, apart + " ms between proposals");
     }
   }
@@ -100,22 +105,61 @@ class TimingOptionsTest {
             Duration.ofMillis(10),
             1,
             Duration.ZERO);
+    long start = millis();
     try (LocalNetwork network = new LocalNetwork(timing, 100, database -> new Naysayer())) {
-      long second = enteredMillis(network, 2);
-      long third = enteredMillis(network, 3);
-      long fourth = enteredMillis(network, 4);
-      assertTrue(third - second >= 350, third - second + " ms in view 2");
-      assertTrue(fourth - third >= 750, fourth - third + " ms in view 3");
+      Entered second = entered(network, 2, start);
+      Entered third = entered(network, 3, second.after());
+      Entered fourth = entered(network, 4, third.after());
+      assertTrue(third.before() - second.after() >= 350, "view 2: " + second + " to " + third);
+      assertTrue(fourth.before() - third.after() >= 750, "view 3: " + third + " to " + fourth);
     }
   }
 
-  private static long enteredMillis(LocalNetwork network, long view) {
+  /** A view was entered between these two times. A late poll only widens the interval. */
+  private record Entered(long after, long before) {}
+
+  private static Entered entered(LocalNetwork network, long view, long notBefore) {
+    long[] after = {notBefore};
     return LocalNetwork.await(
         "view " + view,
-        () ->
-            network.node(0).status().view().value() >= view
-                ? Optional.of(System.nanoTime() / 1_000_000)
-                : Optional.empty());
+        () -> {
+          long now = millis();
+          if (network.node(0).status().view().value() >= view) {
+            return Optional.of(new Entered(after[0], millis()));
+          }
+          after[0] = now;
+          return Optional.empty();
+        });
+  }
+
+  private static long millis() {
+    return System.nanoTime() / 1_000_000;
+  }
+
+  private static long betweenTwoTransactions(LocalNetwork network) {
+    return withoutTimeouts(
+        network,
+        attempt -> {
+          network.decide(transaction(1, "x" + attempt));
+          network.decide(transaction(1, "y" + attempt));
+          long first = timestamp(network.decide(transaction(1, "a" + attempt)));
+          return timestamp(network.decide(transaction(1, "b" + attempt))) - first;
+        });
+  }
+
+  /**
+   * Repeats a measurement until no view times out during it. A leader does not wait after a failed
+   * view, or until it has led successfully, so each measurement first lets a full rotation pass.
+   */
+  private static long withoutTimeouts(LocalNetwork network, IntToLongFunction measurement) {
+    for (int attempt = 0; ; attempt++) {
+      long before = network.timeouts();
+      long result = measurement.applyAsLong(attempt);
+      if (network.timeouts() == before) {
+        return result;
+      }
+      assertTrue(attempt < 30, "views keep timing out");
+    }
   }
 
   /** Rejects every block. */
