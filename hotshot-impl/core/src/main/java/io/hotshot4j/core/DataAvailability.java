@@ -106,7 +106,7 @@ final class DataAvailability {
             certificate -> {
               state.trace(new TraceEvent.DaCertificateFormed(certificate));
               certificates.put(certificate.view(), certificate);
-              if (!state.votesGoToEveryone()) {
+              if (!state.votesGoToEveryone() && state.leads(vote.view())) {
                 state.send(Recipients.EVERYONE, new DaCertified(certificate));
               }
             });

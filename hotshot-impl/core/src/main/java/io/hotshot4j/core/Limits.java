@@ -37,7 +37,10 @@ public final class Limits {
   /** The maximum number of peers tracked as recently told that they are behind. */
   public static final int LAGGARDS = 1024;
 
-  /** The largest committee that broadcasts votes, so that a failed collector delays nobody. */
+  /**
+   * The largest committee in which every member broadcasts its votes, so that a failed collector
+   * delays nobody. A member may be configured to broadcast its own votes in larger committees too.
+   */
   public static final int VOTE_TO_EVERYONE_MEMBERS = 16;
 
   /** How far a block's timestamp may be ahead of the voter's estimate of the current time. */

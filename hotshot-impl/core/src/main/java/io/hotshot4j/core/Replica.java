@@ -58,9 +58,14 @@ public final class Replica implements Input.Visitor {
 
   /** Creates a replica that resumes from stored state. */
   public Replica(ReplicaConfig config, Recovered recovered) {
+    this(config, recovered, Limits.VOTE_TO_EVERYONE_MEMBERS);
+  }
+
+  /** Creates a replica that also broadcasts its votes in larger committees, up to this size. */
+  public Replica(ReplicaConfig config, Recovered recovered, int voteBroadcastLimit) {
     Genesis genesis = config.genesis();
     rules = config.rules();
-    state = new ReplicaState(config, recovered);
+    state = new ReplicaState(config, recovered, voteBroadcastLimit);
     presence = new Presence(genesis.committee(), config.memberIndex(), rules);
     catchUp = new CatchUp(state, presence);
     synchronizer = new Synchronizer(state, presence, catchUp);

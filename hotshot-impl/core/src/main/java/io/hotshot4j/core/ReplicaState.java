@@ -40,6 +40,9 @@ final class ReplicaState {
   private final DaCommittee daCommittee;
   private final PayloadKey.Kind kept;
 
+  /** Whether this member broadcasts its own votes. Other members may be configured differently. */
+  private final boolean broadcastsVotes;
+
   /** Index of this node as far as it may sign. */
   OptionalInt self;
 
@@ -51,9 +54,10 @@ final class ReplicaState {
   private final Map<TimerKind, Long> timers = new EnumMap<>(TimerKind.class);
   private EffectList<Effect> effects = new EffectList<>();
 
-  ReplicaState(ReplicaConfig config, Recovered recovered) {
+  ReplicaState(ReplicaConfig config, Recovered recovered, int voteBroadcastLimit) {
     this.config = config;
     this.committee = config.genesis().committee();
+    this.broadcastsVotes = votesGoToEveryone() || committee.size() <= voteBroadcastLimit;
     this.self = config.votingIndex();
     this.leaders = config.leaders();
     this.pacemaker = new Pacemaker(config.timing());
@@ -120,13 +124,20 @@ final class ReplicaState {
     return kept == PayloadKey.Kind.SHARE;
   }
 
-  /** Who makes a certificate of the data availability votes of a view. */
+  /** The recipients of this member's vote in a view. They always include the next leader. */
+  Recipients votesGoTo(View view) {
+    return broadcastsVotes
+        ? Recipients.EVERYONE
+        : Recipients.only(peer(leaders.leader(view.next())));
+  }
+
+  /** The recipients of this member's DA vote in a view. They always include the view's leader. */
   Recipients daVotesGoTo(View view) {
-    return votesGoToEveryone() ? Recipients.EVERYONE : Recipients.only(peer(leaders.leader(view)));
+    return broadcastsVotes ? Recipients.EVERYONE : Recipients.only(peer(leaders.leader(view)));
   }
 
   boolean collectsDaVotes(View view) {
-    return votesGoToEveryone() && self.isPresent() || leads(view);
+    return broadcastsVotes && self.isPresent() || leads(view);
   }
 
   boolean isForgotten(View view) {
@@ -137,6 +148,7 @@ final class ReplicaState {
     return view.value() - view().value() > config.rules().viewWindow();
   }
 
+  /** Whether all members broadcast their votes, so that no certificate has to be passed on. */
   boolean votesGoToEveryone() {
     return committee.size() <= Limits.VOTE_TO_EVERYONE_MEMBERS;
   }

@@ -73,9 +73,7 @@ final class Voter {
           state.record.withVote(proposal.view(), entry.get().commitment()),
           new UnsignedVote(
               proposal.view(), state.epoch(), entry.get().commitment(), state.self.getAsInt()),
-          state.votesGoToEveryone()
-              ? Recipients.EVERYONE
-              : Recipients.only(state.peer(state.leaders.leader(proposal.view().next()))));
+          state.votesGoTo(proposal.view()));
     } else if (entry.get().verdict() == Entry.Verdict.REJECTED) {
       candidate = Optional.empty();
       misbehaviour.notVoted(proposal, "V5: the application rejects the block");

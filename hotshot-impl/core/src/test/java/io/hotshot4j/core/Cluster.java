@@ -180,7 +180,8 @@ final class Cluster extends Faults {
                   ? Optional.empty()
                   : Optional.of(decided.get(decided.size() - 1).proof()),
               holdings.undecided(last.view()),
-              recordLost ? Optional.of(nonce(incarnation)) : Optional.empty()));
+              recordLost ? Optional.of(nonce(incarnation)) : Optional.empty()),
+          voteBroadcastLimit);
     }
 
     /** What it asks with in one of its starts. */

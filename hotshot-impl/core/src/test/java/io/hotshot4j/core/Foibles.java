@@ -10,4 +10,7 @@ abstract class Foibles {
 
   /** Whether it stops when it meets a signature of its own that it does not know of. */
   boolean diesForgetful;
+
+  /** The largest committee in which it broadcasts its votes, from its next restart on. */
+  int voteBroadcastLimit = Limits.VOTE_TO_EVERYONE_MEMBERS;
 }

@@ -6,6 +6,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.core.Limits;
 import io.hotshot4j.runtime.internal.NodeComponents;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
@@ -24,6 +25,9 @@ public final class NodeBuilder {
   /** The maximum value for {@link #spinWait}. */
   public static final Duration LONGEST_SPIN_WAIT = Duration.ofMillis(10);
 
+  /** The default and minimum value for {@link #voteBroadcastLimit}. */
+  public static final int DEFAULT_VOTE_BROADCAST_LIMIT = Limits.VOTE_TO_EVERYONE_MEMBERS;
+
   private final Genesis genesis;
   private @Nullable CryptoSuite crypto;
   private @Nullable Transport transport;
@@ -31,6 +35,7 @@ public final class NodeBuilder {
   private @Nullable Application application;
   private NodeOptions options = NodeOptions.defaults();
   private Duration spinWait = Duration.ZERO;
+  private int voteBroadcastLimit = DEFAULT_VOTE_BROADCAST_LIMIT;
   private boolean started;
 
   NodeBuilder(Genesis genesis) {
@@ -86,6 +91,28 @@ public final class NodeBuilder {
   }
 
   /**
+   * Sets the largest committee in which this member sends its votes to every member (default 16).
+   * In a larger committee it sends them to the next leader, which passes the certificate on.
+   * Broadcasting saves one message delay per decision once a quorum does it, but every member then
+   * receives and verifies the votes. Use 128 if the members are far apart and connected directly.
+   * Members may use different values.
+   *
+   * @param members at least {@link #DEFAULT_VOTE_BROADCAST_LIMIT}
+   */
+  public NodeBuilder voteBroadcastLimit(int members) {
+    if (members < DEFAULT_VOTE_BROADCAST_LIMIT) {
+      throw new IllegalArgumentException(
+          "vote broadcast limit is "
+              + members
+              + ", but must be at least "
+              + DEFAULT_VOTE_BROADCAST_LIMIT
+              + " members");
+    }
+    voteBroadcastLimit = members;
+    return this;
+  }
+
+  /**
    * Starts the node. Returns once the node has recovered, the application has caught up with the
    * stored blocks and the transport is listening. If startup fails, the transport and storage are
    * closed and no thread remains.
@@ -111,7 +138,8 @@ public final class NodeBuilder {
     started = true;
     String name = suite.signer().publicKey().toPeerId().toString();
     return NodeRuntime.start(
-        new NodeComponents(genesis, suite, frames, memory, stateMachine, options),
+        new NodeComponents(genesis, suite, frames, memory, stateMachine, options)
+            .withVoteBroadcastLimit(voteBroadcastLimit),
         new SystemScheduling(name, spinWait));
   }
 

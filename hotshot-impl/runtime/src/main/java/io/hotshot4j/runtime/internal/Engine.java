@@ -146,7 +146,8 @@ final class Engine implements DispersedMode.LatePayloads {
             components.options().timing(),
             rules,
             components.crypto().quorums()),
-        resume.replica());
+        resume.replica(),
+        components.voteBroadcastLimit());
   }
 
   private Forwarder newForwarder() {

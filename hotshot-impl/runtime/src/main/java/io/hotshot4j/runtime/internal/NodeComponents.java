@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.core.Limits;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -28,6 +29,7 @@ import java.util.List;
  * @param application the replicated state machine
  * @param options the node's own settings
  * @param custody what it keeps of payloads
+ * @param voteBroadcastLimit the largest committee in which it sends its votes to every member
  */
 public record NodeComponents(
     Genesis genesis,
@@ -36,7 +38,28 @@ public record NodeComponents(
     ConsensusStorage storage,
     Application application,
     NodeOptions options,
-    Custody custody) {
+    Custody custody,
+    int voteBroadcastLimit) {
+  /** With the default limit for broadcasting votes. */
+  public NodeComponents(
+      Genesis genesis,
+      CryptoSuite crypto,
+      Transport transport,
+      ConsensusStorage storage,
+      Application application,
+      NodeOptions options,
+      Custody custody) {
+    this(
+        genesis,
+        crypto,
+        transport,
+        storage,
+        application,
+        options,
+        custody,
+        Limits.VOTE_TO_EVERYONE_MEMBERS);
+  }
+
   /** With the custody that the genesis asks for. */
   public NodeComponents(
       Genesis genesis,
@@ -53,6 +76,12 @@ public record NodeComponents(
         application,
         options,
         Custody.of(genesis, crypto.signer().publicKey()));
+  }
+
+  /** Returns a copy with this limit for broadcasting votes. */
+  public NodeComponents withVoteBroadcastLimit(int members) {
+    return new NodeComponents(
+        genesis, crypto, transport, storage, application, options, custody, members);
   }
 
   PublicKey self() {
