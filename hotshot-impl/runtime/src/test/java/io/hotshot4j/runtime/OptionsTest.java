@@ -91,6 +91,17 @@ class OptionsTest {
     }
   }
 
+  @Test
+  void rejectsAVoteBroadcastLimitBelowTheDefault() {
+    try (TestNetwork network = TestNetwork.of(1)) {
+      NodeBuilder builder = network.builder(0).voteBroadcastLimit(16);
+      assertEquals(
+          "vote broadcast limit is 15, but must be at least 16 members",
+          assertThrows(IllegalArgumentException.class, () -> builder.voteBroadcastLimit(15))
+              .getMessage());
+    }
+  }
+
   /** A lone founder gives up view 1, so it proposes in view 2 at once, with whatever is there. */
   private static TestNetwork founded(NodeOptions options) {
     TestNetwork network = TestNetwork.of(1).with(options).startAll();

@@ -236,7 +236,8 @@ public final class Converters {
             .formatted(value, Durations.format(least), Durations.format(most)));
   }
 
-  private static long number(String value, long least, long most) {
+  /** Parses a whole number between the inclusive limits. */
+  public static long number(String value, long least, long most) {
     try {
       long number = Long.parseLong(value.trim());
       if (number >= least && number <= most) {

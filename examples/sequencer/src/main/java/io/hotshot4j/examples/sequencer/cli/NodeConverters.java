@@ -21,6 +21,15 @@ final class NodeConverters {
     }
   }
 
+  /** The largest committee in which a member broadcasts its votes. */
+  static final class BroadcastLimit implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String value) {
+      return (int)
+          Converters.number(value, NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT, Integer.MAX_VALUE);
+    }
+  }
+
   /** Which blocks are kept. */
   static final class Kept implements ITypeConverter<Retention> {
     private static final long LEAST_BLOCKS = 1_000;

@@ -44,6 +44,7 @@ final class SequencerArguments {
               Map.entry("--rejoin", "ESPRESSO_SEQUENCER_REJOIN"),
               Map.entry("--retrieval", "ESPRESSO_SEQUENCER_RETRIEVAL"),
               Map.entry("--spin-wait", "ESPRESSO_SEQUENCER_SPIN_WAIT"),
+              Map.entry("--vote-broadcast-limit", "ESPRESSO_SEQUENCER_VOTE_BROADCAST_LIMIT"),
               Map.entry("--retain", "ESPRESSO_SEQUENCER_RETAIN"),
               Map.entry("--query-db", "ESPRESSO_SEQUENCER_QUERY_DB")));
 
@@ -169,6 +170,17 @@ final class SequencerArguments {
           "How long to busy-wait for the next message, up to 10ms. Lowers latency when views are"
               + " shorter than this, at the cost of up to one CPU core. [default: 0s]")
   Duration spinWait = Duration.ZERO;
+
+  @Option(
+      names = "--vote-broadcast-limit",
+      defaultValue = "16",
+      paramLabel = "MEMBERS",
+      converter = NodeConverters.BroadcastLimit.class,
+      description =
+          "Largest committee in which this member sends its votes to every member instead of the"
+              + " next leader, 16 or more. Broadcasting saves one message delay per decision, and"
+              + " costs CPU time on every node. [default: 16]")
+  int voteBroadcastLimit;
 
   @Option(
       names = "--retain",

@@ -119,6 +119,7 @@ public final class SequencerProgram implements Callable<Integer> {
         arguments.rejoin,
         arguments.retrieval,
         arguments.spinWait,
+        arguments.voteBroadcastLimit,
         arguments.retention,
         Version.current(),
         Optional.ofNullable(arguments.queryDb).map(this::queryServer));

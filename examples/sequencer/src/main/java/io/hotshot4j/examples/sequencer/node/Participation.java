@@ -145,6 +145,7 @@ final class Participation implements AutoCloseable {
                 .application(application(backlog))
                 .options(options(network))
                 .spinWait(settings.spinWait())
+                .voteBroadcastLimit(settings.voteBroadcastLimit())
                 .start());
     if (settings.queryServer().isPresent()) {
       backlog.readFrom(height -> node.decided(new BlockHeight(height)));

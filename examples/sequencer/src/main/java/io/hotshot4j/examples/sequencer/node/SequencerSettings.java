@@ -6,6 +6,7 @@ import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.query.internal.db.DatabaseAddress;
 import io.hotshot4j.query.internal.db.Retention;
+import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
  * @param rejoin whether to discard the safety record
  * @param retrieval whether to fetch payloads that this node does not already store
  * @param spinWait how long the replica busy-waits for the next message
+ * @param voteBroadcastLimit the largest committee in which this member broadcasts its votes
  * @param retention which blocks to keep
  * @param version the program's version
  * @param queryServer an external query database; empty for one in the storage directory
@@ -48,6 +50,7 @@ public record SequencerSettings(
     boolean rejoin,
     boolean retrieval,
     Duration spinWait,
+    int voteBroadcastLimit,
     Retention retention,
     String version,
     Optional<DatabaseAddress> queryServer) {
@@ -82,6 +85,7 @@ public record SequencerSettings(
         rejoin,
         retrieval,
         Duration.ZERO,
+        NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT,
         retention,
         version,
         Optional.empty());
@@ -104,6 +108,7 @@ public record SequencerSettings(
         false,
         retrieval,
         spinWait,
+        voteBroadcastLimit,
         retention,
         version,
         queryServer);

@@ -69,6 +69,7 @@ class OptionVariablesTest {
           Map.entry("--retrieval", List.of("true", "false")),
           Map.entry("--round-start-delay", List.of("7s", "8s")),
           Map.entry("--spin-wait", List.of("7ms", "8ms")),
+          Map.entry("--vote-broadcast-limit", List.of("64", "128")),
           Map.entry("--start-delay", List.of("7s", "8s")),
           Map.entry("--storage", List.of("a", "b")),
           Map.entry("--submit-tokens", List.of("a", "b")),

@@ -11,6 +11,7 @@ import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.examples.sequencer.node.StateDirectory;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.runtime.NodeBuilder;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,15 @@ class SequencerProgramTest {
   }
 
   @Test
+  void theVoteBroadcastLimitDefaultsToThatOfTheLibrary() {
+    Map<String, String> environment = environment();
+    assertEquals(
+        NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT, settings(environment).voteBroadcastLimit());
+    environment.put("ESPRESSO_SEQUENCER_VOTE_BROADCAST_LIMIT", "128");
+    assertEquals(128, settings(environment).voteBroadcastLimit());
+  }
+
+  @Test
   void everyOptionIsHeard() {
     check(
         settings(
@@ -105,6 +115,7 @@ class SequencerProgramTest {
         "--cdn-url | tcp://localhost | tcp://localhost:50000",
         "--retrieval | maybe | true or false",
         "--spin-wait | 11ms | and 10ms",
+        "--vote-broadcast-limit | 15 | from 16",
         "--log-level | loud | error, warn, info, debug or trace",
       })
   void wrongValuesGiveOneLineAndExitCode2(String option, String value, String allowed) {
