@@ -152,6 +152,7 @@ final class Engine implements DispersedMode.LatePayloads {
 
   private Forwarder newForwarder() {
     return new Forwarder(
+        components.genesis(),
         pool,
         (to, forward) -> node.outbound.send(Recipients.only(to), forward),
         components.self().toPeerId(),

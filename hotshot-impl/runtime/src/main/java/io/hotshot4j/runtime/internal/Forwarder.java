@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal;
 
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
@@ -26,10 +27,12 @@ final class Forwarder {
 
   private final TransactionPool pool;
   private final BiConsumer<PeerId, TransactionForward> network;
+  private final ForwardCopies copies;
   private final PeerId self;
   private final int minTransactions;
   private final LongSupplier nanoTime;
   private final Runnable repeated;
+  private View open = View.GENESIS;
   private PeerId proposer;
   private boolean repeating;
   private Timers.@Nullable Timer gathered;
@@ -44,6 +47,7 @@ final class Forwarder {
    * @param repeated told, once a second at most, that what a proposer has had goes out again
    */
   Forwarder(
+      Genesis genesis,
       TransactionPool pool,
       BiConsumer<PeerId, TransactionForward> network,
       PeerId self,
@@ -52,6 +56,7 @@ final class Forwarder {
       Runnable repeated) {
     this.pool = pool;
     this.network = network;
+    this.copies = new ForwardCopies(genesis, self, pool, network, nanoTime);
     this.self = self;
     this.minTransactions = minTransactions;
     this.nanoTime = nanoTime;
@@ -62,6 +67,7 @@ final class Forwarder {
   /** On the replica thread. */
   void onNextProposer(View view, PeerId leader) {
     gathering = gathering && leader.equals(proposer);
+    open = view;
     proposer = leader;
     pool.onNextProposer(view, !leader.equals(self));
   }
@@ -98,10 +104,12 @@ final class Forwarder {
       List<Transaction> transactions = pool.takeForwards();
       if (!transactions.isEmpty()) {
         network.accept(proposer, new TransactionForward(Payload.of(transactions).encoded()));
+        copies.add(proposer, transactions);
         gather(timers);
         repeatLater(timers);
       }
     }
+    copies.flush(open, timers);
   }
 
   /** Every turn of the replica's loop ends with a flush, the one that this timer causes, too. */

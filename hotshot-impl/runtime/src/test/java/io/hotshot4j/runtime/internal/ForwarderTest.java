@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -38,6 +39,7 @@ class ForwarderTest {
   private int repeats;
   private final Forwarder forwarder =
       new Forwarder(
+          GENESIS.withAvailability(Availability.committee(1)), // No copies: see ForwardCopiesTest.
           pool,
           (to, forward) -> sent.add(to + " " + forward.transactions()),
           SELF,

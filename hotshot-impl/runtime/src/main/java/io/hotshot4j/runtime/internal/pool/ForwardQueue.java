@@ -45,6 +45,9 @@ final class ForwardQueue {
   /** Nothing was forwarded for a later view, so catching up need not look through the pool. */
   private long lastForwarded;
 
+  /** The highest view whose block is known to be empty. */
+  private long lastEmpty;
+
   private volatile boolean isWaiting;
 
   /**
@@ -101,21 +104,42 @@ final class ForwardQueue {
   }
 
   /**
-   * Whether a proposer before this view was given it not long ago. Then it is most likely in a
-   * block, which may not have been judged here yet or whose payload has not come; it goes again if
-   * it is still waiting later.
+   * Whether an earlier proposer was recently given it, or the proposer of this view has a copy. It
+   * is then most likely in a block that this node has not validated or received yet, or soon will
+   * be. It is forwarded again later if it is still waiting.
    */
   boolean isOnItsWay(Pending pending, View next) {
     int views = pending.forwarded ? viewsOnTheWay : 1;
     // A view that failed may take the blocks before with it.
     return pending.givenFor > lastFailed
         && pending.givenFor != pending.missed
-        && pending.givenFor >= next.value() - views;
+        && (pending.givenFor >= next.value() - views || pending.copiedUpTo >= next.value());
+  }
+
+  /**
+   * Marks a transaction as copied to the leaders up to a view. Returns false if it needs no copy,
+   * or if leaders keep answering it with empty blocks, which copies would then cause without end.
+   */
+  boolean copy(@Nullable Pending pending, View last) {
+    if (pending == null || pending.inBlocks > 0 || pending.copiedUpTo == last.value()) {
+      return false;
+    }
+    if (pending.misses >= MOST_MISSES && lastEmpty >= view.value() - 1) {
+      return false;
+    }
+    pending.copiedUpTo = last.value();
+    lastForwarded = Math.max(lastForwarded, pending.copiedUpTo);
+    return true;
   }
 
   /** What its proposer was given came to nothing. */
   void onViewFailed(View failed) {
     lastFailed = Math.max(lastFailed, failed.value());
+  }
+
+  void onEmptyBlock(View made) {
+    lastEmpty = Math.max(lastEmpty, made.value());
+    onMissed(made);
   }
 
   /**
@@ -137,6 +161,11 @@ final class ForwardQueue {
         each.missed = each.givenFor;
         each.misses++;
         if (forwarding && view.isAfter(made)) {
+          add(each);
+        }
+      } else if (each.givenFor < made.value() && made.value() <= each.copiedUpTo) {
+        each.copiedUpTo = 0; // This leader did not keep its copy, so the next may not have either.
+        if (forwarding && each.inBlocks == 0 && !isOnItsWay(each, view)) {
           add(each);
         }
       }

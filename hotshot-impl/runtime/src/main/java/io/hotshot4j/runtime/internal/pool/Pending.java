@@ -19,6 +19,9 @@ final class Pending {
   /** Whether it was forwarded then; what is in a block of its own a node knows. */
   boolean forwarded;
 
+  /** The last view whose leader was sent a copy of it; 0 for none. */
+  long copiedUpTo;
+
   /** Whether it waits for the next forward. */
   boolean queued;
 

@@ -472,7 +472,7 @@ public final class TransactionPool {
 
   /** The block of a view has no transactions. */
   public synchronized void onEmptyBlock(View view) {
-    forwards.onMissed(view);
+    forwards.onEmptyBlock(view);
   }
 
   /** What was forwarded and still waits is to be forwarded again. */
@@ -488,5 +488,10 @@ public final class TransactionPool {
   /** What is to be forwarded now; empty if nothing is. */
   public synchronized List<Transaction> takeForwards() {
     return forwards.take(this::doubt);
+  }
+
+  /** Returns the forwarded transactions that the leaders up to a view still need a copy of. */
+  public synchronized List<Transaction> takeCopies(List<Transaction> sent, View last) {
+    return sent.stream().filter(each -> forwards.copy(pending.get(each.hash()), last)).toList();
   }
 }

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A transaction of one node's client goes to the node that proposes next, to the one after it if it
- * came too late there, and to nobody else. It is decided once.
+ * A transaction is forwarded to the next proposer and copied to at most two later leaders. It is
+ * decided once.
  */
 @Tag("slow")
 class ForwardGuardTest {
@@ -74,7 +74,7 @@ class ForwardGuardTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3})
-  void aTransactionIsForwardedOnceOrTwiceAndDecidedOnce(int node) {
+  void aTransactionIsSentToAtMostThreeLeadersAndDecidedOnce(int node) {
     Decided decided = new Decided();
     VirtualNetwork network = new VirtualNetwork(NODES, 1, TRANSACTION_BYTES, decided);
     network.runToHeight(FIRST);
@@ -90,7 +90,7 @@ class ForwardGuardTest {
     assertEquals(transactions, decided.transactions);
     long forwards = other.sent() - frames;
     long forwarded = other.sentBytes() - bytes;
-    assertTrue(forwards <= 2, () -> forwards + " forwards of what was there at once");
+    assertTrue(forwards <= 3, () -> forwards + " forwards of what was there at once");
     assertTrue(forwarded <= forwards * (ONCE + HEAD), () -> forwarded + " bytes of " + ONCE);
   }
 }
