@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
+import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ public final class Traffic {
   private final WireCodec codec;
   private final Map<Key, Count> counts = new HashMap<>();
   private final Count other = new Count();
+  private final Count forwards = new Count();
 
   /** Frames of one kind. */
   public static final class Count {
@@ -73,7 +75,11 @@ public final class Traffic {
   }
 
   void add(Bytes frame, int receivers, long nanos) {
-    countFor(frame).add(receivers, frame.length(), nanos);
+    Message message = decode(frame);
+    countFor(message).add(receivers, frame.length(), nanos);
+    if (message instanceof TransactionForward) {
+      forwards.add(receivers, frame.length(), nanos);
+    }
   }
 
   /** The frames of a kind that were about a view. */
@@ -86,13 +92,20 @@ public final class Traffic {
     return other;
   }
 
-  private Count countFor(Bytes frame) {
-    Message message;
+  /** The part of {@link #other} that carried forwarded transactions. */
+  public Count forwards() {
+    return forwards;
+  }
+
+  private Message decode(Bytes frame) {
     try {
-      message = codec.decode(frame);
+      return codec.decode(frame);
     } catch (DecodeException e) {
       throw new IllegalStateException("A node sent a frame that cannot be decoded", e);
     }
+  }
+
+  private Count countFor(Message message) {
     if (message instanceof Proposal proposal) {
       return of(proposal.view(), Kind.PROPOSAL);
     } else if (message instanceof DaProposal payload) {

@@ -18,20 +18,15 @@ import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.NodeComponents;
-import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
-import io.hotshot4j.runtimesim.kit.NodeClock;
-import io.hotshot4j.runtimesim.kit.SimScheduling;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -44,13 +39,11 @@ public final class VirtualNetwork {
   public static final Duration LATENCY = Duration.ofMillis(10);
 
   private static final long SEED = 1;
-  private static final long MOST_EVENTS = 100_000_000;
   private static final long STORAGE_BYTES = 1 << 20;
   private static final Duration FOREVER = Duration.ofHours(1);
 
-  private final Universe universe;
+  private final VirtualNodes nodes = new VirtualNodes(Dice.of(SEED));
   private final Traffic traffic;
-  private final List<HotShotNode> nodes = new ArrayList<>();
   private final long[] heights;
 
   /** Where a measurement looks into a node. */
@@ -88,9 +81,7 @@ public final class VirtualNetwork {
    * @param transactionBytes bytes of each, at least 12
    */
   public VirtualNetwork(int size, int transactions, int transactionBytes, Probe probe) {
-    Dice dice = Dice.of(SEED);
-    universe = new Universe(dice.split(), null);
-    universe.faults.heal();
+    Universe universe = nodes.universe;
     heights = new long[size];
     List<KeyPair> keys = IntStream.range(0, size).mapToObj(Ed25519::insecureKeyPair).toList();
     Genesis genesis = probe.genesis(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))));
@@ -98,7 +89,8 @@ public final class VirtualNetwork {
     WireCodec codec = new WireCodec(WireLimits.of(genesis, crypto));
     traffic = new Traffic(codec);
     List<PeerId> peers = keys.stream().map(key -> key.publicKey().toPeerId()).toList();
-    VirtualWire wire = new VirtualWire(universe.time, LATENCY.toNanos(), traffic, peers);
+    VirtualWire wire =
+        new VirtualWire(universe.time, (from, to) -> LATENCY.toNanos(), traffic, peers);
     for (int i = 0; i < size; i++) {
       int node = i;
       FixedBlocks blocks =
@@ -111,11 +103,7 @@ public final class VirtualNetwork {
               probe.storage(i, universe),
               probe.application(i, blocks),
               options());
-      SimScheduling scheduling =
-          new SimScheduling(universe, dice.split(), new NodeClock(universe, dice.split()), 0);
-      Scheduling seen = probe.scheduling(i, scheduling);
-      scheduling.onHostThread("start-" + i, () -> nodes.add(NodeRuntime.start(parts, seen)));
-      run(() -> nodes.size() > node, "node " + i + " started");
+      nodes.start(parts, scheduling -> probe.scheduling(node, scheduling));
     }
     settle();
     Bytes waiting =
@@ -124,7 +112,7 @@ public final class VirtualNetwork {
     for (int i = 0; i < size; i++) {
       wire.endpoint((i + 1) % size).send(peers.get(i), waiting.toFrame());
     }
-    HotShotNode first = nodes.get(LeaderSchedule.of(genesis).leader(new View(1)));
+    HotShotNode first = nodes().get(LeaderSchedule.of(genesis).leader(new View(1)));
     var unused =
         first.submit(
             new FixedBlocks(transactions, transactionBytes, height -> {}).transaction(0, 0));
@@ -132,9 +120,7 @@ public final class VirtualNetwork {
 
   /** Lets every node ask a third of the others for blocks, which nobody has. */
   private void settle() {
-    long end = universe.time.nowNanos() + (nodes.size() / 3 + 3) * 2 * LATENCY.toNanos();
-    universe.time.at(end, () -> {});
-    run(() -> universe.time.nowNanos() >= end, "every node asked for blocks");
+    nodes.runFor((heights.length / 3 + 3) * 2 * LATENCY.toNanos());
   }
 
   /**
@@ -152,7 +138,7 @@ public final class VirtualNetwork {
 
   /** Lets time pass until every node has decided a height. */
   public void runToHeight(long height) {
-    run(
+    nodes.run(
         () -> {
           for (long each : heights) {
             if (each < height) {
@@ -164,15 +150,6 @@ public final class VirtualNetwork {
         "every node decided height " + height);
   }
 
-  private void run(BooleanSupplier done, String what) {
-    long limit = universe.time.events() + MOST_EVENTS;
-    while (!done.getAsBoolean()) {
-      if (!universe.time.runNext() || universe.time.events() > limit) {
-        throw new IllegalStateException("The simulation stopped before " + what);
-      }
-    }
-  }
-
   /** What has been sent so far. */
   public Traffic traffic() {
     return traffic;
@@ -180,11 +157,11 @@ public final class VirtualNetwork {
 
   /** The nodes by index of the member. */
   public List<HotShotNode> nodes() {
-    return List.copyOf(nodes);
+    return nodes.all();
   }
 
   /** Virtual time since the beginning. */
   public Duration time() {
-    return Duration.ofNanos(universe.time.nowNanos());
+    return Duration.ofNanos(nodes.nowNanos());
   }
 }

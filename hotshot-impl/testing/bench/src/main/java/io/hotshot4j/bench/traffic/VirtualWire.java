@@ -18,22 +18,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A network without faults: every frame arrives after the same time, and is counted. */
+/** A network without faults: every frame is counted and arrives, in order on each link. */
 final class VirtualWire {
   private static final int MAX_FRAME_BYTES = 64 << 20;
 
   private final VirtualTime time;
-  private final long latencyNanos;
+  private final Delays delays;
   private final Traffic traffic;
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final Map<PeerId, Endpoint> byPeer = new HashMap<>();
 
-  VirtualWire(VirtualTime time, long latencyNanos, Traffic traffic, List<PeerId> peers) {
+  /** How long a frame takes between two endpoints, which are given by index. */
+  interface Delays {
+    long nanos(int from, int to);
+  }
+
+  VirtualWire(VirtualTime time, Delays delays, Traffic traffic, List<PeerId> peers) {
     this.time = time;
-    this.latencyNanos = latencyNanos;
+    this.delays = delays;
     this.traffic = traffic;
     for (PeerId peer : peers) {
-      Endpoint endpoint = new Endpoint(peer);
+      Endpoint endpoint = new Endpoint(endpoints.size(), peer, peers.size());
       endpoints.add(endpoint);
       byPeer.put(peer, endpoint);
     }
@@ -44,10 +49,17 @@ final class VirtualWire {
   }
 
   private final class Endpoint implements Transport {
+    private final int index;
     private final PeerId self;
+
+    /** When the latest frame to each endpoint arrives. */
+    private final long[] arrivalNanos;
+
     private @Nullable InboundHandler handler;
 
-    Endpoint(PeerId self) {
+    Endpoint(int index, PeerId self, int endpoints) {
+      this.index = index;
+      this.arrivalNanos = new long[endpoints];
       this.self = self;
     }
 
@@ -56,7 +68,7 @@ final class VirtualWire {
       handler = inbound;
       for (Endpoint other : endpoints) {
         if (other != this) {
-          time.after(latencyNanos, () -> appear(other));
+          time.after(delays.nanos(index, other.index), () -> appear(other));
         }
       }
       return CompletableFuture.completedStage(null);
@@ -69,23 +81,25 @@ final class VirtualWire {
         return SendResult.UNREACHABLE;
       }
       traffic.add(Bytes.wrap(frame), 1, time.nowNanos());
-      time.after(latencyNanos, () -> receiver.deliver(self, frame));
+      transmit(receiver, frame);
       return SendResult.SENT;
     }
 
     @Override
     public SendResult broadcast(Topic topic, ByteBuffer frame) {
       traffic.add(Bytes.wrap(frame), endpoints.size() - 1, time.nowNanos());
-      time.after(
-          latencyNanos,
-          () -> {
-            for (Endpoint receiver : endpoints) {
-              if (receiver != this) {
-                receiver.deliver(self, frame);
-              }
-            }
-          });
+      for (Endpoint receiver : endpoints) {
+        if (receiver != this) {
+          transmit(receiver, frame);
+        }
+      }
       return SendResult.SENT;
+    }
+
+    private void transmit(Endpoint receiver, ByteBuffer frame) {
+      int to = receiver.index;
+      arrivalNanos[to] = Math.max(arrivalNanos[to], time.nowNanos() + delays.nanos(index, to));
+      time.at(arrivalNanos[to], () -> receiver.deliver(self, frame));
     }
 
     /** Both of two endpoints that are there are told of each other. */

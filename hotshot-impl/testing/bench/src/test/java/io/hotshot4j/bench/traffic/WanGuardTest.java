@@ -1,0 +1,68 @@
+package io.hotshot4j.bench.traffic;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** The time to finality under steady traffic when messages take time. The seed is 1. */
+@Tag("slow")
+class WanGuardTest {
+  private static WanRun.Result measure(String options) {
+    WanRun.Result result =
+        WanRun.measure(CommandLine.populateCommand(new Wan(), options.split(" ")));
+    System.out.printf("wan %s%n%s", options, Wan.report(result));
+    assertEquals(0, result.undecided());
+    assertEquals(0, result.duplicates());
+    return result;
+  }
+
+  private static void assertAtMost(double limit, double actual, String what) {
+    assertTrue(actual <= limit, () -> what + " is " + actual + ", above " + limit);
+  }
+
+  @Test
+  void fiftyMembersInTenRegionsDecideWithinASecondThroughTheRelay() {
+    WanRun.Result result = measure("--members 50 --network relay --rate 50 --seconds 13");
+    assertAtMost(1_000, result.meanMillis(), "the mean");
+    assertAtMost(1_300, result.p99Millis(), "the 99th percentile");
+    assertEquals(0, result.failedViews());
+    assertAtMost(4, result.forwardsPerTransaction(), "the number of forwards per transaction");
+  }
+
+  /** A forward, on average half a view of two delays, and the four or five delays of a decision. */
+  @ParameterizedTest
+  @CsvSource({"16, 7", "128, 6"})
+  void aDecisionTakesTheCountedNumberOfMessageDelays(int limit, int delays) {
+    WanRun.Result result =
+        measure("--members 17 --network uniform --seconds 2 --vote-broadcast-limit " + limit);
+    assertEquals(delays * 50, result.meanMillis(), 15);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--members | 1 | between 2 and 300",
+        "--network | ring | uniform, mesh or relay",
+        "--rate | 0 | between 0.01 and 10000",
+        "--rate | NaN | between 0.01 and 10000",
+        "--payload | 7 | between 8 and 1048576",
+        "--seconds | 0 | between 1 and 3600",
+        "--vote-broadcast-limit | 15 | between 16 and 4096",
+        "--dropping | 50 | between 0 and 49"
+      })
+  void wrongOptionsAreNamed(String option, String value, String allowed) {
+    StringWriter errors = new StringWriter();
+    CommandLine command = new CommandLine(new Wan()).setErr(new PrintWriter(errors, true));
+    assertEquals(2, command.execute(option, value));
+    String first = errors.toString().lines().findFirst().orElseThrow();
+    assertTrue(first.contains(option) && first.contains(allowed), first);
+  }
+}
