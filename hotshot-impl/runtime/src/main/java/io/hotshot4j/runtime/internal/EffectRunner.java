@@ -189,6 +189,13 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
     validate(effect, VALIDATE_AGAIN_NANOS);
   }
 
+  /** Recomputes the state after an accepted block, unless the block has been decided over. */
+  void validateAgain(Block block) {
+    if (block.view().isAfter(loop.progress().decided())) {
+      onValidate(new Effect.Validate(block, false));
+    }
+  }
+
   /** A block the application fails on is left open: without it nothing above it is voted for. */
   private void validate(Effect.Validate effect, long againNanos) {
     Runnable again =

@@ -15,12 +15,12 @@ import io.hotshot4j.core.Input;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.verify.Arrival;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -42,6 +42,7 @@ public final class ApplicationLane {
 
   // On the lane only.
   private final States states;
+  private final StateReads reads;
 
   /**
    * Resumes after the last decided block.
@@ -62,6 +63,7 @@ public final class ApplicationLane {
     this.scheduling = scheduling;
     this.pool = context.pool();
     this.states = states;
+    this.reads = new StateReads(lane);
     this.replica = replica;
     this.trouble = context.trouble();
     this.maker = new BlockMaker(context.application(), genesis, memory);
@@ -104,9 +106,8 @@ public final class ApplicationLane {
             genesis.maxTransactions(),
             genesis.maxBlockBytes(),
             Duration.ofNanos(effect.budgetNanos()));
-    Stages.then(
-        Stages.called(() -> context.application().build(building)),
-        lane::execute,
+    reads.call(
+        () -> context.application().build(building),
         (draft, failure) -> {
           pool.onBuilt(pending, draft == null ? Payload.EMPTY : draft.payload());
           if (draft == null) {
@@ -116,7 +117,8 @@ public final class ApplicationLane {
             answer.accept(built(effect, draft));
           }
           recheck.ask();
-        });
+        },
+        () -> answer.accept(empty(effect)));
   }
 
   private Arrival built(Effect.Build effect, BlockDraft draft) {
@@ -190,9 +192,8 @@ public final class ApplicationLane {
       reject(block, objection.get());
       return;
     }
-    Stages.then(
-        Stages.called(() -> execution.validate(block, payload, parent.reference())),
-        lane::execute,
+    reads.call(
+        () -> execution.validate(block, payload, parent.reference()),
         (verdict, failure) -> {
           if (verdict == null) {
             trouble.accept("validation of " + block + " failed: " + failure);
@@ -200,7 +201,10 @@ public final class ApplicationLane {
           } else {
             onVerdict(block, payload, verdict);
           }
-        });
+        },
+        () ->
+            states.whenKnown(
+                block.leaf().parent(), again -> validate(effect, payload, again, failed)));
   }
 
   private void onVerdict(Block block, Payload payload, Verdict verdict) {
@@ -209,9 +213,9 @@ public final class ApplicationLane {
         reject(block, "its state commitment does not match the resulting state");
         return;
       }
-      states.accepted(block, accepted.state());
       pool.onAccepted(block, effective.apply(payload));
       replica.accept(new Input.Validated(block.commitment(), true));
+      states.accepted(block, accepted.state()); // Last: it runs the calls that wait for the state.
     } else if (verdict instanceof Verdict.Rejected rejected) {
       reject(block, rejected.reason());
     }
@@ -220,6 +224,43 @@ public final class ApplicationLane {
   private void reject(Block block, String reason) {
     trouble.accept(block + " was rejected: " + reason);
     replica.accept(new Input.Validated(block.commitment(), false));
+  }
+
+  // ---------------------------------------------------------------- restore
+
+  /**
+   * Holds back builds, validations and pool rechecks until {@link #resume}, and discards the
+   * results of those that are running. Any thread.
+   *
+   * @return completes when the running ones have ended, which may be never
+   */
+  public CompletableFuture<Void> suspend() {
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    lane.execute(
+        () -> {
+          states.suspend();
+          recheck.suspend();
+          reads.discard(ended);
+        });
+    return ended;
+  }
+
+  /**
+   * The state of the suspended application has been replaced. Any thread.
+   *
+   * @param validateAgain receives each accepted, undecided block on the lane, parents first
+   */
+  public void onRestored(Consumer<Block> validateAgain) {
+    lane.execute(() -> states.invalidate().forEach(validateAgain));
+  }
+
+  /** Ends the suspension. Any thread. */
+  public void resume() {
+    lane.execute(
+        () -> {
+          states.resume();
+          recheck.resume();
+        });
   }
 
   // ---------------------------------------------------------------- decide

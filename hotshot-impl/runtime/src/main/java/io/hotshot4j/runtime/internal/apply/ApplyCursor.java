@@ -44,6 +44,10 @@ public final class ApplyCursor {
   private BlockHeight decided;
   private boolean pending;
   private boolean failed;
+
+  /** The next block, if the log cannot read it. The application is idle until it arrives. */
+  private @Nullable CompletableFuture<FinalBlock> repairing;
+
   private @Nullable CompletableFuture<BlockHeight> pause;
 
   /**
@@ -118,6 +122,7 @@ public final class ApplyCursor {
           pending = false;
           if (height.isAfter(applied)) {
             applied = height;
+            repairing = null;
             onApplied.accept(height);
           }
           advance();
@@ -134,6 +139,9 @@ public final class ApplyCursor {
     if (pending || failed || late.isEmpty() && !decided.isAfter(applied)) {
       return;
     }
+    if (late.isEmpty() && repairing != null && !repairing.isDone()) {
+      return;
+    }
     pending = true;
     // A lane task for each block, so that builds and verdicts get their turn in between.
     lane.execute(late.isEmpty() ? this::applyNext : this::applyLate);
@@ -141,13 +149,21 @@ public final class ApplyCursor {
 
   private void applyNext() {
     BlockHeight height = applied.next();
+    CompletableFuture<FinalBlock> repaired = repairing;
+    if (repaired != null) {
+      repairing = null;
+      afterwards(repaired, found -> apply(Objects.requireNonNull(found)));
+      return;
+    }
     Optional<FinalBlock> block;
     try {
       block = cached(height).or(() -> stored(height));
     } catch (UncheckedIOException e) {
-      afterwards(
-          repair.get(height, () -> stored(height), e),
-          found -> apply(Objects.requireNonNull(found)));
+      CompletableFuture<FinalBlock> requested = repair.get(height, () -> stored(height), e);
+      repairing = requested;
+      pending = false;
+      advance(); // A pause does not wait for the repair: a snapshot may take its place.
+      Stages.then(requested, lane::execute, (found, failure) -> advance());
       return;
     }
     if (block.isPresent()) {

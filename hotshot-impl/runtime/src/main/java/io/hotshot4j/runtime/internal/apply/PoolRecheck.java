@@ -20,6 +20,7 @@ final class PoolRecheck {
   private Iterator<Transaction> round = Collections.emptyIterator();
   private boolean another;
   private boolean failed;
+  private boolean suspended;
 
   PoolRecheck(ApplicationContext context) {
     this.context = context;
@@ -27,6 +28,9 @@ final class PoolRecheck {
 
   /** The answers may be others now: more was passed over, or the state has changed. */
   void ask() {
+    if (suspended) {
+      return;
+    }
     if (round.hasNext()) {
       another = true;
       return;
@@ -41,6 +45,17 @@ final class PoolRecheck {
     if (round.hasNext()) {
       context.lane().execute(this::askSome);
     }
+  }
+
+  /** Ends the round and starts no other until {@link #resume}. */
+  void suspend() {
+    suspended = true;
+    round = Collections.emptyIterator();
+  }
+
+  void resume() {
+    suspended = false;
+    ask();
   }
 
   private void askSome() {

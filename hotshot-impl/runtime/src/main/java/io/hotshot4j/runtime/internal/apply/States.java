@@ -6,12 +6,14 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The states after undecided blocks and the last decided one, as the application named them. On the
@@ -23,8 +25,11 @@ public final class States {
 
   private final Map<Hash, State> byLeaf = new HashMap<>();
 
-  /** Calls that need the last decided block applied, because it was not validated here. */
-  private final List<Runnable> waiting = new ArrayList<>();
+  /** Undecided blocks whose states a restore has invalidated, until they are validated again. */
+  private final Map<Hash, Block> invalidated = new HashMap<>();
+
+  /** Calls whose state is not available yet. */
+  private final List<Call> waiting = new ArrayList<>();
 
   /** What validation gave for decided blocks that are not applied yet. */
   private final TreeMap<BlockHeight, StateRef> unapplied = new TreeMap<>();
@@ -33,6 +38,9 @@ public final class States {
   private Block decided;
 
   private BlockHeight applied;
+  private boolean suspended;
+
+  private record Call(Hash leaf, Consumer<State> next) {}
 
   /** A block, and what the application is given as the state after it. */
   record State(Block block, StateRef reference) {}
@@ -49,18 +57,68 @@ public final class States {
 
   /** Continues with the state after a leaf once there is one; never if it is decided over. */
   void whenKnown(Hash leaf, Consumer<State> call) {
+    State state = suspended ? null : find(leaf);
+    if (state != null) {
+      call.accept(state);
+    } else if (isExpected(leaf)) {
+      waiting.add(new Call(leaf, call));
+    }
+  }
+
+  /** The application's own state counts only while it is exactly that of the last decided block. */
+  private @Nullable State find(Hash leaf) {
     State validated = byLeaf.get(leaf);
-    if (validated != null) {
-      call.accept(validated);
-    } else if (leaf.equals(decided.commitment())) {
-      State own = new State(decided, StateRef.of(decided.header().stateCommitment()));
-      waiting.add(() -> call.accept(own));
-      applied(applied);
+    return validated == null
+            && leaf.equals(decided.commitment())
+            && applied.equals(decided.height())
+        ? new State(decided, StateRef.of(decided.header().stateCommitment()))
+        : validated;
+  }
+
+  private boolean isExpected(Hash leaf) {
+    return leaf.equals(decided.commitment())
+        || byLeaf.containsKey(leaf)
+        || invalidated.containsKey(leaf);
+  }
+
+  private void runWaiting() {
+    if (!waiting.isEmpty()) {
+      List<Call> calls = List.copyOf(waiting);
+      waiting.clear();
+      calls.forEach(call -> whenKnown(call.leaf(), call.next()));
     }
   }
 
   void accepted(Block block, StateRef reference) {
     byLeaf.put(block.commitment(), new State(block, reference));
+    if (invalidated.remove(block.commitment()) != null) {
+      runWaiting();
+    }
+  }
+
+  /** Provides no state until {@link #resume}, because the application's state may be replaced. */
+  void suspend() {
+    suspended = true;
+  }
+
+  /**
+   * Forgets all states, which may refer to one that a restore has replaced.
+   *
+   * @return the undecided blocks that have to be validated again, parents first
+   */
+  List<Block> invalidate() {
+    byLeaf.values().stream()
+        .map(State::block)
+        .filter(block -> block.view().isAfter(decided.view()))
+        .forEach(block -> invalidated.put(block.commitment(), block));
+    byLeaf.clear();
+    unapplied.clear();
+    return invalidated.values().stream().sorted(Comparator.comparing(Block::view)).toList();
+  }
+
+  void resume() {
+    suspended = false;
+    runWaiting();
   }
 
   /** Forgets what lies below a decided block. */
@@ -81,7 +139,8 @@ public final class States {
   void reached(Block block) {
     if (block.height().isAfter(decided.height())) {
       decided = block;
-      waiting.clear();
+      invalidated.values().removeIf(each -> !each.view().isAfter(block.view()));
+      waiting.removeIf(call -> !isExpected(call.leaf()));
     }
   }
 
@@ -94,8 +153,6 @@ public final class States {
   void applied(BlockHeight height) {
     applied = height;
     unapplied.headMap(height, true).clear();
-    while (!waiting.isEmpty() && !decided.height().isAfter(height)) {
-      waiting.remove(0).run();
-    }
+    runWaiting();
   }
 }

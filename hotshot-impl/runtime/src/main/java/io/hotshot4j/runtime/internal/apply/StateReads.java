@@ -1,0 +1,61 @@
+package io.hotshot4j.runtime.internal.apply;
+
+import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.lane.Stages;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the builds and validations that the application has not completed. They read a state that
+ * a restore may replace. On the application lane.
+ */
+final class StateReads {
+  private final Lane lane;
+  private int running;
+  private long generation;
+  private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
+
+  StateReads(Lane lane) {
+    this.lane = lane;
+  }
+
+  /**
+   * Calls the application.
+   *
+   * @param next receives the result or the failure
+   * @param discarded runs instead if the call completes after {@link #discard}
+   */
+  <T> void call(
+      Supplier<CompletionStage<T>> call,
+      BiConsumer<@Nullable T, @Nullable Throwable> next,
+      Runnable discarded) {
+    long started = generation;
+    running++;
+    Stages.then(
+        Stages.called(call),
+        lane::execute,
+        (result, failure) -> {
+          running--;
+          if (started == generation) {
+            next.accept(result, failure);
+          } else {
+            discarded.run();
+          }
+          if (running == 0) {
+            idle.complete(null);
+          }
+        });
+  }
+
+  /** Discards the results of all running calls, and completes the future when they have ended. */
+  void discard(CompletableFuture<Void> ended) {
+    generation++;
+    idle = ended;
+    if (running == 0) {
+      ended.complete(null);
+    }
+  }
+}
