@@ -18,20 +18,35 @@ final class DecidedBefore {
   private static final int MOST_BLOCKS = 2_048;
   private static final long MOST_BYTES = 32 << 20;
 
-  private DecidedBefore() {}
+  /** A failing disk may take seconds for each. */
+  private static final int MOST_UNREADABLE = 64;
 
-  static void tell(
-      TransactionPool pool, BlockLog log, UnaryOperator<Payload> effective, Reports reports) {
+  private final TransactionPool pool;
+  private final UnaryOperator<Payload> effective;
+
+  /** Newest first. */
+  private final Deque<Unreadable> unreadable = new ArrayDeque<>();
+
+  private record Unreadable(BlockHeight height, UncheckedIOException why) {}
+
+  DecidedBefore(TransactionPool pool, UnaryOperator<Payload> effective) {
+    this.pool = pool;
+    this.effective = effective;
+  }
+
+  /** Reads the latest blocks, and skips those that are unreadable. */
+  void read(BlockLog log, Reports reports) {
     Deque<Payload> newestLast = new ArrayDeque<>();
     int transactions = 0;
     long bytes = 0;
-    try {
-      for (long height = log.lastDecided().value();
-          height > 0
-              && newestLast.size() < MOST_BLOCKS
-              && bytes < MOST_BYTES
-              && transactions < pool.remembered();
-          height--) {
+    for (long height = log.lastDecided().value();
+        height > 0
+            && newestLast.size() < MOST_BLOCKS
+            && bytes < MOST_BYTES
+            && transactions < pool.remembered()
+            && unreadable.size() < MOST_UNREADABLE;
+        height--) {
+      try {
         Optional<BlockLog.Decided> decided = log.decided(new BlockHeight(height));
         if (decided.isEmpty()) {
           break;
@@ -41,11 +56,30 @@ final class DecidedBefore {
         Payload counted = effective.apply(payload);
         newestLast.addFirst(counted);
         transactions += counted.transactions().size();
+      } catch (UncheckedIOException e) {
+        unreadable.add(new Unreadable(new BlockHeight(height), e));
       }
-    } catch (UncheckedIOException e) {
-      // Reading further back is for comfort alone: it is no reason not to start.
-      reports.warn("Transactions decided earlier may be accepted again: " + e.getMessage());
+    }
+    if (!unreadable.isEmpty()) {
+      reports.warn(
+          "Transactions decided earlier may be accepted again: "
+              + unreadable.element().why().getMessage());
     }
     newestLast.forEach(pool::remember);
+  }
+
+  /** Fetches the skipped blocks in the background, newest first, until one is not available. */
+  void fetchUnreadable(PeerRepair repair) {
+    Unreadable next = unreadable.poll();
+    if (next != null) {
+      var unused =
+          repair
+              .getIfAvailable(next.height(), next.why())
+              .thenAccept(
+                  block -> {
+                    block.payload().map(effective).ifPresent(pool::remember);
+                    fetchUnreadable(repair);
+                  });
+    }
   }
 }

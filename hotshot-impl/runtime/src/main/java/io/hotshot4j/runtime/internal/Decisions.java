@@ -1,5 +1,7 @@
 package io.hotshot4j.runtime.internal;
 
+import io.hotshot4j.api.ForkEvidence;
+import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.WriteBatch;
@@ -30,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -248,7 +251,8 @@ final class Decisions {
   void beginAnew(SnapshotRecord record, Runnable then) {
     Block block = record.block();
     WriteBatch first = record.beginning();
-    waiting.clear(); // All below is forgotten.
+    forgetUpTo(block);
+    boolean othersWait = !waiting.isEmpty();
     application.decided(List.of(new FinalBlock(block, record.proof(), Optional.empty())));
     memory.prune(block.view());
     onceDone(
@@ -256,7 +260,46 @@ final class Decisions {
         () -> {
           log.onDurable(block);
           then.run();
+          if (othersWait) {
+            decideWaiting();
+          }
         });
+  }
+
+  /** Drops the waiting decisions that a snapshot at this block makes needless. */
+  private void forgetUpTo(Block block) {
+    repaired.clear();
+    while (waitsAtOrBelow(block.height())) {
+      List<Effect.Decided> above = new ArrayList<>();
+      for (Effect.Decided each : waiting.remove().blocks()) {
+        Block own = each.block();
+        if (own.height().isAfter(block.height())) {
+          above.add(each);
+        } else if (own.height().equals(block.height())
+            && !own.commitment().equals(block.commitment())) {
+          throw new ForkException(
+              new ForkEvidence(block + " has a commit proof but conflicts with " + own, List.of()));
+        }
+      }
+      if (!above.isEmpty()) {
+        waiting.addFirst(new Effect.Decide(above));
+      }
+    }
+  }
+
+  /** Whether a decision at or below this height is not in the log, because a payload is missing. */
+  boolean waitsAtOrBelow(BlockHeight height) {
+    Effect.Decide first = waiting.peek();
+    return first != null && !first.blocks().get(0).block().height().isAfter(height);
+  }
+
+  /** Stores a block that a member has supplied in place of a record that cannot be read. */
+  void rewrite(FinalBlock supplied) {
+    Block block = supplied.block();
+    if (supplied.isWhole() && !log.hasPayload(block)) {
+      Bytes payload = supplied.payload().orElseThrow().encoded();
+      supplement(new BlockRecord(block, Optional.empty(), payload), () -> {});
+    }
   }
 
   /** Whether more waits for the storage than may. */
@@ -278,13 +321,17 @@ final class Decisions {
     Optional<Payload> inMemory = inMemory(block);
     return inMemory.isPresent() || !custody.storesPayloads()
         ? inMemory
-        : stored(block.commitment()).filter(BlockRecord::hasPayload).map(BlockLog::payload);
+        : ifReadable(() -> log.payload(block));
+  }
+
+  private Optional<BlockRecord> stored(Hash leaf) {
+    return ifReadable(() -> log.block(leaf));
   }
 
   /** What cannot be read is not held: others have it. */
-  private Optional<BlockRecord> stored(Hash leaf) {
+  private <T> Optional<T> ifReadable(Supplier<Optional<T>> read) {
     try {
-      return log.block(leaf);
+      return read.get();
     } catch (UncheckedIOException e) {
       misread = e;
       node.reports.trouble("cannot read a stored block: " + e.getMessage());

@@ -12,7 +12,6 @@ import io.hotshot4j.core.ReplicaConfig;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.verify.CertificateVerifier;
-import io.hotshot4j.core.verify.CommitProofVerifier;
 import io.hotshot4j.runtime.internal.apply.ApplicationContext;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
@@ -41,6 +40,7 @@ import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /** The composition root: recovers, puts the parts of a node together, starts and ends them. */
@@ -55,6 +55,7 @@ final class Engine implements DispersedMode.LatePayloads {
   private final Lifecycle lifecycle;
   private final Lane lane;
   private final Startup startup;
+  private final DecidedBefore decidedBefore;
   private final Forwarder forwarder;
   private final Snapshots snapshots;
   private final AvailabilityMode mode;
@@ -67,6 +68,7 @@ final class Engine implements DispersedMode.LatePayloads {
   private final Arrivals arrivals;
 
   private final CompletableFuture<Void> replayed = new CompletableFuture<>();
+  private final BlockHeight replayTo;
   private volatile BlockHeight applied;
 
   /** Recovers; what has to be closed is in {@code closers} even if this fails. */
@@ -84,14 +86,16 @@ final class Engine implements DispersedMode.LatePayloads {
     Ruleset rules = Ruleset.of(genesis.committee());
     var certificates =
         new CertificateVerifier(genesis, rules.thresholds(), components.crypto().quorums());
-    startup = new Startup(node, new CommitProofVerifier(certificates), lane);
+    startup = new Startup(node, certificates, lane);
     Recovery.Resume resume = new Recovery(node, startup).resume();
     certificates.trust(resume.replica().record().highQc());
     log = resume.log();
+    replayTo = log.lastDecided();
     loop = new ReplicaLoop(scheduling, newReplica(resume, rules), node.peers, this::fail);
     var memory = new PayloadMemory(app, components.custody(), node.codec.limits().payloadBytes());
     pool = components.newPool();
-    DecidedBefore.tell(pool, log, ApplicationLane.effective(app), node.reports);
+    decidedBefore = new DecidedBefore(pool, ApplicationLane.effective(app));
+    decidedBefore.read(log, node.reports);
 
     // The application.
     snapshots = startup.snapshots(io);
@@ -127,9 +131,12 @@ final class Engine implements DispersedMode.LatePayloads {
             forwarder,
             certificates,
             mode.disseminator());
-    snapshotSync = new SnapshotSync(node, startup, snapshots, cursor, decisions, loop);
+    snapshotSync =
+        new SnapshotSync(
+            node, startup, snapshots, application, effects::validateAgain, cursor, decisions, loop);
     closers.add(snapshotSync::close);
     effects.seekWith(snapshotSync::seek);
+    repair.use(snapshotSync, decisions::rewrite);
     if (components.isMember()) {
       effects.attestWith(newAttestLane(resume));
     }
@@ -214,26 +221,46 @@ final class Engine implements DispersedMode.LatePayloads {
     return new Network.Requests(serving, handovers, pool, this::onPoolChanged);
   }
 
-  /** Replays what the application has missed, then joins the network. */
+  /**
+   * Replays what the application has missed, then joins the network. It joins earlier if the replay
+   * needs a block from other members.
+   */
   void start() {
-    if (log.lastDecided().isAfter(applied)) {
-      lane.execute(() -> cursor.resume(log.lastDecided()));
-      node.await(replayed, "The application failed while replaying the blocks it had missed");
+    if (replayTo.isAfter(applied)) {
+      lane.execute(() -> cursor.resume(replayTo));
+      awaitReplay(CompletableFuture.anyOf(replayed, repair.needed()));
+    } else {
+      replayed.complete(null);
     }
-    replayed.complete(null);
     startup.listen(new Network(node, snapshotSync, arrivals, loop));
-    repair.open();
     node.closers.add(loop::close);
     node.closers.add(node.outbound::close);
     Backpressure backpressure = new Backpressure(this::tooMuchWork, node.reports::trouble);
     loop.start(arrivals, effects, backpressure, () -> forwarder.flush(loop::step, loop.timers()));
+    awaitReplay(replayed);
+    decidedBefore.fetchUnreadable(repair);
     mode.start().run();
     if (!lifecycle.running()) {
       throw new HotShotException("The node stopped during startup");
     }
   }
 
+  private void awaitReplay(CompletableFuture<?> step) {
+    try {
+      node.scheduling.await(step);
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof HotShotException explained
+          ? explained
+          : new HotShotException(
+              "The application failed while replaying the blocks it had missed: " + e.getCause(),
+              e);
+    }
+  }
+
   private Optional<String> tooMuchWork() {
+    if (repair.isOverdue() && decisions.waitsAtOrBelow(loop.status().decided().height())) {
+      return Optional.of("decided blocks are waiting for a snapshot"); // They wait in memory.
+    }
     return Backpressure.objection(decisions.isFull(), effects.unsent(), lane.size());
   }
 
@@ -261,7 +288,7 @@ final class Engine implements DispersedMode.LatePayloads {
   private void onApplied(BlockHeight height) {
     applied = height;
     application.onApplied(height);
-    if (!replayed.isDone() && height.equals(log.lastDecided())) {
+    if (!replayed.isDone() && !replayTo.isAfter(height)) {
       replayed.complete(null);
     }
   }

@@ -27,10 +27,17 @@ import java.util.Optional;
  */
 final class Joining {
   private final NodeContext node;
+  private final BlockHeight height;
   private final Block last;
 
-  /** With the transport started, and the last decided block in the storage, or genesis. */
-  Joining(NodeContext node, Block last) {
+  /**
+   * With the transport started.
+   *
+   * @param height the last decided height in the storage, or genesis
+   * @param last the block at that height, or an earlier one if it is unreadable
+   */
+  Joining(NodeContext node, BlockHeight height, Block last) {
+    this.height = height;
     this.node = node;
     this.last = last;
   }
@@ -42,10 +49,15 @@ final class Joining {
    */
   Optional<BlockHeight> begin(
       SnapshotFetch fetch, Restorer restorer, Snapshots snapshots, CommitProofVerifier proofs) {
+    Optional<BlockHeight> stored = snapshots.load().map(record -> record.block().height());
+    boolean storesFirst =
+        !isGenesis() && !snapshots.isUnreadable() && !stored.orElse(height).isAfter(height);
     Optional<SnapshotRecord> next = node.scheduling.await(fetch.next());
     while (next.isPresent()) {
       requireNoFork(next.get());
-      if (restorer.restore(next.get())) {
+      if (storesFirst
+          ? storeAndRestore(next.get(), restorer, snapshots)
+          : restorer.restore(next.get())) {
         return Optional.of(install(next.get()));
       }
       next = node.scheduling.await(fetch.next());
@@ -53,7 +65,7 @@ final class Joining {
     Optional<SnapshotRecord> own =
         snapshots
             .load()
-            .filter(record -> record.block().height().isAfter(last.height()))
+            .filter(record -> record.block().height().isAfter(height))
             .filter(record -> record.proof().isAbout(record.block().commitment()))
             .filter(record -> proofs.isValid(record.proof()));
     own.ifPresent(this::requireNoFork);
@@ -61,13 +73,28 @@ final class Joining {
     if (own.isEmpty()) {
       node.reports.info(
           "continuing from %s: no member offered a snapshot"
-              .formatted(isGenesis() ? "genesis" : "height " + last.height()));
+              .formatted(isGenesis() ? "genesis" : "height " + height));
     }
     return own.map(this::install);
   }
 
+  /** After a crash, only a stored snapshot explains why the application is ahead of a chain. */
+  private static boolean storeAndRestore(
+      SnapshotRecord record, Restorer restorer, Snapshots snapshots) {
+    try {
+      Optional<SnapshotRecord> own = snapshots.replaceBy(record);
+      boolean restored = restorer.restore(record);
+      if (!restored) {
+        snapshots.putBack(own);
+      }
+      return restored;
+    } catch (IOException e) {
+      throw new HotShotException("Cannot store the snapshot: " + e.getMessage(), e);
+    }
+  }
+
   private boolean isGenesis() {
-    return last.height().equals(BlockHeight.GENESIS);
+    return height.equals(BlockHeight.GENESIS);
   }
 
   /** Before anything of the own chain is given up for a block that cannot descend from it. */

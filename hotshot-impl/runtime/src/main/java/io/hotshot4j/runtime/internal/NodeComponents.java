@@ -12,12 +12,16 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.Limits;
+import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import io.hotshot4j.runtime.internal.snapshot.Sources;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Everything a node is made of.
@@ -98,6 +102,13 @@ public record NodeComponents(
 
   List<PeerId> otherMembers() {
     return memberPeers().stream().filter(peer -> !peer.equals(self().toPeerId())).toList();
+  }
+
+  Sources sources() {
+    Map<PeerId, Long> stakes = new LinkedHashMap<>();
+    genesis.committee().members().forEach(each -> stakes.put(each.key().toPeerId(), each.stake()));
+    stakes.remove(self().toPeerId());
+    return new Sources(stakes, Thresholds.of(genesis.committee()).oneHonest());
   }
 
   WireLimits wireLimits() {

@@ -1,153 +1,187 @@
 package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.CommitProof;
-import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.core.Recipients;
-import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.apply.BlockRepair;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other members for decided blocks that the own disk does not give back: a sector that cannot
- * be read costs a round trip, not the node. Few are asked for at a time, because whoever needs one
- * waits for it. On the replica thread, where nothing else is said.
+ * Gets decided blocks that the storage cannot read from other members, or has a snapshot take their
+ * place if the members have pruned them. On the replica thread unless stated otherwise.
  */
 final class PeerRepair implements BlockRepair {
-  /** How long one member is awaited. */
-  private static final long PATIENCE_NANOS = 1_000_000_000L;
-
-  /** After that the node ends after all: what is decided meanwhile waits in memory. */
-  private static final long MOST_NANOS = 60 * PATIENCE_NANOS;
-
   private final NodeContext node;
-  private final List<PeerId> others;
-  private final boolean dispersed;
   private final ReplicaLoop loop;
-  private final Map<BlockHeight, Request> requests = new HashMap<>();
-  private int turn;
-  private volatile boolean open;
+  private final BlockSearches searches;
+  private final List<Request> requests = new ArrayList<>();
+  private final CompletableFuture<Void> needed = new CompletableFuture<>();
+  private @Nullable SnapshotSync snapshots;
+  private Consumer<FinalBlock> rewrite = block -> {};
 
+  /** The last range that was supplied, because damage often covers consecutive blocks. */
+  private @Nullable RangeResponse latest;
+
+  /** The node cannot continue without a block that is {@code essential}. */
   private record Request(
-      BlockHeight height,
+      BlockSearches.Search search,
       Supplier<Optional<FinalBlock>> again,
       Throwable why,
-      long sinceNanos,
+      boolean essential,
       CompletableFuture<FinalBlock> found) {}
 
   PeerRepair(NodeContext node, ReplicaLoop loop) {
     this.node = node;
-    this.others = node.components.otherMembers();
-    this.dispersed = node.components.custody().isDispersed();
     this.loop = loop;
+    this.searches = BlockSearches.of(node);
   }
 
-  /** Others can be asked from now on. Any thread. */
-  void open() {
-    open = true;
+  /**
+   * Completes the wiring, before the node starts.
+   *
+   * @param rewrite stores a block that a member has supplied
+   */
+  void use(SnapshotSync snapshots, Consumer<FinalBlock> rewrite) {
+    this.snapshots = snapshots;
+    this.rewrite = rewrite;
+  }
+
+  /** Completes when the node first waits for a block, which needs the replica thread to run. */
+  CompletableFuture<Void> needed() {
+    return needed;
   }
 
   @Override
   public CompletableFuture<FinalBlock> get(
       BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why) {
-    if (!open || others.isEmpty()) {
-      return CompletableFuture.failedFuture(why);
-    }
     node.reports.trouble(
         "cannot read the block at height " + height + "; requesting it from peers: " + why);
-    Request request =
-        new Request(height, again, why, node.scheduling.nanoTime(), new CompletableFuture<>());
-    loop.execute(
-        () -> {
-          requests.put(height, request);
-          ask(request);
-        });
-    return request.found();
+    CompletableFuture<FinalBlock> found = request(height, again, why, true);
+    needed.complete(null);
+    return found;
   }
 
-  private void ask(Request request) {
+  /** Requests a block that the node can do without. Any thread. */
+  CompletableFuture<FinalBlock> getIfAvailable(BlockHeight height, Throwable why) {
+    return request(height, Optional::empty, why, false);
+  }
+
+  private CompletableFuture<FinalBlock> request(
+      BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why, boolean essential) {
+    CompletableFuture<FinalBlock> found = new CompletableFuture<>();
+    loop.execute(
+        () -> {
+          BlockSearches.Search search = searches.begin(height, node.scheduling.nanoTime());
+          Request request = new Request(search, again, why, essential, found);
+          requests.add(request);
+          round(request);
+        });
+    return found;
+  }
+
+  private void round(Request request) {
     if (request.found().isDone()) {
       return;
     }
-    long now = node.scheduling.nanoTime();
-    Optional<FinalBlock> own = read(request);
-    if (own.isPresent()) {
-      requests.remove(request.height());
-      request.found().complete(own.get());
-    } else if (now - request.sinceNanos() >= MOST_NANOS) {
-      requests.remove(request.height());
-      request.found().completeExceptionally(request.why());
-    } else {
-      node.outbound.send(Recipients.only(next()), new RangeRequest(request.height()));
-      loop.timers().set(now + PATIENCE_NANOS, () -> ask(request));
+    SnapshotSync sync = Objects.requireNonNull(snapshots);
+    BlockSearches.Search search = request.search();
+    if (!search.height.isAfter(sync.restoredHeight())) {
+      requests.remove(request); // Whoever waited has continued from the snapshot.
+      return;
     }
+    Optional<FinalBlock> block = read(request).or(() -> supplied(search.height));
+    if (block.isPresent()) {
+      complete(request, block.get());
+      return;
+    }
+    long now = node.scheduling.nanoTime();
+    if (request.essential() && search.isSnapshotDue(now)) {
+      sync.replace(search.height, request.found());
+    }
+    if (search.isOverdue(now) && !(request.essential() && sync.isUnderway())) {
+      requests.remove(request);
+      request.found().completeExceptionally(search.failure(request.why()));
+    } else {
+      loop.timers().set(search.round(now), () -> round(request));
+    }
+  }
+
+  private void complete(Request request, FinalBlock block) {
+    requests.remove(request);
+    request.found().complete(block);
   }
 
   private static Optional<FinalBlock> read(Request request) {
     try {
       return request.again().get();
     } catch (UncheckedIOException e) {
-      return Optional.empty(); // As before.
+      return Optional.empty(); // The first failure has been reported.
     }
   }
 
-  private PeerId next() {
-    for (int i = 1; i <= others.size(); i++) {
-      int next = (turn + i) % others.size();
-      if (node.peers.isPresent(others.get(next))) {
-        turn = next;
-        return others.get(next);
-      }
-    }
-    turn = (turn + 1) % others.size();
-    return others.get(turn);
+  /** Whether a request has outlasted its time limit, and waits only for a snapshot. */
+  boolean isOverdue() {
+    return !requests.isEmpty()
+        && requests.stream()
+            .anyMatch(
+                request ->
+                    request.essential() && request.search().isOverdue(node.scheduling.nanoTime()));
   }
 
-  /** Whether an input is the answer to such a request, and taken. */
+  /** Returns whether an input supplies a requested block, and is therefore consumed. */
   boolean takes(Input input) {
     if (requests.isEmpty()
         || !(input instanceof Input.Received received)
-        || !(received.message().message() instanceof RangeResponse range)
-        || range.blocks().isEmpty()) {
+        || !(received.message().message() instanceof RangeResponse range)) {
       return false;
     }
-    Request request = requests.remove(range.blocks().get(0).block().height());
-    if (request == null) {
+    PeerId from = received.message().from();
+    if (range.blocks().isEmpty()) {
+      requests.forEach(request -> request.search().onEmpty(from, range.decided()));
+      return false; // It does not say which request it answers, and may be for the replica.
+    }
+    BlockHeight height = range.blocks().get(0).block().height();
+    List<Request> answered =
+        requests.stream().filter(request -> request.search().height.equals(height)).toList();
+    if (answered.isEmpty()) {
       return false;
     }
-    request.found().complete(first(range));
+    searches.onSupplied(from);
+    latest = range;
+    FinalBlock block = supplied(height).orElseThrow();
+    answered.forEach(request -> complete(request, block));
     return true;
   }
 
-  private FinalBlock first(RangeResponse range) {
-    RangeResponse.Entry entry = range.blocks().get(0);
-    return new FinalBlock(
-        entry.block(),
-        proofOfFirst(range),
-        dispersed ? Optional.empty() : Optional.of(entry.verifiedPayload()));
-  }
-
-  /**
-   * The proof that came is about the last block; all leaves between belong to that of the first.
-   */
-  private static CommitProof proofOfFirst(RangeResponse range) {
-    CommitProof last = range.proof().orElseThrow();
-    List<Leaf> path = new ArrayList<>();
-    range.blocks().forEach(entry -> path.add(entry.block().leaf()));
-    path.addAll(last.path().subList(1, last.path().size()));
-    return path.size() > CommitProof.MAX_PATH
-        ? last
-        : new CommitProof(path, last.child(), last.childQc());
+  /** Takes a block from the latest range, and stores it again. */
+  private Optional<FinalBlock> supplied(BlockHeight height) {
+    RangeResponse range = latest;
+    if (range == null) {
+      return Optional.empty();
+    }
+    long index = height.value() - range.blocks().get(0).block().height().value();
+    if (index < 0 || index >= range.blocks().size()) {
+      return Optional.empty();
+    }
+    RangeResponse.Entry entry = range.blocks().get((int) index);
+    FinalBlock block =
+        new FinalBlock(
+            entry.block(),
+            BlockSearches.proofOf(range, (int) index),
+            node.components.custody().isDispersed()
+                ? Optional.empty()
+                : Optional.of(entry.verifiedPayload()));
+    rewrite.accept(block);
+    return Optional.of(block);
   }
 }

@@ -84,7 +84,7 @@ final class Recovery {
       return state;
     }
     return startup
-        .begin(last)
+        .begin(last, true)
         .map(
             height ->
                 new RecoveredState(
@@ -92,7 +92,7 @@ final class Recovery {
         .orElse(state);
   }
 
-  private Resume resume(RecoveredState state, StoredSafety safety) throws DecodeException {
+  private Resume resume(RecoveredState state, StoredSafety safety) {
     QuorumCertificate first = genesis.quorumCertificate();
     SafetyRecord durable =
         safety
@@ -103,23 +103,22 @@ final class Recovery {
     Block decided = genesis.block();
     Optional<CommitProof> proof = Optional.empty();
     Optional<BlockHeight> height = state.lastDecided();
+    BlockLog log = new BlockLog(storage, decided);
     if (height.isPresent() && height.get().isAfter(BlockHeight.GENESIS)) {
-      BlockLog.Decided last =
-          new BlockLog(storage, decided)
-              .decided(height.get())
-              .orElseThrow(
-                  () ->
-                      new HotShotException(
-                          "The storage records height "
-                              + height.get()
-                              + " as decided but lacks that block. Restore the storage"));
+      BlockLog.Decided last;
+      try {
+        last = read(log, height.get());
+        log = new BlockLog(storage, last.record().block());
+      } catch (UncheckedIOException e) {
+        last = startup.repairLast(log, height.get(), e);
+        log = new BlockLog(storage, last);
+      }
       decided = last.record().block();
       proof = Optional.of(last.proof());
       certificates.add(last.proof().childQc());
     }
     List<Recovered.Undecided> undecided = new ArrayList<>();
-    for (Bytes encoded : state.undecided()) {
-      BlockRecord stored = BlockRecord.decode(encoded);
+    for (BlockRecord stored : readable(state.undecided())) {
       if (stored.justify().isPresent() && stored.block().view().isAfter(decided.view())) {
         boolean complete = stored.hasPayload() || stored.share().isPresent();
         undecided.add(new Recovered.Undecided(stored.block(), stored.justify().get(), complete));
@@ -140,7 +139,30 @@ final class Recovery {
             proof,
             undecided,
             recordLost ? Optional.of(node.scheduling.nonce()) : Optional.empty()),
-        new BlockLog(storage, decided));
+        log);
+  }
+
+  private BlockLog.Decided read(BlockLog log, BlockHeight last) {
+    return log.decided(last)
+        .orElseThrow(
+            () ->
+                new HotShotException(
+                    "The storage records height "
+                        + last
+                        + " as decided but lacks that block. Restore the storage"));
+  }
+
+  /** The replica fetches a block that it needs and was not given. */
+  private List<BlockRecord> readable(List<Bytes> undecided) {
+    List<BlockRecord> records = new ArrayList<>();
+    for (Bytes encoded : undecided) {
+      try {
+        records.add(BlockRecord.decode(encoded));
+      } catch (DecodeException e) {
+        node.reports.trouble("cannot read a stored block: " + e.getMessage());
+      }
+    }
+    return records;
   }
 
   private boolean discardsRecord() {

@@ -5,29 +5,29 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import java.nio.ByteBuffer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where frames come in while a node asks for a snapshot. It has none itself, and says so at once:
- * in a new network all members ask each other. Anything else is dropped until the node itself
- * listens.
+ * Receives frames while a starting node fetches a snapshot or its last block. It replies at once
+ * that it has no snapshot, because in a new network all members ask each other. Other frames are
+ * dropped until the node itself listens.
  */
 final class SnapshotBootstrap implements InboundHandler {
   /** No request for a snapshot is longer. */
   private static final int MAX_REQUEST_BYTES = 128;
 
   private final NodeContext node;
-  private final SnapshotFetch fetch;
+  private final BiConsumer<PeerId, Bytes> replies;
   private volatile @Nullable InboundHandler inside;
 
-  SnapshotBootstrap(NodeContext node, SnapshotFetch fetch) {
+  SnapshotBootstrap(NodeContext node, BiConsumer<PeerId, Bytes> replies) {
     this.node = node;
-    this.fetch = fetch;
+    this.replies = replies;
   }
 
   /** From here on everything goes to the node. */
@@ -48,7 +48,7 @@ final class SnapshotBootstrap implements InboundHandler {
     if (isRequest(bytes)) {
       node.outbound.send(Recipients.only(from), SnapshotResponse.NONE);
     } else {
-      fetch.onFrame(from, bytes);
+      replies.accept(from, bytes);
     }
     return Admission.ACCEPTED;
   }

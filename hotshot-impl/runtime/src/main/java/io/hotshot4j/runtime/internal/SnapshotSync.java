@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.core.Input;
+import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
@@ -15,6 +16,7 @@ import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +32,15 @@ final class SnapshotSync {
   /** How long a search that found nothing is not repeated. */
   private static final long AGAIN_NANOS = 30_000_000_000L;
 
+  /** How long a restore waits for running builds and validations, which may never complete. */
+  private static final long RUNNING_CALLS_NANOS = 5_000_000_000L;
+
   private final Optional<String> objection;
   private final NodeContext node;
   private final Startup startup;
   private final Snapshots snapshots;
+  private final ApplicationLane application;
+  private final Consumer<Block> validateAgain;
   private final ApplyCursor cursor;
   private final Decisions decisions;
   private final ReplicaLoop loop;
@@ -42,15 +49,22 @@ final class SnapshotSync {
 
   // On the replica thread.
   private boolean underway;
+  private BlockHeight restoredHeight = BlockHeight.GENESIS;
   private long notBeforeNanos;
   private Optional<BlockHeight> sought = Optional.empty();
   private Optional<BlockHeight> told = Optional.empty();
 
-  /** Of one node. */
+  /**
+   * Of one node.
+   *
+   * @param validateAgain has an undecided block validated; called on the replica thread
+   */
   SnapshotSync(
       NodeContext node,
       Startup startup,
       Snapshots snapshots,
+      ApplicationLane application,
+      Consumer<Block> validateAgain,
       ApplyCursor cursor,
       Decisions decisions,
       ReplicaLoop loop) {
@@ -58,13 +72,15 @@ final class SnapshotSync {
     this.objection = objection(node.components);
     this.startup = startup;
     this.snapshots = snapshots;
+    this.application = application;
+    this.validateAgain = validateAgain;
     this.cursor = cursor;
     this.decisions = decisions;
     this.loop = loop;
   }
 
   /** Why a node cannot do this, if so. */
-  private static Optional<String> objection(NodeComponents components) {
+  static Optional<String> objection(NodeComponents components) {
     if (!(components.application() instanceof SnapshotApplication)) {
       return Optional.of("its application does not support snapshots");
     }
@@ -88,9 +104,35 @@ final class SnapshotSync {
       }
       sought = Optional.of(decided);
     } else if (!underway && node.scheduling.nanoTime() >= notBeforeNanos) {
-      underway = true;
-      node.scheduling.detach("snapshot-sync", () -> run(decided, restorer.get()));
+      begin(decided, restorer.get(), new CompletableFuture<>());
     }
+  }
+
+  /**
+   * Looks for a snapshot at or above a decided block that neither the storage nor a member
+   * supplies, unless a search is under way or the node cannot use one. On the replica thread.
+   *
+   * @param repaired ends the search if it completes first
+   */
+  void replace(BlockHeight unreadable, CompletableFuture<?> repaired) {
+    if (objection.isEmpty() && !underway) {
+      begin(new BlockHeight(unreadable.value() - 1), startup.restorer().orElseThrow(), repaired);
+    }
+  }
+
+  private void begin(BlockHeight above, Restorer restorer, CompletableFuture<?> needless) {
+    underway = true;
+    node.scheduling.detach("snapshot-sync", () -> run(above, restorer, needless));
+  }
+
+  /** On the replica thread. */
+  boolean isUnderway() {
+    return underway;
+  }
+
+  /** The height of the last snapshot that was restored, or genesis. On the replica thread. */
+  BlockHeight restoredHeight() {
+    return restoredHeight;
   }
 
   /** Once for each height. */
@@ -128,16 +170,21 @@ final class SnapshotSync {
 
   // ---------------------------------------------------------------- on a thread of its own
 
-  private void run(BlockHeight decided, Restorer restorer) {
-    SnapshotFetch search = startup.fetch(decided);
+  private void run(BlockHeight decided, Restorer restorer, CompletableFuture<?> needless) {
+    SnapshotFetch search = startup.fetch(decided, false);
     fetch = search;
     boolean found = false;
     try {
       search.start();
-      Optional<SnapshotRecord> next = await(search.next());
-      while (next.isPresent() && !found) {
-        found = take(next.get(), decided, restorer);
-        next = found ? next : await(search.next());
+      Optional<SnapshotRecord> own = own(decided);
+      found = own.isPresent() && take(own.get(), decided, restorer);
+      while (!found) {
+        CompletableFuture<Optional<SnapshotRecord>> next = search.next();
+        await(CompletableFuture.anyOf(next, needless));
+        if (!needless.isDone() && next.join().isEmpty()) {
+          break;
+        }
+        found = needless.isDone() || take(next.join().orElseThrow(), decided, restorer);
       }
     } catch (IOException | RuntimeException e) {
       // Failure policy: a storage that cannot keep a snapshot may be good for everything else.
@@ -150,6 +197,17 @@ final class SnapshotSync {
     }
     boolean done = found;
     loop.execute(() -> ended(decided, done));
+  }
+
+  /** The stored snapshot, if it covers a block in the node's own chain above this height. */
+  private Optional<SnapshotRecord> own(BlockHeight above) {
+    BlockHeight decided = loop.status().decided().height();
+    return !decided.isAfter(above)
+        ? Optional.empty()
+        : snapshots
+            .load()
+            .filter(record -> record.block().height().isAfter(above))
+            .filter(record -> !record.block().height().isAfter(decided));
   }
 
   /** Whether the node can go on now. */
@@ -172,21 +230,33 @@ final class SnapshotSync {
       cursor.goOn(applied);
       throw e;
     }
+    await(suspended());
     if (!await(restorer.restored(record))) {
       try {
         snapshots.putBack(own); // Before the application takes one that is newer.
       } finally {
         cursor.goOn(applied);
+        application.resume();
       }
       return false;
     }
     await(begun(record));
     snapshots.onBegun(height);
+    application.onRestored(block -> loop.execute(() -> validateAgain.accept(block)));
     cursor.goOn(height);
+    application.resume();
     node.reports.info(
         "continuing from the snapshot at height %s: no member retains the blocks above %s"
             .formatted(height, decided));
     return true;
+  }
+
+  /** Completes once nothing reads the application's state, or has done so for too long. */
+  private CompletableFuture<Void> suspended() {
+    CompletableFuture<Void> idle = application.suspend();
+    long latest = node.scheduling.nanoTime() + RUNNING_CALLS_NANOS;
+    loop.execute(() -> loop.timers().set(latest, () -> idle.complete(null)));
+    return idle;
   }
 
   /** Completes once the chain has begun anew, and that is durable. */
@@ -194,13 +264,17 @@ final class SnapshotSync {
     CompletableFuture<Void> begun = new CompletableFuture<>();
     loop.execute(
         () -> {
-          if (record.block().height().isAfter(loop.status().decided().height())) {
+          BlockHeight height = record.block().height();
+          restoredHeight = height;
+          if (height.isAfter(loop.status().decided().height())) {
             if (!isFork(record)) {
               decisions.beginAnew(record, () -> begun.complete(null));
             }
             restored(record);
+          } else if (decisions.waitsAtOrBelow(height)) {
+            decisions.beginAnew(record, () -> begun.complete(null));
           } else {
-            begun.complete(null); // It is in the log already: the blocks have come meanwhile.
+            begun.complete(null); // The log has the block already.
           }
         });
     return begun;

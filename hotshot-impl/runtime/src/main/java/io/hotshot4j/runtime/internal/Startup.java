@@ -1,11 +1,16 @@
 package io.hotshot4j.runtime.internal;
 
+import io.hotshot4j.api.ForkEvidence;
+import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.core.Recipients;
+import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.CommitProofVerifier;
+import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.runtime.internal.record.BlockLog;
@@ -15,8 +20,9 @@ import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,18 +36,22 @@ import org.jspecify.annotations.Nullable;
 final class Startup {
   private final NodeContext node;
   private final NodeComponents components;
+  private final CertificateVerifier certificates;
   private final CommitProofVerifier proofs;
   private final Lane applicationLane;
   private @Nullable SnapshotBootstrap bootstrap;
+  private volatile @Nullable SnapshotFetch fetching;
+  private volatile @Nullable LastBlockRepair repairing;
 
   /** What the application has said, unless it was given another state since. */
   private Optional<BlockHeight> kept = Optional.empty();
 
-  Startup(NodeContext node, CommitProofVerifier proofs, Lane applicationLane) {
+  Startup(NodeContext node, CertificateVerifier certificates, Lane applicationLane) {
     this.node = node;
     this.components = node.components;
     this.applicationLane = applicationLane;
-    this.proofs = proofs;
+    this.certificates = certificates;
+    this.proofs = new CommitProofVerifier(certificates);
   }
 
   /** Snapshots of the application, kept and read on a lane. */
@@ -61,8 +71,9 @@ final class Startup {
    * Begins the chain with a snapshot of another member, if there is one.
    *
    * @param last the last decided block in the storage, or genesis
+   * @param optional whether the node can start without a snapshot
    */
-  Optional<BlockHeight> begin(BlockHeight last) {
+  Optional<BlockHeight> begin(BlockHeight last, boolean optional) {
     Optional<Restorer> restorer = restorer();
     if (restorer.isEmpty()
         || components.otherMembers().isEmpty()
@@ -73,14 +84,16 @@ final class Startup {
     // One that is stored may be in the application already, which then does not go back.
     long stored = snapshots.load().map(record -> record.block().height().value()).orElse(0L);
     long reached = kept.map(BlockHeight::value).orElse(0L) - 1;
-    SnapshotFetch fetch = fetch(new BlockHeight(Math.max(Math.max(stored, reached), last.value())));
+    SnapshotFetch fetch =
+        fetch(new BlockHeight(Math.max(Math.max(stored, reached), last.value())), optional);
     node.closers.add(fetch::close);
-    SnapshotBootstrap early = new SnapshotBootstrap(node, fetch);
-    startTransport(early);
-    bootstrap = early;
+    fetching = fetch;
+    listenEarly();
     fetch.start();
     Optional<BlockHeight> begun =
-        new Joining(node, block(last)).begin(fetch, restorer.get(), snapshots, proofs);
+        new Joining(node, last, readableBlock(last))
+            .begin(fetch, restorer.get(), snapshots, proofs);
+    fetching = null;
     fetch.close();
     if (begun.isPresent()) {
       kept = Optional.empty();
@@ -88,12 +101,87 @@ final class Startup {
     return begun;
   }
 
-  private Block block(BlockHeight last) {
+  /** The last decided block; if that is unreadable, its parent, or else genesis. */
+  private Block readableBlock(BlockHeight last) {
     Block genesis = components.genesis().block();
-    return new BlockLog(components.storage(), genesis)
-        .decided(last)
+    BlockLog log = new BlockLog(components.storage(), genesis);
+    return log.readable(last)
+        .or(() -> log.readable(new BlockHeight(Math.max(0, last.value() - 1))))
         .map(stored -> stored.record().block())
         .orElse(genesis);
+  }
+
+  /**
+   * Gets the last decided block, which the storage cannot read, from other members. If they have
+   * pruned it, restarts the chain at a snapshot and returns the block of that.
+   *
+   * @throws HotShotException if neither is available
+   */
+  BlockLog.Decided repairLast(BlockLog log, BlockHeight last, Throwable why) {
+    node.reports.trouble(
+        "cannot read the block at height " + last + "; requesting it from peers: " + why);
+    MessageVerifier verifier =
+        new MessageVerifier(
+            components.genesis(),
+            components.crypto().verifier(),
+            certificates,
+            CommitmentCheck.of(
+                components.application(), components.genesis(), components.custody()));
+    LastBlockRepair repair = new LastBlockRepair(node, log, last, verifier);
+    node.closers.add(repair::close);
+    repairing = repair;
+    listenEarly();
+    repair.start();
+    try {
+      node.scheduling.await(CompletableFuture.anyOf(repair.ended, repair.pruned));
+      Optional<BlockLog.Decided> found = Optional.empty();
+      if (!repair.ended.isDone()) {
+        found = snapshotAbove(log, last);
+      }
+      return found
+          .or(() -> node.scheduling.await(repair.ended).map(this::requireNoFork))
+          .or(() -> snapshotAbove(log, last))
+          .orElseThrow(() -> repair.search.failure(why));
+    } finally {
+      repairing = null;
+      repair.close();
+    }
+  }
+
+  private Optional<BlockLog.Decided> snapshotAbove(BlockLog log, BlockHeight last) {
+    return SnapshotSync.objection(components).isPresent()
+        ? Optional.empty()
+        : begin(last, false).flatMap(log::decided);
+  }
+
+  private BlockLog.Decided requireNoFork(BlockLog.Decided supplied) {
+    Block block = supplied.record().block();
+    Block own = readableBlock(block.height());
+    if (own.height().next().equals(block.height()) && !block.leaf().isChildOf(own.leaf())) {
+      throw new ForkException(
+          new ForkEvidence(block + " has a commit proof but does not extend " + own, List.of()));
+    }
+    return supplied;
+  }
+
+  /** Starts the transport before the node exists, unless that has been done. */
+  private void listenEarly() {
+    if (bootstrap == null) {
+      SnapshotBootstrap early = new SnapshotBootstrap(node, this::onEarlyFrame);
+      startTransport(early);
+      bootstrap = early;
+    }
+  }
+
+  private void onEarlyFrame(PeerId from, Bytes frame) {
+    SnapshotFetch fetch = fetching;
+    if (fetch != null) {
+      fetch.onFrame(from, frame);
+    }
+    LastBlockRepair repair = repairing;
+    if (repair != null) {
+      repair.onFrame(from, frame);
+    }
   }
 
   /**
@@ -123,11 +211,15 @@ final class Startup {
     return kept.get();
   }
 
-  /** Looks for snapshots of blocks above a height, once it is started. */
-  SnapshotFetch fetch(BlockHeight above) {
+  /**
+   * Looks for snapshots of blocks above a height, once it is started.
+   *
+   * @param optional whether the node can continue without one
+   */
+  SnapshotFetch fetch(BlockHeight above, boolean optional) {
     return new SnapshotFetch(
-        new HashSet<>(components.otherMembers()),
-        components.isMember(),
+        components.sources(),
+        optional,
         above,
         node.codec,
         (peer, request) -> node.outbound.send(Recipients.only(peer), request),
@@ -166,7 +258,7 @@ final class Startup {
                       + " one. Restart the node once other members are reachable"
                   : ": they do not match. Restore the storage or reset the application"));
     }
-    boolean isMissing = lastDecided.isAfter(kept) && log.decided(kept.next()).isEmpty();
+    boolean isMissing = lastDecided.isAfter(kept) && !log.keeps(kept.next());
     return isMissing ? restored(snapshots, kept, lastDecided) : kept;
   }
 

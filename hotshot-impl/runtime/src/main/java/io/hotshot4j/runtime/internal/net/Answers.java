@@ -117,7 +117,9 @@ public final class Answers {
     long read = 0;
     BlockHeight height = request.from();
     while (!height.isAfter(decided) && entries.size() < RangeResponse.MAX_BLOCKS) {
-      Optional<BlockLog.Decided> next = log.decided(height);
+      // An unreadable block ends the range; the peer may need only those before it.
+      Optional<BlockLog.Decided> next =
+          entries.isEmpty() ? log.decided(height) : log.readable(height);
       if (next.isEmpty()) {
         break;
       }

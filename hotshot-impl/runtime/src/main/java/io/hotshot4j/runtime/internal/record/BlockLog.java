@@ -13,10 +13,12 @@ import io.hotshot4j.api.types.Payload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads blocks back from the storage. Any thread. */
 public final class BlockLog {
   private final ConsensusStorage storage;
+  private final @Nullable Decided substitute;
   private volatile Block last;
 
   /**
@@ -30,7 +32,15 @@ public final class BlockLog {
   /** Over a recovered storage, with its last decided block or that of genesis. */
   public BlockLog(ConsensusStorage storage, Block last) {
     this.storage = storage;
+    this.substitute = null;
     this.last = last;
+  }
+
+  /** Over a recovered storage that cannot read its last decided block, with a copy of it. */
+  public BlockLog(ConsensusStorage storage, Decided last) {
+    this.storage = storage;
+    this.substitute = last;
+    this.last = last.record().block();
   }
 
   /** The highest height that is decided and durable. */
@@ -54,6 +64,35 @@ public final class BlockLog {
    * @throws UncheckedIOException if it cannot be read
    */
   public Optional<Decided> decided(BlockHeight height) {
+    try {
+      return stored(height);
+    } catch (UncheckedIOException e) {
+      if (substitute != null && substitute.record().block().height().equals(height)) {
+        return Optional.of(substitute);
+      }
+      throw e;
+    }
+  }
+
+  /** The decided block at a height, if it is kept and can be read. */
+  public Optional<Decided> readable(BlockHeight height) {
+    try {
+      return decided(height);
+    } catch (UncheckedIOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether the storage has a decided block at a height, even if it cannot be read. */
+  public boolean keeps(BlockHeight height) {
+    try {
+      return storage.decided(height).isPresent();
+    } catch (UncheckedIOException e) {
+      return true;
+    }
+  }
+
+  private Optional<Decided> stored(BlockHeight height) {
     Optional<StoredBlock> stored = storage.decided(height);
     if (stored.isEmpty()) {
       return Optional.empty();
@@ -67,7 +106,7 @@ public final class BlockLog {
     }
   }
 
-  /** The same with its transactions, if those are kept. */
+  /** The decided block at a height with its transactions, if those are kept. */
   public Optional<DecidedBlock> decidedBlock(BlockHeight height) {
     return decided(height)
         .filter(stored -> stored.record().hasPayload())
@@ -91,6 +130,24 @@ public final class BlockLog {
       return Optional.of(BlockRecord.decode(stored.get()));
     } catch (DecodeException e) {
       throw unreadable("block " + leaf.abbreviated(), e);
+    }
+  }
+
+  /**
+   * The payload of a block, decided or not, if it is kept.
+   *
+   * @throws UncheckedIOException if it cannot be read
+   */
+  public Optional<Payload> payload(Block block) {
+    return block(block.commitment()).filter(BlockRecord::hasPayload).map(BlockLog::payload);
+  }
+
+  /** Whether a block is kept with its payload, and both can be read. */
+  public boolean hasPayload(Block block) {
+    try {
+      return payload(block).isPresent();
+    } catch (UncheckedIOException e) {
+      return false;
     }
   }
 

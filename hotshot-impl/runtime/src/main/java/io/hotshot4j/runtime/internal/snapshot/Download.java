@@ -5,64 +5,88 @@ import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.transport.PeerId;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
- * One snapshot on its way from one peer. Only what has come takes memory, whatever was promised. On
- * the loop of {@link SnapshotFetch}.
+ * The transfer of one snapshot from one member. Only chunks that have arrived take memory, whatever
+ * length was offered. On the loop of {@link SnapshotFetch}.
  */
 final class Download {
-  final PeerId peer;
-  final SnapshotResponse.Offer offer;
+  final Candidate candidate;
   final long begunNanos;
   private final int chunkBytes;
-  private final List<Bytes> chunks = new ArrayList<>();
+  private final TreeMap<Integer, Bytes> chunks = new TreeMap<>();
+  private Window window;
   private int received;
+  private long delivered;
+  private long progressNanos;
 
-  Download(PeerId peer, SnapshotResponse.Offer offer, int chunkBytes, long begunNanos) {
-    this.peer = peer;
-    this.offer = offer;
+  Download(Candidate candidate, int chunkBytes, long now) {
+    this.candidate = candidate;
     this.chunkBytes = chunkBytes;
-    this.begunNanos = begunNanos;
+    this.begunNanos = now;
+    this.progressNanos = now;
+    this.window = newWindow(now);
   }
 
-  /** What to ask for next. */
-  SnapshotRequest request() {
-    return new SnapshotRequest(offer.hash(), chunks.size());
+  private Window newWindow(long now) {
+    int count = (candidate.offer.length() - 1) / chunkBytes + 1;
+    return new Window(count, chunkBytes, candidate.roundTripNanos, now);
+  }
+
+  /** Starts again, because the candidate's offer has changed. */
+  void restart(long now) {
+    candidate.wastedBytes += received;
+    chunks.clear();
+    received = 0;
+    window = newWindow(now);
+  }
+
+  /** Sends the requests that are due. */
+  void request(long now, Consumer<SnapshotRequest> send) {
+    window.request(now, chunk -> send.accept(new SnapshotRequest(candidate.offer.hash(), chunk)));
   }
 
   int received() {
     return received;
   }
 
-  boolean isComplete() {
-    return received == offer.length();
+  int remaining() {
+    return candidate.offer.length() - received;
   }
 
-  /** Takes the chunk that was asked for; false if it is another one or of another length. */
-  boolean add(SnapshotResponse response) {
+  /** The bytes received, including those before a restart. */
+  long delivered() {
+    return delivered;
+  }
+
+  /** When the download began or last received a chunk. */
+  long progressNanos() {
+    return progressNanos;
+  }
+
+  /** Keeps a chunk if it is awaited and has the right length. */
+  void add(SnapshotResponse response, long now, boolean isAlone) {
     Bytes bytes = response.bytes();
-    if (response.chunk() != chunks.size()
-        || bytes.length() != Math.min(chunkBytes, offer.length() - received)) {
-      return false;
+    long from = (long) response.chunk() * chunkBytes;
+    if (bytes.length() == Math.min(chunkBytes, candidate.offer.length() - from)
+        && window.onChunk(response.chunk(), now, isAlone)) {
+      chunks.put(response.chunk(), Bytes.wrap(bytes.toByteArray())); // Without the frame.
+      received += bytes.length();
+      delivered += bytes.length();
+      progressNanos = now;
     }
-    chunks.add(bytes);
-    received += bytes.length();
-    return true;
   }
 
-  /** The snapshot, once complete, if it has the hash that was promised. */
+  /** Returns the complete snapshot if it has the offered hash, and frees the chunks. */
   Optional<SnapshotRecord> finish() {
     byte[] content = new byte[received];
-    int at = 0;
-    for (Bytes chunk : chunks) {
-      chunk.copyTo(content, at);
-      at += chunk.length();
-    }
+    chunks.forEach((index, chunk) -> chunk.copyTo(content, index * chunkBytes));
+    chunks.clear();
     Bytes whole = Bytes.wrap(content);
+    SnapshotResponse.Offer offer = candidate.offer;
     return Sha256.hash(whole).equals(offer.hash())
         ? Optional.of(new SnapshotRecord(offer.block(), offer.proof(), whole))
         : Optional.empty();

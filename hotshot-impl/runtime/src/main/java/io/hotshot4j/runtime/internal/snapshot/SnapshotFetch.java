@@ -12,41 +12,40 @@ import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks all members what snapshot they have, and gets them one after the other, the highest first,
- * until one will do. Whoever is silent for some seconds, or lies, is left for the next. On a loop
- * of its own, but what says otherwise.
+ * Asks all members which snapshot they have, and downloads one after another until the caller
+ * accepts one. {@link Race} chooses the members. On a loop of its own unless stated otherwise.
  */
 public final class SnapshotFetch {
-  /** How long offers are awaited. */
-  static final long OFFERS_NANOS = 3_000_000_000L;
+  /** How long offers are awaited before the first download starts. */
+  private static final long OFFERS_NANOS = 3_000_000_000L;
 
-  /** How long one chunk is awaited until it is asked for again. */
-  static final long CHUNK_NANOS = 1_000_000_000L;
+  /** How long a node that cannot continue without a snapshot waits for any usable offer. */
+  private static final long LATE_OFFERS_NANOS = 10_000_000_000L;
 
-  private static final int MAX_ATTEMPTS = 3;
+  private static final long ASK_AGAIN_NANOS = 1_000_000_000L;
 
-  /** A node that is no member gets little from each, and waits its turn. */
-  private static final int STRANGER_ATTEMPTS = 8;
+  /** A member that sends no chunk for this long has failed. */
+  private static final long SILENCE_NANOS = 20_000_000_000L;
+
+  private static final long TICK_NANOS = 250_000_000L;
+
+  /** A member has failed once its changes of offer have wasted this many times the length. */
+  private static final int MAX_WASTED = 2;
 
   /** Progress is reported once in so many bytes. */
   private static final int REPORT_BYTES = 16 << 20;
 
-  private final Set<PeerId> members;
-  private final boolean isMember;
+  private final Sources sources;
+  private final boolean optional;
   private final BlockHeight above;
   private final WireCodec codec;
   private final BiConsumer<PeerId, SnapshotRequest> outbound;
@@ -55,35 +54,25 @@ public final class SnapshotFetch {
   private final Scheduling scheduling;
   private final Consumer<String> info;
   private final Loop loop;
-
-  /** The latest frame of each member: it is asked for one at a time. Any thread. */
-  private final Map<PeerId, Bytes> frames = new ConcurrentHashMap<>();
+  private final Replies replies;
+  private final Race race;
 
   private volatile @Nullable CompletableFuture<Optional<SnapshotRecord>> wanted;
-  private volatile boolean closed;
 
   private final Set<PeerId> answered = new HashSet<>();
-  private final List<Candidate> candidates = new ArrayList<>();
-  private boolean asking = true;
-  private long begunNanos = -1;
-  private long askedNanos;
-  private int attempts;
-  private @Nullable Download download;
+  private final Set<PeerId> without = new HashSet<>();
+  private long askNanos;
 
-  private record Candidate(PeerId peer, SnapshotResponse.Offer offer) {
-    BlockHeight height() {
-      return offer.block().height();
-    }
-  }
+  /** The search has its own clock, which stands still while nobody waits for a snapshot. */
+  private long now;
+
+  private long lastTurnNanos = -1;
 
   /**
-   * For one search.
+   * For a starting node, among members of equal stake.
    *
    * @param members whom to ask, without this node
    * @param isMember whether this node is one
-   * @param above up to where this node has blocks: only snapshots of later ones are wanted
-   * @param outbound sends a request to a peer
-   * @param maxBytes longest content to take
    */
   public SnapshotFetch(
       Set<PeerId> members,
@@ -95,8 +84,38 @@ public final class SnapshotFetch {
       long maxBytes,
       Scheduling scheduling,
       Consumer<String> info) {
-    this.members = members;
-    this.isMember = isMember;
+    this(
+        Sources.ofEqualStake(members, isMember),
+        true,
+        above,
+        codec,
+        outbound,
+        proofs,
+        maxBytes,
+        scheduling,
+        info);
+  }
+
+  /**
+   * For one search.
+   *
+   * @param optional whether the node can continue without a snapshot
+   * @param above only snapshots of later blocks are wanted
+   * @param outbound sends a request to a peer
+   * @param maxBytes longest content to take
+   */
+  public SnapshotFetch(
+      Sources sources,
+      boolean optional,
+      BlockHeight above,
+      WireCodec codec,
+      BiConsumer<PeerId, SnapshotRequest> outbound,
+      CommitProofVerifier proofs,
+      long maxBytes,
+      Scheduling scheduling,
+      Consumer<String> info) {
+    this.sources = sources;
+    this.optional = optional;
     this.above = above;
     this.codec = codec;
     this.outbound = outbound;
@@ -104,6 +123,8 @@ public final class SnapshotFetch {
     this.maxBytes = maxBytes;
     this.scheduling = scheduling;
     this.info = info;
+    this.replies = new Replies(sources.members(), codec.limits());
+    this.race = new Race(sources, codec.limits().chunkBytes(), info);
     this.loop = scheduling.loop("snapshot", this::turn, this::fail);
   }
 
@@ -114,9 +135,9 @@ public final class SnapshotFetch {
 
   /** Ends; whoever waits gets nothing. Any thread. */
   public void close() {
-    closed = true;
     loop.close();
-    frames.clear();
+    replies.close();
+    race.clear();
     fail(new IllegalStateException("closed"));
   }
 
@@ -130,8 +151,7 @@ public final class SnapshotFetch {
 
   /** A frame has come. Any thread. */
   public void onFrame(PeerId from, Bytes frame) {
-    if (!closed && members.contains(from) && WireCodec.isSnapshotResponse(frame)) {
-      frames.put(from, frame);
+    if (replies.add(from, frame)) {
       loop.wake();
     }
   }
@@ -148,141 +168,134 @@ public final class SnapshotFetch {
     if (waiting == null || waiting.isDone()) {
       return Turn.IDLE;
     }
-    for (PeerId peer : List.copyOf(frames.keySet())) {
-      Bytes frame = frames.remove(peer);
-      if (frame != null) {
-        take(peer, frame);
-      }
+    long nanos = scheduling.nanoTime();
+    now += lastTurnNanos < 0 ? 0 : nanos - lastTurnNanos;
+    lastTurnNanos = nanos;
+    replies.drain(this::take);
+    boolean allAnswered = answered.size() == sources.members().size();
+    if (!allAnswered && now < LATE_OFFERS_NANOS) {
+      askForOffers();
     }
-    long now = scheduling.nanoTime();
-    return asking && ask(now) ? CHUNK_NANOS / 4 : fetch(now, waiting);
+    if (!allAnswered && now < OFFERS_NANOS) {
+      return TICK_NANOS;
+    }
+    Optional<SnapshotRecord> record = download();
+    boolean mayCome = !allAnswered && !optional && now < LATE_OFFERS_NANOS;
+    if (record.isEmpty() && (mayCome || !race.downloads().isEmpty())) {
+      return TICK_NANOS;
+    }
+    lastTurnNanos = -1;
+    waiting.complete(record);
+    return Turn.IDLE;
   }
 
-  /** Whether offers are still awaited. */
-  private boolean ask(long now) {
-    boolean first = begunNanos < 0;
-    if (first) {
-      begunNanos = now;
-    }
-    if (answered.containsAll(members) || now - begunNanos >= OFFERS_NANOS) {
-      asking = false;
-      candidates.sort(Comparator.comparing(Candidate::height));
-      return false;
-    }
-    if (first || now - askedNanos >= CHUNK_NANOS) {
-      askedNanos = now;
-      for (PeerId member : members) {
+  private void askForOffers() {
+    if (now >= askNanos) {
+      askNanos = now + ASK_AGAIN_NANOS;
+      for (PeerId member : sources.members()) {
         if (!answered.contains(member)) {
           outbound.accept(member, SnapshotRequest.OFFER);
         }
       }
     }
-    return true;
   }
 
-  private long fetch(long now, CompletableFuture<Optional<SnapshotRecord>> waiting) {
-    while (true) {
-      Download current = download;
-      if (current == null) {
-        if (candidates.isEmpty()) {
-          waiting.complete(Optional.empty());
-          return Turn.IDLE;
-        }
-        Candidate best = candidates.remove(candidates.size() - 1);
-        current = begin(best.peer(), best.offer(), now);
-      }
-      if (current.isComplete()) {
-        download = null;
-        Optional<SnapshotRecord> record = current.finish();
+  /** Advances the downloads, and returns a snapshot that is complete. */
+  private Optional<SnapshotRecord> download() {
+    for (Download each : race.downloads()) {
+      if (each.remaining() == 0) {
+        race.remove(each, now);
+        Optional<SnapshotRecord> record = each.finish();
         if (record.isPresent()) {
-          waiting.complete(record);
-          return Turn.IDLE;
+          return record;
         }
-        info.accept("the snapshot from " + current.peer + " does not match the offered hash");
-        continue;
+        info.accept(
+            "the snapshot from " + each.candidate.peer + " does not match the offered hash");
+      } else if (now - each.progressNanos() >= SILENCE_NANOS) {
+        leave(each, "stopped responding");
+      } else if (isDispensable()
+          && now - each.begunNanos >= Snapshots.holdNanos(each.delivered())) {
+        leave(each, "exceeded the time limit");
       }
-      long patience =
-          isMember ? Snapshots.HOLD_NANOS : Snapshots.patienceNanos(current.offer.length());
-      if (now - current.begunNanos >= patience) {
-        leave(current, "exceeded the time limit");
-        continue;
-      }
-      if (attempts == 0 || now - askedNanos >= CHUNK_NANOS) {
-        if (attempts == (isMember ? MAX_ATTEMPTS : STRANGER_ATTEMPTS)) {
-          leave(current, "stopped responding");
-          continue;
-        }
-        attempts++;
-        askedNanos = now;
-        outbound.accept(current.peer, current.request());
-      }
-      return Math.max(1, askedNanos + CHUNK_NANOS - now);
     }
+    race.advance(now);
+    replies.expectChunks(race.downloads().stream().map(each -> each.candidate.peer).toList());
+    for (Download each : race.downloads()) {
+      each.request(now, request -> outbound.accept(each.candidate.peer, request));
+    }
+    return Optional.empty();
   }
 
-  private Download begin(PeerId peer, SnapshotResponse.Offer offer, long begun) {
-    info.accept(
-        "fetching the snapshot at height %s (%d bytes) from %s"
-            .formatted(offer.block().height(), offer.length(), peer));
-    Download next = new Download(peer, offer, codec.limits().chunkBytes(), begun);
-    download = next;
-    attempts = 0;
-    return next;
+  /**
+   * Whether all offers may come from faulty members while an honest one has no snapshot. There is
+   * then nobody to compare them with, so a node that can do without accepts no slow download.
+   */
+  private boolean isDispensable() {
+    return optional && sources.includeHonest(without) && !sources.includeHonest(race.members());
   }
 
-  private void leave(Download current, String why) {
+  private void leave(Download download, String why) {
+    Candidate from = download.candidate;
     info.accept(
         "%s %s after %d of %d bytes of its snapshot"
-            .formatted(current.peer, why, current.received(), current.offer.length()));
-    download = null;
+            .formatted(from.peer, why, download.received(), from.offer.length()));
+    race.remove(download, now);
   }
 
   private void take(PeerId peer, Bytes frame) {
-    SnapshotResponse response;
-    try {
-      if (!(codec.decode(frame) instanceof SnapshotResponse decoded)) {
-        return;
-      }
-      response = decoded;
-    } catch (DecodeException e) {
-      info.accept(peer + " replied with an invalid frame: " + e.getMessage());
-      answered.add(peer);
+    Optional<Download> running =
+        race.downloads().stream().filter(each -> each.candidate.peer.equals(peer)).findFirst();
+    if (running.isEmpty() && !answered.add(peer)) {
       return;
     }
-    Download current = download;
-    if (asking) {
-      if (answered.add(peer)) {
-        response
-            .offer()
-            .filter(offer -> isGood(peer, offer))
-            .ifPresent(offer -> candidates.add(new Candidate(peer, offer)));
+    try {
+      if (codec.decode(frame) instanceof SnapshotResponse response) {
+        running.ifPresentOrElse(each -> take(each, response), () -> takeOffer(peer, response));
       }
-    } else if (current != null && current.peer.equals(peer)) {
-      take(current, response);
+    } catch (DecodeException e) {
+      info.accept(peer + " replied with an invalid frame: " + e.getMessage());
+      running.ifPresent(each -> race.remove(each, now));
     }
   }
 
-  private void take(Download current, SnapshotResponse response) {
-    Optional<SnapshotResponse.Offer> offer = response.offer();
-    if (offer.isEmpty()) {
-      leave(current, "withdrew its offer");
-    } else if (!offer.get().hash().equals(current.offer.hash())) {
-      // It has a newer one by now; the time it has got goes on.
-      boolean isNewer = offer.get().block().height().isAfter(current.offer.block().height());
-      if (isNewer && isGood(current.peer, offer.get())) {
-        begin(current.peer, offer.get(), current.begunNanos);
-      } else {
-        leave(current, "changed its offer");
+  private void takeOffer(PeerId peer, SnapshotResponse response) {
+    if (response.offer().isEmpty()) {
+      without.add(peer);
+    } else if (isGood(peer, response.offer().get())) {
+      race.add(new Candidate(peer, response.offer().get(), now));
+    }
+  }
+
+  private void take(Download download, SnapshotResponse response) {
+    if (download.remaining() == 0) {
+      return;
+    }
+    if (response.offer().isEmpty()) {
+      leave(download, "withdrew its offer");
+      return;
+    }
+    SnapshotResponse.Offer offer = response.offer().get();
+    Candidate from = download.candidate;
+    boolean sameContent =
+        offer.hash().equals(from.offer.hash()) && offer.length() == from.offer.length();
+    if (offer.block().height().isAfter(from.height())) {
+      if (from.wastedBytes >= (long) MAX_WASTED * from.offer.length()
+          || !isGood(from.peer, offer)) {
+        leave(download, "changed its offer");
+        return;
       }
-    } else {
-      int before = current.received() / REPORT_BYTES;
-      if (current.add(response)) {
-        attempts = 0;
-        if (current.received() / REPORT_BYTES > before) {
-          info.accept(
-              "received %d of %d bytes of the snapshot"
-                  .formatted(current.received(), current.offer.length()));
-        }
+      from.offer = offer;
+      if (!sameContent) {
+        download.restart(now);
+      }
+    }
+    if (sameContent) {
+      int before = download.received() / REPORT_BYTES;
+      download.add(response, now, race.downloads().size() == 1);
+      if (download.received() / REPORT_BYTES > before) {
+        info.accept(
+            "received %d of %d bytes of the snapshot"
+                .formatted(download.received(), offer.length()));
       }
     }
   }

@@ -26,19 +26,22 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes snapshots of the application, keeps the latest one in the storage, and hands it out. What
- * is handed out stays the same for a minute, so that a peer can get all of it, and is in memory
- * meanwhile.
+ * Takes snapshots of the application, keeps the latest one in the storage, and serves it. The
+ * snapshot being served stays the same, and in memory, for long enough that a peer can get all of
+ * it.
  */
 public final class Snapshots {
-  /**
-   * How long a member may take to get a snapshot: so long at least, one that somebody has asked for
-   * is handed out although there is a newer one.
-   */
-  static final long HOLD_NANOS = 60_000_000_000L;
+  /** A snapshot that a peer has asked for is served this long at least, even if one is newer. */
+  private static final long HOLD_NANOS = 60_000_000_000L;
 
-  /** Half of what those who are no members get from a node that is busy. */
-  private static final long SLOWEST_BYTES_PER_SECOND = 512 << 10;
+  /** The hold covers a download at this rate: half of what all non-members together get. */
+  private static final long USUAL_BYTES_PER_SECOND = 512 << 10;
+
+  /** Requests for chunks extend the hold, but only to cover a download at this rate. */
+  private static final long SLOWEST_BYTES_PER_SECOND = 64 << 10;
+
+  /** How far one request extends the hold. */
+  private static final long EXTENSION_NANOS = 30_000_000_000L;
 
   private static final long NONE = -1;
 
@@ -67,7 +70,13 @@ public final class Snapshots {
   /** Where the next one is taken; on the application lane. */
   private long due;
 
-  private record Held(SnapshotResponse.Offer offer, Bytes content, long untilNanos) {
+  private record Held(
+      SnapshotResponse.Offer offer, Bytes content, long untilNanos, long latestNanos) {
+    Held extended(long now) {
+      long until = Math.max(untilNanos, Math.min(latestNanos, now + EXTENSION_NANOS));
+      return new Held(offer, content, until, latestNanos);
+    }
+
     long height() {
       return offer.block().height().value();
     }
@@ -99,9 +108,9 @@ public final class Snapshots {
     this.trouble = trouble;
   }
 
-  /** How long one of this length may take with whom members come first. */
-  static long patienceNanos(long length) {
-    return HOLD_NANOS + length * 1_000_000_000L / SLOWEST_BYTES_PER_SECOND;
+  /** How long a snapshot of this length is served without an extension. */
+  static long holdNanos(long length) {
+    return HOLD_NANOS + length * 1_000_000_000L / USUAL_BYTES_PER_SECOND;
   }
 
   /** The latest one in the storage, unless it is of no use. Any thread. */
@@ -260,11 +269,11 @@ public final class Snapshots {
   /** The answer to a peer. */
   public synchronized SnapshotResponse answer(SnapshotRequest request, BlockLog log) {
     Held current = current();
-    if (current == null || log.decided(current.offer().block().height()).isEmpty()) {
+    if (current == null || !log.keeps(current.offer().block().height())) {
       // Without the blocks above it a snapshot leads nowhere.
       return SnapshotResponse.NONE;
     }
-    // As long again as it takes at most to get it, for whoever restores it.
+    // The peer has yet to restore the snapshot and fetch the blocks above it.
     handedOut.put(current.height(), nanoTime.getAsLong() + 2 * HOLD_NANOS);
     SnapshotResponse.Offer offer = current.offer();
     long from = (long) request.chunk() * chunkBytes;
@@ -272,6 +281,9 @@ public final class Snapshots {
       return new SnapshotResponse(Optional.of(offer), 0, Bytes.EMPTY);
     }
     int length = (int) Math.min(chunkBytes, offer.length() - from);
+    if (from + length < offer.length()) { // The peer will ask for more.
+      held = current.extended(nanoTime.getAsLong());
+    }
     return new SnapshotResponse(
         Optional.of(offer), request.chunk(), current.content().slice((int) from, length));
   }
@@ -295,6 +307,7 @@ public final class Snapshots {
         new SnapshotResponse.Offer(
             record.block(), record.proof(), content.length(), Sha256.hash(content)),
         content,
-        now + patienceNanos(content.length()));
+        now + holdNanos(content.length()),
+        now + HOLD_NANOS + content.length() * 1_000_000_000L / SLOWEST_BYTES_PER_SECOND);
   }
 }

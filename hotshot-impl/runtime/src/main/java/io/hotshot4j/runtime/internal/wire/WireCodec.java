@@ -46,6 +46,11 @@ public final class WireCodec {
     return frame.length() > 1 && frame.get(1) == FrameKind.SNAPSHOT_RESPONSE.code;
   }
 
+  /** The same for a range of blocks. */
+  public static boolean isRangeResponse(Bytes frame) {
+    return frame.length() > 1 && frame.get(1) == FrameKind.RANGE_RESPONSE.code;
+  }
+
   /** The same for a vote. */
   public static boolean isVote(Bytes frame) {
     return frame.length() > 1 && frame.get(1) == FrameKind.VOTE.code;
