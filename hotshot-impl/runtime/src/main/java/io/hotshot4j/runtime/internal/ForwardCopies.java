@@ -11,6 +11,7 @@ import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,7 @@ final class ForwardCopies {
     if (genesis.availability().isDispersed()) {
       return; // A leader that has not seen the previous payloads would propose them again.
     }
-    holder = batch.isEmpty() || sentTo.equals(holder) ? sentTo : null;
+    holder = batch.isEmpty() || Objects.equals(sentTo, holder) ? sentTo : null;
     for (Transaction each : forwarded) {
       int length = Payload.encodedLength(each);
       if (!batch.isEmpty() && batchBytes + length > WireLimits.FORWARD_BYTES - Integer.BYTES) {
@@ -126,7 +127,7 @@ final class ForwardCopies {
       if (leader.equals(self)) {
         break;
       }
-      if (!leader.equals(holder) && !recipients.contains(leader)) {
+      if (!Objects.equals(leader, holder) && !recipients.contains(leader)) {
         recipients.add(leader);
       }
     }
