@@ -51,7 +51,8 @@ class EffectRunnerTest {
 
   @SuppressWarnings("NullAway") // The parts that these effects must not touch.
   private EffectRunner runner() {
-    var forwarder = new Forwarder(pool, null, KEY.publicKey().toPeerId(), 1, null, null);
+    var forwarder =
+        new Forwarder(GENESIS, pool, null, KEY.publicKey().toPeerId(), 1, () -> 0, null);
     return new EffectRunner(node, null, null, null, null, forwarder, certificates, null);
   }
 
