@@ -55,6 +55,19 @@ public interface HotShotNode extends AutoCloseable {
   NodeStatus status();
 
   /**
+   * Returns whether the node is fit to serve clients. It is ready if it is running, has rejoined,
+   * reaches a quorum, has learned how far the network is, and its application agrees with the chain
+   * and is close to that height. A ready node is behind once its application trails by more than 8
+   * blocks and more than 3 s. Does not block, and need not be called regularly.
+   *
+   * <p>An idle network is ready, so the answer does not imply that blocks are being decided. The
+   * default implementation estimates the answer from {@link #status}.
+   */
+  default NodeReadiness readiness() {
+    return ReadinessAnswer.estimated(status());
+  }
+
+  /**
    * Returns the decided block at a height, or empty if it is undecided or pruned. If payloads are
    * dispersed, the result is also empty unless this node has the payload.
    *

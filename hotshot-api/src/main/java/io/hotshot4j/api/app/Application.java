@@ -23,6 +23,20 @@ public interface Application {
   }
 
   /**
+   * Returns the commitment to the state that the application holds, or empty, the default, if it
+   * cannot tell. Called once at startup on the application thread, after {@link #onStart} and any
+   * snapshot restore, and before the first block. Derive it from the stored state itself: a copy of
+   * the value in a block header would hide damage.
+   *
+   * <p>The node refuses to start with a {@link io.hotshot4j.api.DivergenceException} unless it
+   * equals the state commitment of the block at which the application resumes, or of the next block
+   * (A4). At height 0 that is the genesis's initial state, if the genesis declares one.
+   */
+  default Optional<Hash> stateCommitment() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns the commitment to a payload. This must be a pure function that gives the same result on
    * every member. It is called concurrently.
    */
@@ -101,6 +115,11 @@ public interface Application {
   /**
    * Validates a proposed block (A1). If the stage fails, the node reports the error and does not
    * vote. It retries after 1, 2, 4 ... 32 s, unless the block is decided in the meantime.
+   *
+   * <p>Also called, on members and observers, right before {@link #onDecide} for a decided block
+   * that this node has not accepted; if that call fails, the block is applied unchecked. If the
+   * application rejects a certified block or computes another commitment for it, the node stops
+   * with a {@link io.hotshot4j.api.DivergenceException}.
    */
   CompletionStage<Verdict> validate(ProposedBlock block);
 

@@ -17,9 +17,10 @@ import java.util.Optional;
  * @param proof a proof of finality; nodes may hold different valid proofs. A block more than {@link
  *     CommitProof#MAX_PATH} below its directly decided descendant carries that descendant's proof
  * @param state in {@link Application#onDecide}, the state that {@link Application#validate}
- *     returned, which avoids executing the block twice. Empty if this node has not validated the
- *     block since it started, if the application is more than 64 blocks behind, or if the host read
- *     the block from storage. It is local to the node and ignored by {@code equals}
+ *     returned, which avoids executing the block twice. Empty if validation failed, if the block is
+ *     replayed at startup and the application reports no {@linkplain Application#stateCommitment
+ *     commitment}, or if the host read the block from storage. It is local to the node and ignored
+ *     by {@code equals}
  */
 public record DecidedBlock(
     Block block, Payload payload, CommitProof proof, Optional<StateRef> state) {

@@ -120,6 +120,11 @@ public final class Replica implements Input.Visitor {
         safetyRecovery.progress());
   }
 
+  /** Returns whether the replica has the block of its highest quorum certificate. */
+  public boolean knowsCertifiedBlock() {
+    return state.tree.block(state.record.highQc().leaf()).isPresent();
+  }
+
   /** Returns the current sizes of the replica's collections. */
   public Footprint footprint() {
     return new Footprint(

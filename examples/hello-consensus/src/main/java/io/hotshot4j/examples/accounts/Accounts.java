@@ -51,6 +51,15 @@ public final class Accounts implements SnapshotApplication {
     return new BlockHeight(Math.min(height, lastDecided.value()));
   }
 
+  // snippet:commitment
+  /** Lets the node refuse a state that does not belong to its chain. */
+  @Override
+  public Optional<Hash> stateCommitment() {
+    return Optional.of(decided.commitment());
+  }
+
+  // end:commitment
+
   // snippet:objections
   /**
    * Rejects a transaction that can never become valid, or evicts it if it is already in the pool. A

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.NodeState;
-import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Committee;
@@ -132,10 +130,7 @@ public final class LocalNetwork implements AutoCloseable {
 
   // snippet:ready
   static boolean isReady(HotShotNode node) {
-    NodeStatus status = node.status();
-    return status.state() == NodeState.RUNNING
-        && status.connected()
-        && status.rejoining().isEmpty();
+    return node.readiness().isReady();
   }
 
   // end:ready

@@ -15,7 +15,7 @@ import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.runtime.internal.apply.ApplicationContext;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
-import io.hotshot4j.runtime.internal.apply.Execution;
+import io.hotshot4j.runtime.internal.apply.DivergenceCheck;
 import io.hotshot4j.runtime.internal.apply.States;
 import io.hotshot4j.runtime.internal.apply.WholeBlocks;
 import io.hotshot4j.runtime.internal.attest.AttestLane;
@@ -50,6 +50,7 @@ final class Engine implements DispersedMode.LatePayloads {
   final Receipts receipts = new Receipts();
   final BlockLog log;
   final ReplicaLoop loop;
+  final ReadinessTracker readiness;
 
   private final NodeComponents components;
   private final Lifecycle lifecycle;
@@ -65,6 +66,7 @@ final class Engine implements DispersedMode.LatePayloads {
   private final Decisions decisions;
   private final EffectRunner effects;
   private final SnapshotSync snapshotSync;
+  private final PeerPositions positions;
   private final Arrivals arrivals;
 
   private final CompletableFuture<Void> replayed = new CompletableFuture<>();
@@ -107,7 +109,11 @@ final class Engine implements DispersedMode.LatePayloads {
             ? new DispersedMode(node, log, lane, this).assemble()
             : AvailabilityMode.replicated(
                 node.outbound, new WholeBlocks(app, snapshots, states, lane));
-    Execution execution = mode.execution();
+    var setting = new StartupCheck(node, log).run(applied, lane);
+    var execution = new DivergenceCheck(mode.execution(), states, lane, setting);
+    positions = new PeerPositions(genesis.committee(), components.self());
+    readiness =
+        new ReadinessTracker(positions, this::applied, execution::doubt, scheduling::nanoTime);
     var context =
         new ApplicationContext(
             app, lane, pool, receipts, node.reports::trouble, this::onPoolChanged);
@@ -218,7 +224,7 @@ final class Engine implements DispersedMode.LatePayloads {
     node.closers.add(serving::close);
     Handovers handovers =
         new Handovers(node.strangers, () -> loop.progress().view(), node.scheduling::nanoTime);
-    return new Network.Requests(serving, handovers, pool, this::onPoolChanged);
+    return new Network.Requests(serving, handovers, pool, this::onPoolChanged, positions);
   }
 
   /**
@@ -232,11 +238,11 @@ final class Engine implements DispersedMode.LatePayloads {
     } else {
       replayed.complete(null);
     }
-    startup.listen(new Network(node, snapshotSync, arrivals, loop));
+    startup.listen(new Network(node, snapshotSync, arrivals, loop, readiness));
     node.closers.add(loop::close);
     node.closers.add(node.outbound::close);
     Backpressure backpressure = new Backpressure(this::tooMuchWork, node.reports::trouble);
-    loop.start(arrivals, effects, backpressure, () -> forwarder.flush(loop::step, loop.timers()));
+    loop.start(arrivals, effects, backpressure, this::afterTurn);
     awaitReplay(replayed);
     decidedBefore.fetchUnreadable(repair);
     mode.start().run();
@@ -255,6 +261,11 @@ final class Engine implements DispersedMode.LatePayloads {
               "The application failed while replaying the blocks it had missed: " + e.getCause(),
               e);
     }
+  }
+
+  private void afterTurn() {
+    forwarder.flush(loop::step, loop.timers());
+    readiness.onReplica(loop.status(), loop.knowsCertifiedBlock());
   }
 
   private Optional<String> tooMuchWork() {

@@ -22,13 +22,20 @@ final class Network implements InboundHandler {
   private final SnapshotSync snapshotSync;
   private final Arrivals arrivals;
   private final ReplicaLoop loop;
+  private final ReadinessTracker readiness;
 
-  Network(NodeContext node, SnapshotSync snapshotSync, Arrivals arrivals, ReplicaLoop loop) {
+  Network(
+      NodeContext node,
+      SnapshotSync snapshotSync,
+      Arrivals arrivals,
+      ReplicaLoop loop,
+      ReadinessTracker readiness) {
     this.node = node;
     this.maxFrameBytes = node.codec.limits().frameBytes();
     this.snapshotSync = snapshotSync;
     this.arrivals = arrivals;
     this.loop = loop;
+    this.readiness = readiness;
   }
 
   @Override
@@ -52,13 +59,25 @@ final class Network implements InboundHandler {
   @Override
   public void onPeer(PeerId peer, boolean present) {
     node.peers.note(peer, present);
+    if (!present) {
+      readiness.onAbsent(peer, node.connection.isConnected());
+    }
     loop.wake();
   }
 
   /** Takes what is not for the replica: to the log's lane or into the pool. */
   record Requests(
-      Serving serving, Handovers handovers, TransactionPool pool, Runnable onPoolChanged)
+      Serving serving,
+      Handovers handovers,
+      TransactionPool pool,
+      Runnable onPoolChanged,
+      PeerPositions positions)
       implements RequestSink {
+    @Override
+    public void onMessage(PeerId from, Message message) {
+      positions.onMessage(from, message);
+    }
+
     @Override
     public void onRequest(PeerId from, Message request) {
       serving.onRequest(from, request);

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
+import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.PayloadShare;
 import io.hotshot4j.api.Receipt;
@@ -133,6 +134,11 @@ public final class NodeRuntime implements HotShotNode {
         replica.certifiedHeight(),
         engine.pool.waiting(),
         replica.gaveUp());
+  }
+
+  @Override
+  public NodeReadiness readiness() {
+    return engine.readiness.readiness(status());
   }
 
   private Rejoining rejoining(Homecoming progress) {

@@ -116,6 +116,11 @@ final class ReplicaLoop implements Executor {
     return status;
   }
 
+  /** On the replica thread. */
+  boolean knowsCertifiedBlock() {
+    return replica.knowsCertifiedBlock();
+  }
+
   ReplicaProgress progress() {
     return progress;
   }

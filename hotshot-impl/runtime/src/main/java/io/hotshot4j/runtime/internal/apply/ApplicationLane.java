@@ -198,8 +198,10 @@ public final class ApplicationLane {
           if (verdict == null) {
             trouble.accept("validation of " + block + " failed: " + failure);
             failed.run();
-          } else {
-            onVerdict(block, payload, verdict);
+          } else if (!onVerdict(block, payload, verdict)
+              && !effect.checkClock() // The block is certified, or was accepted before a restore.
+              && block.view().isAfter(states.decidedView())) {
+            execution.onCertifiedRejected(block, parent.block(), verdict);
           }
         },
         () ->
@@ -207,18 +209,24 @@ public final class ApplicationLane {
                 block.leaf().parent(), again -> validate(effect, payload, again, failed)));
   }
 
-  private void onVerdict(Block block, Payload payload, Verdict verdict) {
+  /** Returns whether the block is accepted. */
+  private boolean onVerdict(Block block, Payload payload, Verdict verdict) {
     if (verdict instanceof Verdict.Accepted accepted) {
       if (!accepted.state().commitment().equals(block.header().stateCommitment())) {
-        reject(block, "its state commitment does not match the resulting state");
-        return;
+        reject(
+            block,
+            ("its state commitment does not match the resulting state:"
+                    + " the header has %s, the application computes %s")
+                .formatted(block.header().stateCommitment(), accepted.state().commitment()));
+        return false;
       }
       pool.onAccepted(block, effective.apply(payload));
       replica.accept(new Input.Validated(block.commitment(), true));
       states.accepted(block, accepted.state()); // Last: it runs the calls that wait for the state.
-    } else if (verdict instanceof Verdict.Rejected rejected) {
-      reject(block, rejected.reason());
+      return true;
     }
+    reject(block, ((Verdict.Rejected) verdict).reason());
+    return false;
   }
 
   private void reject(Block block, String reason) {

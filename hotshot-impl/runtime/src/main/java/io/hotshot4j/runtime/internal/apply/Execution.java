@@ -15,6 +15,9 @@ public interface Execution {
   /** The verdict on a block of which the application knows the state before. */
   CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState);
 
+  /** Reports that the application has rejected a certified block, or computed another state. */
+  default void onCertifiedRejected(Block block, Block parent, Verdict verdict) {}
+
   /**
    * Hands over the next final block.
    *

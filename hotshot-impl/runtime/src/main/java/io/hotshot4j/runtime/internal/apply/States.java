@@ -121,6 +121,11 @@ public final class States {
     runWaiting();
   }
 
+  /** Records the state after a decided block that was validated right before it is applied. */
+  void acceptedLate(BlockHeight height, StateRef reference) {
+    unapplied.put(height, reference);
+  }
+
   /** Forgets what lies below a decided block. */
   void decided(Block block) {
     State validated = byLeaf.get(block.commitment());

@@ -107,6 +107,7 @@ public final class FrameReader {
   }
 
   private Optional<Arrival> read(PeerId from, Message message) throws DecodeException {
+    shared.requests().onMessage(from, message);
     if (message instanceof DaProposal ahead) {
       return readPayload(from, ahead);
     }

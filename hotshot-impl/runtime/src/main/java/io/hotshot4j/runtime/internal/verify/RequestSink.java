@@ -8,6 +8,9 @@ import io.hotshot4j.transport.PeerId;
 
 /** Takes what peers want from this node and the replica need not know of. Any thread. */
 public interface RequestSink {
+  /** Sees every decoded message, before it is verified. */
+  default void onMessage(PeerId from, Message message) {}
+
   /** A peer asks for a block, a range or a snapshot. */
   void onRequest(PeerId from, Message request);
 

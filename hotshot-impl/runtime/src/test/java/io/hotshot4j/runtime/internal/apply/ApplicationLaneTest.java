@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.apply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.app.DecidedBlock;
@@ -52,7 +53,9 @@ class ApplicationLaneTest {
   private final List<Input> answers = new ArrayList<>();
   private final List<Block> asked = new ArrayList<>();
   private final AtomicInteger failures = new AtomicInteger();
+  private final List<Throwable> stops = new ArrayList<>();
   private boolean fails;
+  private boolean rejects;
   private final Tasks tasks = new Tasks();
   private boolean ignores;
   private final DispersedApplication application =
@@ -64,7 +67,8 @@ class ApplicationLaneTest {
             throw new IllegalStateException("out of memory");
           }
           StateRef state = StateRef.of(block.block().header().stateCommitment());
-          return CompletableFuture.completedStage(Verdict.accept(state));
+          return CompletableFuture.completedStage(
+              rejects ? Verdict.reject("no") : Verdict.accept(state));
         }
 
         @Override
@@ -108,19 +112,29 @@ class ApplicationLaneTest {
   private final ApplicationLane lane =
       new ApplicationLane(
           new ApplicationContext(application, tasks, pool, new Receipts(), troubles::add, () -> {}),
-          new WholeBlocks(
-              application,
-              new Snapshots(
-                  MemoryStorage.create(),
+          new DivergenceCheck(
+              new WholeBlocks(
                   application,
-                  NodeOptions.defaults(),
-                  1024,
-                  tasks,
-                  tasks,
-                  () -> 0,
-                  troubles::add),
+                  new Snapshots(
+                      MemoryStorage.create(),
+                      application,
+                      NodeOptions.defaults(),
+                      1024,
+                      tasks,
+                      tasks,
+                      () -> 0,
+                      troubles::add),
+                  states,
+                  tasks),
               states,
-              tasks),
+              tasks,
+              new DivergenceCheck.Setting(
+                  true,
+                  genesis.initialState(),
+                  Resumption.onIntactStorage(BlockHeight.GENESIS),
+                  height -> Optional.empty(),
+                  troubles::add,
+                  stops::add)),
           genesis,
           new SystemScheduling("test"),
           memory,
@@ -260,6 +274,22 @@ class ApplicationLaneTest {
     lane.validate(new Effect.Validate(block, false), PAYLOAD, failures::incrementAndGet);
     tasks.run();
     assertEquals(List.of(new Input.Validated(block.commitment(), true)), answers);
+  }
+
+  /** No block above it gets this node's vote, so it might never be decided. */
+  @Test
+  void rejectingACertifiedBlockStopsTheNodeAndRejectingAProposalDoesNot() {
+    Block block = child(genesis.block(), 1);
+    rejects = true;
+
+    lane.validate(new Effect.Validate(block, true), PAYLOAD, failures::incrementAndGet);
+    tasks.run();
+    assertEquals(List.of(), stops);
+
+    lane.validate(new Effect.Validate(block, false), PAYLOAD, failures::incrementAndGet);
+    tasks.run();
+    assertEquals(1, stops.size());
+    assertEquals(block.height(), ((DivergenceException) stops.get(0)).height());
   }
 
   @Test

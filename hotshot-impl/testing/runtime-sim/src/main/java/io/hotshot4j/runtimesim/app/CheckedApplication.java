@@ -38,6 +38,9 @@ class CheckedApplication implements Application {
   /** What another state after the next block is attributed to. */
   Rule nextBlock = Rule.SAME_STATE;
 
+  /** The height of a block that the state already includes, or 0. */
+  private long repeated;
+
   CheckedApplication(Application application, Member<?> member, History history) {
     this.application = application;
     this.member = member;
@@ -55,11 +58,18 @@ class CheckedApplication implements Application {
     nextBlock = member.hasRestarted() ? Rule.A4 : Rule.SAME_STATE;
     // The state may be one block ahead of the answer: A4 lets that block come again.
     Seen<Object> ahead = history.states.get(kept + 1);
-    if (ahead == null || !ahead.value().equals(call("state", kept, member::state))) {
+    boolean isAhead = ahead != null && ahead.value().equals(call("state", kept, member::state));
+    repeated = isAhead ? kept + 1 : 0;
+    if (!isAhead) {
       compareState(nextBlock, "onStart", kept);
     }
     member.reached(kept);
     return new BlockHeight(kept);
+  }
+
+  @Override
+  public Optional<Hash> stateCommitment() {
+    return call("stateCommitment", member.height(), application::stateCommitment);
   }
 
   @Override
@@ -102,6 +112,9 @@ class CheckedApplication implements Application {
 
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock proposed) {
+    if (proposed.block().height().value() == repeated) {
+      return application.validate(proposed); // Not on its parent's state, so A1 does not apply.
+    }
     // Asking twice tells a verdict that varies from one that is always wrong.
     compareVerdict(proposed);
     Verdict verdict = compareVerdict(proposed);

@@ -1,0 +1,47 @@
+package io.hotshot4j.api;
+
+/** Whether a node is fit to serve clients at one point in time and, if it is not, why. */
+public interface NodeReadiness {
+
+  /** The reason for the answer. Later releases may add reasons for not being ready. */
+  enum Reason {
+    /** The node is ready. */
+    READY,
+    /** The node is stopping, has stopped or has failed. */
+    NOT_RUNNING,
+    /** The member has no safety record and may not sign yet; see {@link NodeStatus#rejoining}. */
+    REJOINING,
+    /** The reachable members do not hold a quorum of the stake. */
+    NOT_CONNECTED,
+    /** The node has just started or reconnected, and does not know how far the network is. */
+    PROGRESS_UNKNOWN,
+    /** The application is too far behind the network. */
+    CATCHING_UP,
+    /** The application disagrees with the last certified block that it validated. */
+    STATE_UNCONFIRMED
+  }
+
+  /** Returns the reason, for programs. */
+  Reason reason();
+
+  /** Returns a description for operators. Its wording may change between releases. */
+  String detail();
+
+  /** Returns whether the node is ready. */
+  default boolean isReady() {
+    return reason() == Reason.READY;
+  }
+
+  /** Returns an answer with this reason and description. */
+  static NodeReadiness of(Reason reason, String detail) {
+    return new ReadinessAnswer(reason, detail);
+  }
+
+  /**
+   * Returns the answer that a status alone supports: the node is running, has rejoined and is
+   * connected. It ignores lag, so prefer {@link HotShotNode#readiness}.
+   */
+  static NodeReadiness ignoringLag(NodeStatus status) {
+    return ReadinessAnswer.ignoringLag(status);
+  }
+}

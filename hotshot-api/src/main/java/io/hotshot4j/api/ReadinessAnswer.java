@@ -1,0 +1,53 @@
+package io.hotshot4j.api;
+
+import java.util.Locale;
+import java.util.Objects;
+
+/** The implementation of {@link NodeReadiness}, and the answers that follow from a status. */
+record ReadinessAnswer(Reason reason, String detail) implements NodeReadiness {
+  /** The number of certified blocks by which the application may trail. */
+  private static final long CLOSE_BLOCKS = 8;
+
+  ReadinessAnswer {
+    Objects.requireNonNull(reason, "reason");
+    Objects.requireNonNull(detail, "detail");
+  }
+
+  static NodeReadiness ignoringLag(NodeStatus status) {
+    if (status.state() != NodeState.RUNNING) {
+      return new ReadinessAnswer(Reason.NOT_RUNNING, "the node is " + status.state());
+    }
+    if (status.rejoining().isPresent()) {
+      return new ReadinessAnswer(
+          Reason.REJOINING,
+          "joining: %s; members with intact state must be running and connected"
+              .formatted(status.rejoining().get()));
+    }
+    if (!status.connected()) {
+      return new ReadinessAnswer(
+          Reason.NOT_CONNECTED,
+          "waiting for a quorum of members, peers present: "
+              + status.peersPresent()
+              + status.connectionProblem().map(problem -> ", " + problem).orElse("")
+              + "; start the other members, or check the network between them");
+    }
+    String role = status.role().name().toLowerCase(Locale.ROOT);
+    return new ReadinessAnswer(Reason.READY, role + " in view " + status.view());
+  }
+
+  /** For a node that offers nothing but its status. */
+  static NodeReadiness estimated(NodeStatus status) {
+    NodeReadiness answer = ignoringLag(status);
+    long applied = status.appliedHeight().value();
+    long certified = status.certifiedHeight().value();
+    return answer.isReady() && certified - applied > CLOSE_BLOCKS
+        ? new ReadinessAnswer(
+            Reason.CATCHING_UP, "catching up: at height " + applied + " of " + certified)
+        : answer;
+  }
+
+  @Override
+  public String toString() {
+    return reason + ": " + detail;
+  }
+}
