@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Optional;
 import java.util.concurrent.Flow;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEvent> {
   private final Supplier<Optional<NodeStatus>> status;
+  private final Optional<BooleanSupplier> ready;
   private volatile @Nullable MeterRegistry registry;
 
   // On the thread that tells events, one at a time.
@@ -33,17 +35,31 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   private @Nullable PublicKey leader;
 
   /**
-   * Creates metrics for a node that may be replaced. Subscribe them to each new node's events.
+   * Creates metrics without {@code hotshot.ready} for a node that may be replaced. Subscribe them
+   * to each new node's events.
    *
    * @param status supplies the current node's status, or empty if there is no node
    */
   public HotShotMeters(Supplier<Optional<NodeStatus>> status) {
     this.status = status;
+    this.ready = Optional.empty();
+  }
+
+  /**
+   * Creates metrics for a node that may be replaced. Subscribe them to each new node's events.
+   *
+   * @param status supplies the current node's status, or empty if there is no node
+   * @param ready tells whether there is a node and it is {@linkplain HotShotNode#readiness ready}
+   */
+  public HotShotMeters(Supplier<Optional<NodeStatus>> status, BooleanSupplier ready) {
+    this.status = status;
+    this.ready = Optional.of(ready);
   }
 
   /** Returns metrics for a node, already subscribed to its events. */
   public static HotShotMeters of(HotShotNode node) {
-    HotShotMeters meters = new HotShotMeters(() -> Optional.of(node.status()));
+    HotShotMeters meters =
+        new HotShotMeters(() -> Optional.of(node.status()), () -> node.readiness().isReady());
     node.events().subscribe(meters);
     return meters;
   }
@@ -66,6 +82,12 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
     gauge(
         "member", "1 for a voting member, 0 for an observer.", s -> flag(s.role() == Role.MEMBER));
     gauge("connected", "1 while a quorum of members is reachable.", s -> flag(s.connected()));
+    ready.ifPresent(
+        isReady ->
+            Gauge.builder("hotshot.ready", isReady, each -> flag(each.getAsBoolean()))
+                .description("1 if the node is ready to serve clients, otherwise 0.")
+                .strongReference(true)
+                .register(target));
     gauge("peers", "Number of reachable peers.", NodeStatus::peersPresent);
     gauge("pool.transactions", "Transactions in the pool.", NodeStatus::poolTransactions);
     gauge(

@@ -64,6 +64,14 @@ class HotShotMetersTest {
   }
 
   @Test
+  void readinessIsAGauge() {
+    new HotShotMeters(() -> Optional.ofNullable(status), () -> status != null).bindTo(registry);
+    assertEquals(0, gauge("hotshot.ready"));
+    status = at(40);
+    assertEquals(1, gauge("hotshot.ready"));
+  }
+
+  @Test
   void failuresAreTheLeaders() {
     meters.onNext(new NodeEvent.ViewTimedOut(1, new View(1)));
     meters.bindTo(registry);

@@ -15,11 +15,8 @@ final class NodeMeters {
 
   /** Registers the metrics. They are read from the node at each scrape. */
   NodeMeters(NodeGateway node) {
-    engine = new HotShotMeters(node::status);
+    engine = new HotShotMeters(node::status, () -> node.readiness().ready());
     engine.bindTo(meters.registry());
-    Gauge.builder("hotshot.ready", () -> node.readiness().ready() ? 1 : 0)
-        .description("1 if /readyz reports that the node is ready, otherwise 0.")
-        .register(meters.registry());
     Gauge.builder("hotshot.members", () -> node.genesis().map(g -> g.committee().size()).orElse(0))
         .description("Number of members in the network.")
         .register(meters.registry());

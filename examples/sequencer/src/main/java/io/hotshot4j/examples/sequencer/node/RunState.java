@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -60,7 +59,7 @@ final class RunState {
     }
     node = running;
     health = judge;
-    judge.judge(running.status(), nanoClock.getAsLong());
+    judge.judge(running, nanoClock.getAsLong());
     return true;
   }
 
@@ -109,13 +108,10 @@ final class RunState {
   }
 
   /** Returns the engine's readiness; empty unless it runs and is connected to the CDN server. */
-  Optional<Readiness> judged() {
-    Optional<NodeStatus> status = running().map(HotShotNode::status);
-    synchronized (this) {
-      return ended || !connected || status.isEmpty() || health == null
-          ? Optional.empty()
-          : Optional.of(health.judge(status.get(), nanoClock.getAsLong()));
-    }
+  synchronized Optional<Readiness> judged() {
+    return ended || !connected || node == null || health == null
+        ? Optional.empty()
+        : Optional.of(health.judge(node, nanoClock.getAsLong()));
   }
 
   /** Returns a progress line if the engine is far behind and one is due. */

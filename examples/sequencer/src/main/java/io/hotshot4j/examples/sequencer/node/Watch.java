@@ -33,10 +33,9 @@ final class Watch implements Runnable, AutoCloseable {
     this.nanoClock = nanoClock;
   }
 
-  /** Begins to look, once it can be known how the node is. */
+  /** Starts the checks, after a delay in which a healthy node becomes ready. */
   Watch begin() {
-    thread.scheduleWithFixedDelay(
-        this, 2 * Health.SETTLING.toMillis(), TimeUnit.SECONDS.toMillis(1), TimeUnit.MILLISECONDS);
+    thread.scheduleWithFixedDelay(this, 2, 1, TimeUnit.SECONDS);
     return this;
   }
 

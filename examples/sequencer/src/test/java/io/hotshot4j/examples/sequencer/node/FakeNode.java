@@ -4,6 +4,7 @@ import static io.hotshot4j.query.SampleChain.GENESIS;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
+import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.Rejoining;
@@ -39,6 +40,9 @@ final class FakeNode implements HotShotNode {
   boolean gaveUp;
   boolean connected = true;
   Optional<Rejoining> rejoining = Optional.empty();
+
+  /** Replaces the answer that follows from the status. */
+  Optional<NodeReadiness> readiness = Optional.empty();
 
   /** A view ends with a decision. */
   void decide() {
@@ -95,6 +99,11 @@ final class FakeNode implements HotShotNode {
         new BlockHeight(certified),
         waiting,
         gaveUp);
+  }
+
+  @Override
+  public NodeReadiness readiness() {
+    return readiness.orElseGet(HotShotNode.super::readiness);
   }
 
   @Override

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.NodeReadiness.Reason;
 import io.hotshot4j.api.Rejoining;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
@@ -38,7 +40,7 @@ class HealthTest {
   }
 
   private Readiness look() {
-    return health.judge(node.status(), TimeUnit.SECONDS.toNanos(seconds));
+    return health.judge(node, TimeUnit.SECONDS.toNanos(seconds));
   }
 
   private void ready() {
@@ -150,9 +152,6 @@ class HealthTest {
   void saysHowFarItIsBehind() {
     node.certified = 228;
     node.applied = 90;
-    pass(2);
-    ready();
-    pass(4);
     waitsFor("at height 90 of 228");
     node.applied = 227;
     ready();
@@ -187,31 +186,13 @@ class HealthTest {
     assertTrue(now.detail().contains("at height 5 of 10000, 0 blocks per second;"), now.detail());
   }
 
-  /** Always some blocks behind, but never for long. */
   @Test
-  void aFastNetworkIsFollowedClosely() {
+  void theEngineDecidesWhetherTheNodeIsBehind() {
     node.certified += 1000;
-    for (int i = 0; i < 20; i++) {
-      node.certified += 1000;
-      node.applied += 1000;
-      node.decided += 1000;
-      pass(1);
-      ready();
-    }
-  }
-
-  @Test
-  void aNodeThatHasJustStartedIsNotReadyBeforeItKnowsHowFarTheOthersAre() {
-    health = new Health(TIMING, 4);
-    waitsFor("just started");
-    node.certified = 228;
-    pass(1);
-    waitsFor("at height 5 of 228");
-    pass(1);
-    waitsFor("at height 5 of 228");
-    node.applied = 228;
-    pass(1);
+    node.readiness = Optional.of(NodeReadiness.of(Reason.READY, "member in view 9"));
     ready();
+    node.readiness = Optional.of(NodeReadiness.of(Reason.PROGRESS_UNKNOWN, "just started"));
+    waitsFor("just started");
   }
 
   @Test
