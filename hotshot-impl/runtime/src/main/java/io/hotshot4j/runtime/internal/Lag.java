@@ -10,7 +10,7 @@ final class Lag {
   /** The application is behind once it exceeds both of these. */
   private static final long BEHIND_NANOS = 3_000_000_000L;
 
-  private static final long BEHIND_BLOCKS = 8;
+  static final long BEHIND_BLOCKS = 8;
 
   /** It has caught up once it reaches the target within one of these. */
   private static final long CAUGHT_UP_NANOS = 1_000_000_000L;

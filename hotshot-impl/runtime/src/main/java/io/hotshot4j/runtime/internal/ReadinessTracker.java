@@ -63,12 +63,14 @@ final class ReadinessTracker {
       return answer;
     }
     update();
-    if (lag == null) {
+    long trailing = status.decidedHeight().value() - status.appliedHeight().value();
+    if (lag == null && trailing <= Lag.BEHIND_BLOCKS) {
       return NodeReadiness.of(
           Reason.PROGRESS_UNKNOWN,
-          "just started or reconnected, asking the other nodes for their progress");
+          "just started or reconnected, asking the other nodes for their progress; at height "
+              + status.appliedHeight());
     }
-    if (lag.isBehind()) {
+    if (lag == null || lag.isBehind()) {
       return NodeReadiness.of(
           Reason.CATCHING_UP,
           "catching up: at height " + status.appliedHeight() + " of " + status.certifiedHeight());

@@ -156,6 +156,12 @@ class ReadinessTrackerTest {
   }
 
   @Test
+  void aBacklogIsReportedEvenIfTheTopIsUnknown() {
+    decide(64);
+    expect(Reason.CATCHING_UP);
+  }
+
+  @Test
   void aSteadyDelayUnderLoadNeverChangesTheAnswer() {
     becomeReady();
     run(200, 20, Reason.READY);
