@@ -259,7 +259,12 @@ public final class ApplicationLane {
    * @param validateAgain receives each accepted, undecided block on the lane, parents first
    */
   public void onRestored(Consumer<Block> validateAgain) {
-    lane.execute(() -> states.invalidate().forEach(validateAgain));
+    lane.execute(
+        () -> {
+          pool.dropForwarded();
+          context.poolChanged().run();
+          states.invalidate().forEach(validateAgain);
+        });
   }
 
   /** Ends the suspension. Any thread. */

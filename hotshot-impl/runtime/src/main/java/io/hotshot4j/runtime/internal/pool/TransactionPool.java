@@ -252,7 +252,7 @@ public final class TransactionPool {
       int length = Payload.encodedLength(each.transaction);
       if (length <= room
           && (seesPayloads || !each.forwarded || !forwards.isOnItsWay(each, view))
-          && !isIn(ancestors, each)) {
+          && !UndecidedChain.isIn(ancestors, each)) {
         each.givenFor = view.value();
         each.forwarded = false;
         selected.add(each.transaction);
@@ -351,15 +351,6 @@ public final class TransactionPool {
     }
   }
 
-  private static boolean isIn(List<UndecidedChain.Node> blocks, Pending each) {
-    for (UndecidedChain.Node block : blocks) {
-      if ((each.inBlocks > 0 || !block.counted) && block.contains(each.transaction.hash())) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /** An undecided block is known that may be extended. */
   public synchronized void onAccepted(Block block, Payload payload) {
     UndecidedChain.Node node = undecided.add(block, payload.transactions());
@@ -405,6 +396,11 @@ public final class TransactionPool {
       }
     }
     return payload.stream().map(each -> pending.get(each.hash())).filter(Objects::nonNull).toList();
+  }
+
+  /** Drops forwarded transactions, which blocks that this node has skipped may contain. */
+  public synchronized void dropForwarded() {
+    pending.values().stream().filter(each -> each.quota != own).toList().forEach(this::remove);
   }
 
   /** These transactions were decided before this pool was made; later ones come later. */

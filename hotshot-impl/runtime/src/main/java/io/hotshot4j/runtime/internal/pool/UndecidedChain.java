@@ -77,6 +77,16 @@ final class UndecidedChain {
     return path;
   }
 
+  /** Whether one of these blocks contains a transaction. */
+  static boolean isIn(List<Node> blocks, Pending each) {
+    for (Node block : blocks) {
+      if ((each.inBlocks > 0 || !block.counted) && block.contains(each.transaction.hash())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Tells the counted blocks that hold a transaction that it is in the pool; says how many. */
   int link(Pending added) {
     int count = 0;

@@ -322,6 +322,17 @@ class TransactionPoolTest {
   }
 
   @Test
+  void afterASnapshotRestoreOnlyOwnTransactionsAreProposed() {
+    pool.addForwarded(PEER, List.of(tx(1), tx(2)));
+    pool.submit(tx(2));
+    pool.dropForwarded();
+    assertEquals(1, pool.proposable());
+    assertEquals(List.of(tx(2)), pool.select(VIEW, ROOT, 10, 100_000));
+    pool.addForwarded(PEER, List.of(tx(1)));
+    assertEquals(2, pool.proposable(), "its owner forwards it again if it is still undecided");
+  }
+
+  @Test
   void forwardedOnesAreNotForwardedAgain() {
     pool.addForwarded(PEER, List.of(tx(1)));
     pool.onNextProposer(new View(1), true);
