@@ -1,8 +1,10 @@
 package io.hotshot4j.api;
 
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.Transaction;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,6 +76,17 @@ public interface HotShotNode extends AutoCloseable {
    * @throws java.io.UncheckedIOException if the storage cannot read the block
    */
   Optional<DecidedBlock> decided(BlockHeight height);
+
+  /**
+   * Returns the member that proposed a block of this network, such as a {@linkplain #decided
+   * decided} one.
+   *
+   * @throws IllegalArgumentException for the genesis block, which has no proposer, or for a block
+   *     of an epoch that this node has not reached
+   */
+  default Proposer proposer(Block block) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not know proposers");
+  }
 
   /**
    * Returns this member's share of a decided block's dispersed payload. A member that stores the

@@ -3,6 +3,7 @@ package io.hotshot4j.api.app;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -11,9 +12,17 @@ import java.util.concurrent.CompletionStage;
 /** The replicated state machine. The package documentation defines threading and rules A1 to A6. */
 public interface Application {
   /**
+   * Provides the schedule that names the proposer of any block. Keep it if your state depends on
+   * proposers, and call {@link ProposerSchedule#proposer} wherever you are given a block. Called
+   * once, before every other method, on the thread that starts the node.
+   */
+  default void setProposerSchedule(ProposerSchedule proposers) {}
+
+  /**
    * Returns the height at which the application resumes; all higher blocks are then passed to
-   * {@link #onDecide} (A4). This is the first call unless a snapshot is restored first. It is
-   * repeated if the stored snapshot turns out to be damaged and another one is restored.
+   * {@link #onDecide} (A4). It precedes every call about a block, except that a snapshot may be
+   * restored first. It is repeated if the stored snapshot turns out to be damaged and another one
+   * is restored.
    *
    * @param lastDecided the highest decided height in the node's storage
    * @return the highest height whose effects the application has kept, at most {@code lastDecided}
@@ -99,9 +108,20 @@ public interface Application {
   }
 
   /**
-   * Builds a block; called only on the leader. If the stage fails or is late, the leader proposes
-   * an empty payload with unchanged state. If the application rejects that block, the view is
-   * skipped.
+   * Builds a block whose state depends on its timestamp or proposer. The node calls only this
+   * method; the default calls {@link #build(BuildContext)}, which describes the contract.
+   *
+   * @param stamp the timestamp and proposer that the block will have
+   */
+  default CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
+    return build(context);
+  }
+
+  /**
+   * Builds a block; called only on the leader. The default takes all pending transactions and
+   * leaves the state commitment to {@link #validate}, as {@link BlockDraft#of} describes. If the
+   * stage fails or is late, the leader proposes an empty block in the same way. If the application
+   * rejects that block, the view is skipped.
    *
    * <p>Skipped transactions move to the back of the queue and are offered again until they are
    * {@linkplain #objectionToPending rejected}. If they resulted in an empty block, they do not
@@ -120,6 +140,10 @@ public interface Application {
    * that this node has not accepted; if that call fails, the block is applied unchecked. If the
    * application rejects a certified block or computes another commitment for it, the node stops
    * with a {@link io.hotshot4j.api.DivergenceException}.
+   *
+   * <p>Return the state that results from the block, and leave it to the node to compare its
+   * commitment with the header's. A leader may call this method before it proposes a block, to
+   * {@linkplain BlockDraft#of find that commitment}.
    */
   CompletionStage<Verdict> validate(ProposedBlock block);
 

@@ -5,14 +5,20 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 
 /**
- * The content of a new block. The engine adds the view, height, parent and timestamp.
+ * The content of a new block. The engine adds the view, height, parent and {@linkplain BlockStamp
+ * timestamp}.
  *
  * @param payload the transactions
  * @param stateCommitment the commitment to the state after the block
  * @param header the application's part of the header
  */
 public record BlockDraft(Payload payload, Hash stateCommitment, Bytes header) {
-  /** Returns a draft that leaves the state unchanged, for applications without state. */
+  /**
+   * Returns a draft with the parent's state commitment, which the leader corrects if necessary: it
+   * calls {@link Application#validate} on the block and proposes it with the commitment of the
+   * resulting state. The leader skips this call for an application whose blocks have not changed
+   * the state so far. Computing the commitment in {@code build} avoids the call.
+   */
   public static BlockDraft of(Payload payload, StateRef parentState) {
     return new BlockDraft(payload, parentState.commitment(), Bytes.EMPTY);
   }

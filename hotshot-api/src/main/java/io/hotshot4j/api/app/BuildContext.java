@@ -7,7 +7,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The input to {@link Application#build}.
+ * The input to {@link Application#build(BuildContext)}. The block's timestamp and proposer are in
+ * its {@link BlockStamp}.
  *
  * @param view the view of the new block
  * @param parent the block to extend

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A final block.
+ * A final block. Its timestamp is in the header, and the {@linkplain
+ * Application#setProposerSchedule schedule} names its proposer.
  *
  * @param block the leaf and header
  * @param payload the transactions

@@ -42,7 +42,7 @@ public interface DispersedApplication extends Application {
 
   /**
    * Returns the part of a payload that takes effect; by default, all of it. Payloads are not
-   * validated before they are decided, so a faulty leader can have one decided that {@link #build}
+   * validated before they are decided, so a faulty leader can have one decided that {@code build}
    * would never produce. To ignore such a payload, return the empty payload: its transactions then
    * stay in the pools for a later block.
    *

@@ -4,7 +4,8 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Payload;
 
 /**
- * A proposed block. It may have siblings and may never be decided.
+ * A proposed block. It may have siblings and may never be decided. Its timestamp is in the header,
+ * and the {@linkplain Application#setProposerSchedule schedule} names its proposer.
  *
  * @param block the leaf and header; its payload commitment, length and count are already verified
  * @param payload the transactions

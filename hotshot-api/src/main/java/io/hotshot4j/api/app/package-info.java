@@ -5,7 +5,8 @@
  *
  * <ul>
  *   <li><b>A1</b> {@code validate} is a deterministic function of the block and its parent's state.
- *       It uses no clock, no randomness and no I/O that may differ between nodes.
+ *       It uses no clock, no randomness and no I/O that may differ between nodes. It may use the
+ *       block's timestamp and proposer.
  *   <li><b>A2</b> {@code build} may be nondeterministic.
  *   <li><b>A3</b> A block that {@code build} produces passes {@code validate} on the same parent.
  *   <li><b>A4</b> Each decided block takes effect exactly once, even across restarts. {@code

@@ -7,7 +7,8 @@ package io.hotshot4j.api.types;
  * @param payloadLength the size of the encoded payload in bytes; 0 for the empty payload
  * @param transactionCount the number of transactions in the payload
  * @param vidCommitment the commitment to the dispersed shares; {@link Hash#ZERO} if not dispersed
- * @param timestampMillis the leader's clock, in milliseconds since the Unix epoch
+ * @param timestampMillis the leader's clock when it began to build the block, in milliseconds since
+ *     the Unix epoch
  * @param stateCommitment the application's commitment to the state after this block
  * @param application application-defined data, at most {@link #MAX_APPLICATION_BYTES} bytes
  */

@@ -156,8 +156,8 @@ public record Genesis(
 
   /**
    * Returns a copy with this initial state commitment, which must match the application's actual
-   * initial state. If the first build is late, the leader proposes an empty block with this
-   * commitment, and an application that expects a different one rejects the block.
+   * initial state. Otherwise the application may reject the empty block that a leader proposes if
+   * its first build is late.
    */
   public Genesis withInitialState(Hash commitment) {
     return new Genesis(

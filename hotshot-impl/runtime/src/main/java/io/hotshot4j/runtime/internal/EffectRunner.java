@@ -44,8 +44,10 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
 
   private View currentView = View.GENESIS;
 
-  /** The deadline of the block that was asked for and has not come. */
-  private Timers.@Nullable Timer building;
+  /** The block that was asked for and has not come. */
+  private @Nullable Building building;
+
+  private record Building(Effect.Build effect, Timers.Timer deadline) {}
 
   EffectRunner(
       NodeContext node,
@@ -159,19 +161,18 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
   public void onBuild(Effect.Build effect) {
     abandonBuild();
     long due = node.scheduling.nanoTime() + effect.budgetNanos();
-    Timers.Timer deadline = loop.timers().set(due, () -> onLate(effect));
-    building = deadline;
-    application.build(effect, built -> loop.execute(() -> onBuilt(deadline, built)));
+    Runnable substitute =
+        application.build(effect, built -> loop.execute(() -> onBuilt(effect, built)));
+    building = new Building(effect, loop.timers().set(due, () -> onLate(effect, substitute)));
   }
 
-  private void onLate(Effect.Build effect) {
+  private void onLate(Effect.Build effect, Runnable substitute) {
     node.reports.trouble("the block for view " + effect.view() + " was not built in time");
-    building = null;
-    loop.take(application.empty(effect));
+    substitute.run();
   }
 
-  private void onBuilt(Timers.Timer deadline, Arrival built) {
-    if (deadline.equals(building)) {
+  private void onBuilt(Effect.Build effect, Arrival built) {
+    if (building != null && building.effect().equals(effect)) {
       abandonBuild();
       loop.take(built);
     }
@@ -179,7 +180,7 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
 
   private void abandonBuild() {
     if (building != null) {
-      loop.timers().cancel(building);
+      loop.timers().cancel(building.deadline());
       building = null;
     }
   }

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
@@ -49,6 +50,7 @@ final class Engine implements DispersedMode.LatePayloads {
   final TransactionPool pool;
   final Receipts receipts = new Receipts();
   final BlockLog log;
+  final ProposerSchedule proposers;
   final ReplicaLoop loop;
   final ReadinessTracker readiness;
 
@@ -81,6 +83,8 @@ final class Engine implements DispersedMode.LatePayloads {
     closers.add(receipts::close);
     Genesis genesis = components.genesis();
     Application app = components.application();
+    proposers = ProposerSchedule.of(genesis);
+    app.setProposerSchedule(proposers);
     Lane io = node.lane("io");
     lane = node.lane("app");
 

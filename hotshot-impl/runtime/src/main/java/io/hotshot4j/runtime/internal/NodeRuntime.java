@@ -15,6 +15,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Homecoming;
@@ -164,6 +165,11 @@ public final class NodeRuntime implements HotShotNode {
     return height.isAfter(engine.log.last().height())
         ? Optional.empty()
         : engine.log.decidedBlock(height);
+  }
+
+  @Override
+  public Proposer proposer(Block block) {
+    return engine.proposers.proposer(Objects.requireNonNull(block, "block"));
   }
 
   @Override

@@ -1,15 +1,12 @@
 package io.hotshot4j.runtime.internal.apply;
 
 import io.hotshot4j.api.app.Application;
-import io.hotshot4j.api.app.BlockDraft;
-import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
@@ -17,7 +14,6 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.verify.Arrival;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +23,6 @@ import java.util.function.UnaryOperator;
 /** Calls the application, one call at a time, and turns its answers into inputs. */
 public final class ApplicationLane {
   private final ApplicationContext context;
-  private final Genesis genesis;
   private final Lane lane;
   private final Scheduling scheduling;
   private final TransactionPool pool;
@@ -35,7 +30,7 @@ public final class ApplicationLane {
   private final Consumer<String> trouble;
   private final Execution execution;
   private final UnaryOperator<Payload> effective;
-  private final BlockMaker maker;
+  private final BlockBuilder builder;
   private final BlockValidator validator;
   private final NetworkTime time;
   private final PoolRecheck recheck;
@@ -58,7 +53,6 @@ public final class ApplicationLane {
       States states,
       Consumer<Input> replica) {
     this.context = context;
-    this.genesis = genesis;
     this.lane = context.lane();
     this.scheduling = scheduling;
     this.pool = context.pool();
@@ -66,12 +60,13 @@ public final class ApplicationLane {
     this.reads = new StateReads(lane);
     this.replica = replica;
     this.trouble = context.trouble();
-    this.maker = new BlockMaker(context.application(), genesis, memory);
     this.execution = execution;
     this.effective = effective(context.application());
     this.recheck = new PoolRecheck(context);
     this.validator = new BlockValidator(genesis, memory.emptyCommitment());
     this.time = new NetworkTime(genesis, memory.custody().self(), states.decidedView());
+    this.builder =
+        new BlockBuilder(context, execution::validate, genesis, scheduling, memory, time, reads);
   }
 
   /** What counts of a payload for an application: where it judges headers it has a say in that. */
@@ -83,51 +78,19 @@ public final class ApplicationLane {
 
   // ---------------------------------------------------------------- build
 
-  /** Asks for a block. The answer may come late or never; the caller watches the clock. */
-  public void build(Effect.Build effect, Consumer<Arrival> answer) {
+  /**
+   * Asks for a block. The answer may come late or never; the caller watches the clock.
+   *
+   * @return an action to run when the time is up, which answers with a substitute. Only the first
+   *     answer counts
+   */
+  public Runnable build(Effect.Build effect, Consumer<Arrival> answer) {
+    BlockBuilder.Job job = builder.job(effect, answer);
     lane.execute(
         () ->
-            states.whenKnown(effect.parent().commitment(), state -> build(effect, state, answer)));
-  }
-
-  private void build(Effect.Build effect, States.State parent, Consumer<Arrival> answer) {
-    List<Transaction> pending =
-        pool.select(
-            effect.view(),
-            effect.parent().commitment(),
-            genesis.maxTransactions(),
-            genesis.maxBlockBytes());
-    BuildContext building =
-        new BuildContext(
-            effect.view(),
-            effect.parent(),
-            parent.reference(),
-            pending,
-            genesis.maxTransactions(),
-            genesis.maxBlockBytes(),
-            Duration.ofNanos(effect.budgetNanos()));
-    reads.call(
-        () -> context.application().build(building),
-        (draft, failure) -> {
-          pool.onBuilt(pending, draft == null ? Payload.EMPTY : draft.payload());
-          if (draft == null) {
-            trouble.accept("building the block for view " + effect.view() + " failed: " + failure);
-            answer.accept(empty(effect));
-          } else {
-            answer.accept(built(effect, draft));
-          }
-          recheck.ask();
-        },
-        () -> answer.accept(empty(effect)));
-  }
-
-  private Arrival built(Effect.Build effect, BlockDraft draft) {
-    try {
-      return maker.built(effect, draft, timestamp(effect));
-    } catch (IllegalArgumentException e) {
-      trouble.accept(String.valueOf(e.getMessage()));
-      return empty(effect);
-    }
+            states.whenKnown(
+                effect.parent().commitment(), parent -> job.start(parent, recheck::ask)));
+    return job::onLate;
   }
 
   /**
@@ -137,16 +100,6 @@ public final class ApplicationLane {
     if (pool.hasPassedOver()) {
       lane.execute(recheck::ask);
     }
-  }
-
-  /** The answer in place of one that failed or is late. Any thread. */
-  public Arrival empty(Effect.Build effect) {
-    return maker.empty(effect, timestamp(effect));
-  }
-
-  private long timestamp(Effect.Build effect) {
-    long parentMillis = effect.parent().header().timestampMillis();
-    return time.timestamp(effect.view(), parentMillis, scheduling.wallMillis());
   }
 
   // ---------------------------------------------------------------- validate
@@ -195,6 +148,7 @@ public final class ApplicationLane {
     reads.call(
         () -> execution.validate(block, payload, parent.reference()),
         (verdict, failure) -> {
+          builder.onVerdict(block.header(), parent, verdict);
           if (verdict == null) {
             trouble.accept("validation of " + block + " failed: " + failure);
             failed.run();

@@ -2,7 +2,6 @@ package io.hotshot4j.runtime.internal.apply;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
-import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
@@ -36,11 +35,11 @@ final class BlockMaker {
   }
 
   /**
-   * The block that a draft leads to, which brings its payload and own share.
+   * Returns the header for a draft.
    *
    * @throws IllegalArgumentException if no voter could accept it
    */
-  Arrival built(Effect.Build effect, BlockDraft draft, long nowMillis) {
+  BlockHeader header(BlockDraft draft, long timestampMillis) {
     Payload payload = draft.payload();
     int count = payload.transactions().size();
     int length = payload.encoded().length();
@@ -51,19 +50,32 @@ final class BlockMaker {
     }
     Hash commitment = length == 0 ? memory.emptyCommitment() : application.commit(payload);
     Hash vid = custody.isDispersed() && length > 0 ? custody.disperse(payload) : Hash.ZERO;
-    BlockHeader header =
-        new BlockHeader(
-            commitment,
-            length,
-            count,
-            vid,
-            Math.max(effect.parent().header().timestampMillis(), nowMillis),
-            draft.stateCommitment(),
-            draft.header());
+    return new BlockHeader(
+        commitment, length, count, vid, timestampMillis, draft.stateCommitment(), draft.header());
+  }
+
+  /** Returns the header of a block without transactions. */
+  BlockHeader emptyHeader(long timestampMillis, Hash state) {
+    return header(new BlockDraft(Payload.EMPTY, state, Bytes.EMPTY), timestampMillis);
+  }
+
+  static BlockHeader withState(BlockHeader header, Hash state) {
+    return new BlockHeader(
+        header.payloadCommitment(),
+        header.payloadLength(),
+        header.transactionCount(),
+        header.vidCommitment(),
+        header.timestampMillis(),
+        state,
+        header.application());
+  }
+
+  /** Returns the replica's input for a block, which brings its payload and own share. */
+  Arrival built(Effect.Build effect, BlockHeader header, Payload payload) {
     Input built = new Input.Built(effect.view(), effect.parent().commitment(), header);
-    Known known = new Known(commitment, vid, payload);
+    Known known = new Known(header.payloadCommitment(), header.vidCommitment(), payload);
     Optional<StoredShare> own =
-        custody.keepsShares() && length > 0
+        custody.keepsShares() && header.payloadLength() > 0
             ? Optional.of(ownShare(effect.view(), payload))
             : Optional.empty();
     return new Arrival(built, () -> keep(effect.view(), known, own));
@@ -78,11 +90,5 @@ final class BlockMaker {
     List<Input> gone = new ArrayList<>(memory.keep(view, known));
     own.ifPresent(share -> gone.addAll(memory.keepShare(view, known.vid(), share)));
     return gone;
-  }
-
-  /** A block without transactions that leaves the state as it is. */
-  Arrival empty(Effect.Build effect, long nowMillis) {
-    StateRef state = StateRef.of(effect.parent().header().stateCommitment());
-    return built(effect, new BlockDraft(Payload.EMPTY, state.commitment(), Bytes.EMPTY), nowMillis);
   }
 }

@@ -240,6 +240,14 @@ class ApplicationLaneTest {
     assertEquals(1, built.size());
   }
 
+  @Test
+  void aLateLeaderProposesAnEmptyBlockWithoutTheLane() {
+    List<Arrival> built = new ArrayList<>();
+    PAYLOAD.transactions().forEach(pool::submit);
+    lane.build(new Effect.Build(new View(1), genesis.block(), 1_000_000), built::add).run();
+    assertEquals(0, ((Input.Built) built.get(0).input()).header().transactionCount());
+  }
+
   /** An application that is far behind must not pile up what it was to judge meanwhile. */
   @Test
   void whatWaitsForTheApplicationIsForgottenWhenItIsDecidedOver() {

@@ -2,6 +2,7 @@ package io.hotshot4j.runtimesim.app;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
@@ -10,6 +11,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtimesim.app.History.Objection;
 import io.hotshot4j.runtimesim.app.History.Seen;
@@ -45,6 +47,17 @@ class CheckedApplication implements Application {
     this.application = application;
     this.member = member;
     this.history = history;
+  }
+
+  @Override
+  public void setProposerSchedule(ProposerSchedule proposers) {
+    call(
+        "setProposerSchedule",
+        member.height(),
+        () -> {
+          application.setProposerSchedule(proposers);
+          return true;
+        });
   }
 
   @Override
@@ -103,9 +116,9 @@ class CheckedApplication implements Application {
   }
 
   @Override
-  public CompletionStage<BlockDraft> build(BuildContext context) {
+  public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
     long height = context.parent().height().value() + 1;
-    BlockDraft draft = result("build", height, () -> application.build(context));
+    BlockDraft draft = result("build", height, () -> application.build(context, stamp));
     history.drafts.put(context.view(), new Seen<>(member.index(), draft));
     return CompletableFuture.completedStage(draft);
   }
@@ -123,7 +136,11 @@ class CheckedApplication implements Application {
     Seen<BlockDraft> built = history.drafts.get(block.view());
     // A block other than the draft is the empty one of a late leader, which may be rejected.
     BlockDraft content = new BlockDraft(proposed.payload(), claimed, block.header().application());
+    // The leader corrects a draft that has the parent's commitment, so any state will do.
+    boolean corrected =
+        claimed.equals(proposed.parentState().commitment()) && stateOf(verdict).isPresent();
     if (built != null
+        && !corrected
         && built.value().equals(content)
         && !stateOf(verdict).equals(Optional.of(claimed))) {
       member.broke(

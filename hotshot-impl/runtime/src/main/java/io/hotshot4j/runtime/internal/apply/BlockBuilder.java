@@ -1,0 +1,237 @@
+package io.hotshot4j.runtime.internal.apply;
+
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BlockStamp;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.ProposerSchedule;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.core.Effect;
+import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.lane.Scheduling;
+import io.hotshot4j.runtime.internal.verify.Arrival;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds this node's blocks: fixes the timestamp, asks the application for a draft, and keeps an
+ * empty block ready in case the draft is late or fails.
+ *
+ * <p>That empty block and the draft of the default {@code build} repeat the parent's state
+ * commitment, although the block may change the state. The builder corrects such a header with the
+ * commitment that {@code validate} returns.
+ */
+final class BlockBuilder {
+  private final ApplicationContext context;
+  private final Validation validation;
+  private final Genesis genesis;
+  private final Scheduling scheduling;
+  private final NetworkTime time;
+  private final StateReads reads;
+  private final BlockMaker maker;
+  private final ProposerSchedule proposers;
+  private final StateChanges changes = new StateChanges();
+
+  /** Validates a block as {@link Execution#validate} does. */
+  @FunctionalInterface
+  interface Validation {
+    CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState);
+  }
+
+  BlockBuilder(
+      ApplicationContext context,
+      Validation validation,
+      Genesis genesis,
+      Scheduling scheduling,
+      PayloadMemory memory,
+      NetworkTime time,
+      StateReads reads) {
+    this.reads = reads;
+    this.context = context;
+    this.validation = validation;
+    this.genesis = genesis;
+    this.scheduling = scheduling;
+    this.time = time;
+    this.maker = new BlockMaker(context.application(), genesis, memory);
+    this.proposers = ProposerSchedule.of(genesis);
+  }
+
+  /** Learns from a verdict on any member's block. On the lane. */
+  void onVerdict(BlockHeader header, States.State parent, @Nullable Verdict verdict) {
+    if (verdict instanceof Verdict.Accepted accepted) {
+      changes.onAccepted(header, parent.reference().commitment(), accepted.state().commitment());
+    }
+  }
+
+  /** Returns a job that passes blocks to {@code answer}; only the first of them counts. */
+  Job job(Effect.Build effect, Consumer<Arrival> answer) {
+    return new Job(effect, answer);
+  }
+
+  /** The work on one block. */
+  final class Job {
+    private final Effect.Build effect;
+    private final Consumer<Arrival> answer;
+    private final Epoch epoch;
+    private final Hash parentState;
+
+    // Guarded by this.
+    private @Nullable BlockHeader emptyHeader;
+    private boolean emptyWanted;
+
+    /** The application's block while it is being validated, unless it is expected to be wrong. */
+    private volatile @Nullable Arrival uncorrected;
+
+    private Job(Effect.Build effect, Consumer<Arrival> answer) {
+      this.effect = effect;
+      this.answer = answer;
+      this.epoch = effect.parent().leaf().epoch();
+      this.parentState = effect.parent().header().stateCommitment();
+    }
+
+    /**
+     * Calls the application. On the lane.
+     *
+     * @param onDraft run on the lane once {@code build} has completed or failed
+     */
+    void start(States.State parent, Runnable onDraft) {
+      long began = scheduling.nanoTime();
+      List<Transaction> pending =
+          context
+              .pool()
+              .select(
+                  effect.view(),
+                  effect.parent().commitment(),
+                  genesis.maxTransactions(),
+                  genesis.maxBlockBytes());
+      BlockHeader empty = maker.emptyHeader(timestamp(), parentState);
+      // The empty block comes first, because a slow build may occupy the lane past the deadline.
+      correct(empty, Payload.EMPTY, parent, this::onEmptyHeader);
+      BuildContext building =
+          new BuildContext(
+              effect.view(),
+              effect.parent(),
+              parent.reference(),
+              pending,
+              genesis.maxTransactions(),
+              genesis.maxBlockBytes(),
+              Duration.ofNanos(Math.max(0, effect.budgetNanos() - scheduling.nanoTime() + began)));
+      BlockStamp stamp =
+          BlockStamp.of(empty.timestampMillis(), proposers.leader(epoch, effect.view()));
+      reads.call(
+          () -> context.application().build(building, stamp),
+          (draft, failure) -> {
+            context.pool().onBuilt(pending, draft == null ? Payload.EMPTY : draft.payload());
+            if (draft == null) {
+              fail("building the block for view " + effect.view() + " failed: " + failure);
+            } else {
+              finish(draft, empty, parent);
+            }
+            onDraft.run();
+          },
+          this::answerEmpty);
+    }
+
+    private void finish(BlockDraft draft, BlockHeader empty, States.State parent) {
+      BlockHeader header;
+      Arrival asBuilt;
+      try {
+        header = maker.header(draft, empty.timestampMillis());
+        asBuilt = maker.built(effect, header, draft.payload());
+      } catch (IllegalArgumentException e) {
+        fail(String.valueOf(e.getMessage()));
+        return;
+      }
+      if (header.equals(empty)) {
+        answerEmpty();
+        return;
+      }
+      uncorrected = changes.needsCorrection(header) ? null : asBuilt;
+      correct(
+          header,
+          draft.payload(),
+          parent,
+          right ->
+              answer.accept(
+                  right.equals(header) ? asBuilt : maker.built(effect, right, draft.payload())));
+    }
+
+    /**
+     * Continues with the header to propose. If the application rejects the block or fails, the
+     * header stays as it is; the validation of the proposal then reports the problem.
+     */
+    private void correct(
+        BlockHeader header, Payload payload, States.State parent, Consumer<BlockHeader> next) {
+      if (!header.stateCommitment().equals(parentState)
+          || !changes.mayChange(header, parentState)) {
+        next.accept(header);
+        return;
+      }
+      Block trial = Block.extending(effect.parent().leaf(), effect.view(), epoch, header);
+      reads.call(
+          () -> validation.validate(trial, payload, parent.reference()),
+          (verdict, failure) -> {
+            onVerdict(header, parent, verdict);
+            next.accept(
+                verdict instanceof Verdict.Accepted accepted
+                    ? BlockMaker.withState(header, accepted.state().commitment())
+                    : header);
+          },
+          () -> next.accept(header));
+    }
+
+    private void fail(String problem) {
+      context.trouble().accept(problem);
+      answerEmpty();
+    }
+
+    /** Answers with the best block that is available when the time is up. Any thread. */
+    void onLate() {
+      Arrival asBuilt = uncorrected;
+      BlockHeader unchanged = maker.emptyHeader(timestamp(), parentState);
+      if (asBuilt != null) {
+        answer.accept(asBuilt);
+      } else if (changes.needsCorrection(unchanged)
+          || changes.mayChange(unchanged, parentState) && hasEmptyHeader()) {
+        answerEmpty();
+      } else {
+        answer.accept(maker.built(effect, unchanged, Payload.EMPTY));
+      }
+    }
+
+    private synchronized boolean hasEmptyHeader() {
+      return emptyHeader != null;
+    }
+
+    private synchronized void onEmptyHeader(BlockHeader header) {
+      emptyHeader = header;
+      if (emptyWanted) {
+        answerEmpty();
+      }
+    }
+
+    /** Answers with the empty block as soon as its header is known. */
+    private synchronized void answerEmpty() {
+      emptyWanted = true;
+      if (emptyHeader != null) {
+        answer.accept(maker.built(effect, emptyHeader, Payload.EMPTY));
+      }
+    }
+
+    private long timestamp() {
+      long parentMillis = effect.parent().header().timestampMillis();
+      return Math.max(
+          parentMillis, time.timestamp(effect.view(), parentMillis, scheduling.wallMillis()));
+    }
+  }
+}

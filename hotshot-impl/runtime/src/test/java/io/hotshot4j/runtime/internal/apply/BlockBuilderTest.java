@@ -1,0 +1,308 @@
+package io.hotshot4j.runtime.internal.apply;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BlockStamp;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Proposer;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Effect;
+import io.hotshot4j.core.Input;
+import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.lane.Scheduling;
+import io.hotshot4j.runtime.internal.pool.Receipts;
+import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+class BlockBuilderTest {
+  private static final long START = 1_700_000_000_123L;
+  private static final Hash INITIAL = stateAt(-1);
+  private static final PublicKey SELF = new PublicKey(Bytes.ofUtf8("self"));
+  private static final Genesis GENESIS =
+      Genesis.of(Committee.ofEqualStake(List.of(new PublicKey(Bytes.ofUtf8("other")), SELF)));
+
+  private final List<BlockHeader> answers = new ArrayList<>();
+  private final List<BlockHeader> validated = new ArrayList<>();
+  private final List<String> troubles = new ArrayList<>();
+  private final Tasks lane = new Tasks();
+  private final StateReads reads = new StateReads(lane);
+  private long now = START;
+  private Hash initial = INITIAL;
+
+  private Function<Block, CompletionStage<Verdict>> validate =
+      block -> accept(stateAt(block.header().timestampMillis()));
+  private BiFunction<BuildContext, BlockStamp, CompletionStage<BlockDraft>> build =
+      (context, stamp) ->
+          completedStage(BlockDraft.of(Payload.of(context.pending()), context.parentState()));
+
+  private final Application application =
+      new Application() {
+        @Override
+        public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
+          return build.apply(context, stamp);
+        }
+
+        @Override
+        public CompletionStage<Verdict> validate(ProposedBlock block) {
+          validated.add(block.block().header());
+          return validate.apply(block.block());
+        }
+
+        @Override
+        public CompletionStage<Void> onDecide(DecidedBlock block) {
+          throw new AssertionError("nothing is decided");
+        }
+      };
+  private final TransactionPool pool =
+      new TransactionPool(
+          PoolLimits.defaults(), GENESIS, List.of(), any -> 0, any -> Optional.empty(), true, true);
+  private final BlockBuilder builder =
+      new BlockBuilder(
+          new ApplicationContext(application, lane, pool, new Receipts(), troubles::add, () -> {}),
+          (block, payload, parent) ->
+              application.validate(new ProposedBlock(block, payload, parent)),
+          GENESIS,
+          clock(),
+          new PayloadMemory(application, Custody.of(GENESIS, SELF), 1000),
+          new NetworkTime(GENESIS, 1, View.GENESIS),
+          reads);
+
+  BlockBuilderTest() {
+    pool.submit(Transaction.ofUtf8("pending"));
+  }
+
+  @Test
+  void theHeaderHasTheTimestampThatASlowBuildWasGiven() {
+    List<BlockStamp> stamps = new ArrayList<>();
+    build =
+        (context, stamp) -> {
+          stamps.add(stamp);
+          now += 500;
+          Hash state = stateAt(stamp.timestampMillis());
+          return completedStage(new BlockDraft(Payload.of(context.pending()), state, Bytes.EMPTY));
+        };
+    start(job());
+    assertEquals(List.of(BlockStamp.of(START, new Proposer(1, SELF))), stamps);
+    assertAnswer(1, START, stateAt(START));
+    assertEquals(List.of(0), counts(validated), "only the empty block is validated in advance");
+  }
+
+  @Test
+  void aDraftWithTheParentsCommitmentGetsTheOneThatValidationReturns() {
+    start(job());
+    assertAnswer(1, START, stateAt(START));
+  }
+
+  @Test
+  void aFailedBuildGivesAnEmptyBlockWithTheRightState() {
+    build =
+        (context, stamp) -> {
+          now += 500;
+          throw new IllegalStateException("no block");
+        };
+    start(job());
+    assertAnswer(0, START, stateAt(START));
+    assertEquals(1, troubles.size());
+  }
+
+  @Test
+  void anOversizedDraftGivesAnEmptyBlockWithTheRightState() {
+    Bytes tooLong = Bytes.wrap(new byte[BlockHeader.MAX_APPLICATION_BYTES + 1]);
+    build = (context, stamp) -> completedStage(new BlockDraft(Payload.EMPTY, INITIAL, tooLong));
+    start(job());
+    assertAnswer(0, START, stateAt(START));
+    assertEquals(1, troubles.size());
+  }
+
+  @Test
+  void theEmptyBlockIsReadyWhileBuildStillOccupiesTheLane() {
+    BlockBuilder.Job job = job();
+    build =
+        (context, stamp) -> {
+          now += 500;
+          job.onLate();
+          assertAnswer(0, START, stateAt(START));
+          return new CompletableFuture<>();
+        };
+    start(job);
+    assertEquals(1, answers.size());
+  }
+
+  @Test
+  void aStateThatChangesOnlyLaterKeepsTheTimestampThatWasValidated() {
+    learnThatEmptyBlocksChangeTheState(stateAt(1));
+    validate = block -> accept(block.header().timestampMillis() > START ? stateAt(2) : INITIAL);
+    build = (context, stamp) -> new CompletableFuture<>();
+    BlockBuilder.Job job = job();
+    start(job);
+    now += 500;
+    job.onLate();
+    assertAnswer(0, START, INITIAL);
+  }
+
+  @Test
+  void aLateLeaderWaitsForTheLaneRatherThanProposeAWrongState() {
+    learnThatEmptyBlocksChangeTheState(INITIAL);
+    build = (context, stamp) -> new CompletableFuture<>();
+    BlockBuilder.Job job = job();
+    job.onLate();
+    assertEquals(List.of(), answers);
+    now += 500;
+    start(job);
+    assertAnswer(0, START + 500, stateAt(START + 500));
+  }
+
+  @Test
+  void anApplicationWithoutStateIsNeverAskedInAdvance() {
+    initial = Hash.ZERO;
+    start(job());
+    assertAnswer(1, START, Hash.ZERO);
+    answers.clear();
+    job().onLate();
+    assertAnswer(0, START, Hash.ZERO);
+    assertEquals(List.of(), validated);
+  }
+
+  @Test
+  void aStateThatStartsAtZeroIsCorrectedOnceItHasChanged() {
+    initial = Hash.ZERO;
+    start(job());
+    builder.onVerdict(answers.remove(0), parent(), Verdict.accept(StateRef.of(stateAt(START))));
+    start(job());
+    assertAnswer(1, START, stateAt(START));
+  }
+
+  @Test
+  void aConstantStateIsValidatedInAdvanceOnlyOnce() {
+    validate = block -> accept(INITIAL);
+    start(job());
+    start(job());
+    assertEquals(List.of(0, 1), counts(validated));
+    assertEquals(List.of(1, 1), counts(answers));
+  }
+
+  @Test
+  void slowValidationDoesNotKeepTransactionsOutOfABlockThatMayBeRight() {
+    validate = block -> new CompletableFuture<>();
+    BlockBuilder.Job job = job();
+    start(job);
+    job.onLate();
+    assertAnswer(1, START, INITIAL);
+  }
+
+  @Test
+  void aRestoreWaitsForValidationInAdvanceAndDiscardsItsResult() {
+    CompletableFuture<Verdict> verdict = new CompletableFuture<>();
+    validate = block -> verdict;
+    start(job());
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    reads.discard(ended);
+    assertFalse(ended.isDone());
+    verdict.complete(Verdict.accept(StateRef.of(stateAt(2))));
+    lane.run();
+    assertTrue(ended.isDone());
+    assertAnswer(1, START, INITIAL);
+  }
+
+  @Test
+  void aDraftThatIsRejectedInAdvanceIsProposedAsBuilt() {
+    validate = block -> completedStage(Verdict.reject("no"));
+    start(job());
+    assertAnswer(1, START, INITIAL);
+  }
+
+  @Test
+  void timeSpentOnTheEmptyBlockIsTakenFromTheTimeLeft() {
+    List<Duration> left = new ArrayList<>();
+    validate =
+        block -> {
+          now += 300;
+          return accept(INITIAL);
+        };
+    build =
+        (context, stamp) -> {
+          left.add(context.timeLeft());
+          return new CompletableFuture<>();
+        };
+    start(job());
+    assertEquals(List.of(Duration.ofMillis(700)), left);
+  }
+
+  private void learnThatEmptyBlocksChangeTheState(Hash declared) {
+    BlockHeader header = BlockMaker.withState(GENESIS.header(), declared);
+    builder.onVerdict(header, parent(), Verdict.accept(StateRef.of(stateAt(1))));
+  }
+
+  private States.State parent() {
+    return new States.State(GENESIS.withInitialState(initial).block(), StateRef.of(initial));
+  }
+
+  private BlockBuilder.Job job() {
+    return builder.job(
+        new Effect.Build(new View(1), parent().block(), 1_000_000_000),
+        built -> answers.add(((Input.Built) built.input()).header()));
+  }
+
+  private void start(BlockBuilder.Job job) {
+    job.start(parent(), () -> {});
+    lane.run();
+  }
+
+  private void assertAnswer(int transactions, long timestampMillis, Hash state) {
+    assertEquals(List.of(transactions), counts(answers));
+    assertEquals(timestampMillis, answers.get(0).timestampMillis());
+    assertEquals(state, answers.get(0).stateCommitment());
+  }
+
+  private static List<Integer> counts(List<BlockHeader> headers) {
+    return headers.stream().map(BlockHeader::transactionCount).toList();
+  }
+
+  private static Hash stateAt(long millis) {
+    return new CanonicalWriter(8).i64(millis).sha256();
+  }
+
+  private static CompletionStage<Verdict> accept(Hash state) {
+    return completedStage(Verdict.accept(StateRef.of(state)));
+  }
+
+  /** The builder uses only the two clocks. */
+  private Scheduling clock() {
+    return (Scheduling)
+        Proxy.newProxyInstance(
+            Scheduling.class.getClassLoader(),
+            new Class<?>[] {Scheduling.class},
+            (proxy, method, arguments) ->
+                method.getName().equals("wallMillis") ? now : (now - START) * 1_000_000);
+  }
+}
