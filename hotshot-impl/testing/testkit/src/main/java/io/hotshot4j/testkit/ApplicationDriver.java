@@ -1,9 +1,8 @@
 package io.hotshot4j.testkit;
 
-import static org.junit.jupiter.api.Assertions.fail;
-
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
@@ -13,29 +12,47 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Drives an application through a chain, as an engine would. */
 final class ApplicationDriver {
   private static final Genesis GENESIS =
-      Genesis.of(Committee.ofEqualStake(List.of(new PublicKey(Bytes.ofUtf8("tck")))));
+      Genesis.of(
+          Committee.ofEqualStake(
+              IntStream.range(0, 4)
+                  .mapToObj(i -> Statements.hash(i + 1))
+                  .map(hash -> new PublicKey(new CanonicalWriter(Hash.LENGTH).hash(hash).toBytes()))
+                  .toList()));
+  private static final ProposerSchedule PROPOSERS = ProposerSchedule.of(GENESIS);
 
-  /** A block with what it is judged on. */
-  record Step(Block block, Payload payload, StateRef parentState) {
+  /** A block with what it is judged on, and the driver that made it. */
+  record Step(Block block, Payload payload, StateRef parentState, ApplicationDriver leader) {
     Step on(StateRef state) {
-      return new Step(block, payload, state);
+      return new Step(block, payload, state, leader);
+    }
+
+    Rule.Subject subject() {
+      return new Rule.Subject(block.height().value(), payload.transactions());
     }
   }
 
@@ -43,14 +60,44 @@ final class ApplicationDriver {
   private final Waiting waiting;
   private Block parent;
   private StateRef state;
+  private long views = 1;
+  private long millis = 1_000;
+
+  /** The blocks that this driver built and that some node has accepted. */
+  private final Set<Hash> accepted = new HashSet<>();
 
   /** From a genesis that names the application's initial state. */
   ApplicationDriver(Application application, Hash initialState, Waiting waiting) {
-    this.application = application;
+    this.application = scheduled(application);
     this.waiting = waiting;
     this.parent = GENESIS.withInitialState(initialState).block();
     this.state = StateRef.of(initialState);
     application.onStart(BlockHeight.GENESIS);
+  }
+
+  /** Gives an application the proposer schedule, as a node does before any other call. */
+  static <A extends Application> A scheduled(A application) {
+    application.setProposerSchedule(PROPOSERS);
+    return application;
+  }
+
+  /** Sets how many views and milliseconds lie between a parent and the blocks built on it. */
+  void pace(long viewsApart, long millisApart) {
+    views = viewsApart;
+    millis = millisApart;
+  }
+
+  private View view() {
+    return new View(parent.view().value() + views);
+  }
+
+  private long timestampMillis() {
+    return parent.header().timestampMillis() + millis;
+  }
+
+  /** These transactions in the next block. */
+  Rule.Subject subject(List<Transaction> transactions) {
+    return new Rule.Subject(parent.height().value() + 1, transactions);
   }
 
   Application application() {
@@ -62,21 +109,25 @@ final class ApplicationDriver {
   }
 
   Step build(List<Transaction> pending) {
-    return step(draft(pending, Genesis.DEFAULT_MAX_TRANSACTIONS, Genesis.DEFAULT_MAX_BLOCK_BYTES));
+    return propose(
+        draft(pending, Genesis.DEFAULT_MAX_TRANSACTIONS, Genesis.DEFAULT_MAX_BLOCK_BYTES));
+  }
+
+  /** As on a leader, a draft with the parent's commitment gets the one that validate returns. */
+  Step propose(BlockDraft draft) {
+    Step step = step(draft);
+    return draft.stateCommitment().equals(state.commitment())
+            && judge(step) instanceof Verdict.Accepted trial
+        ? step(new BlockDraft(draft.payload(), trial.state().commitment(), draft.header()))
+        : step;
   }
 
   BlockDraft draft(List<Transaction> pending, int maxTransactions, int maxBytes) {
-    return waiting.result(
-        "build",
-        application.build(
-            new BuildContext(
-                parent.view().next(),
-                parent,
-                state,
-                pending,
-                maxTransactions,
-                maxBytes,
-                Duration.ofSeconds(10))));
+    BuildContext context =
+        new BuildContext(
+            view(), parent, state, pending, maxTransactions, maxBytes, Duration.ofSeconds(10));
+    BlockStamp stamp = BlockStamp.of(timestampMillis(), PROPOSERS.leader(Epoch.FIRST, view()));
+    return result("build", subject(pending), () -> application.build(context, stamp));
   }
 
   /** The block of a draft on the last decided one. */
@@ -88,23 +139,22 @@ final class ApplicationDriver {
             payload.encoded().length(),
             payload.transactions().size(),
             Hash.ZERO,
-            parent.header().timestampMillis() + 1_000,
+            timestampMillis(),
             draft.stateCommitment(),
             draft.header());
-    Block block = Block.extending(parent.leaf(), parent.view().next(), Epoch.FIRST, header);
-    return new Step(block, payload, state);
+    Block block = Block.extending(parent.leaf(), view(), Epoch.FIRST, header);
+    return new Step(block, payload, state, this);
   }
 
-  /** What the engine proposes for a leader whose build is late. */
+  /** An empty block with the parent's state commitment. */
   Step unchanged() {
     return step(BlockDraft.of(Payload.EMPTY, state));
   }
 
   Verdict judge(Step step) {
-    return waiting.result(
-        "validate",
-        application.validate(
-            new ProposedBlock(step.block(), step.payload(), localState(step.parentState()))));
+    ProposedBlock proposed =
+        new ProposedBlock(step.block(), step.payload(), localState(step.parentState()));
+    return result("validate", step.subject(), () -> application.validate(proposed));
   }
 
   /** Another node's references mean nothing here. */
@@ -121,11 +171,54 @@ final class ApplicationDriver {
         .or(() -> application.objectionToPending(transaction));
   }
 
+  /** Validates a built block, which must be accepted with the state in its header. */
   StateRef accept(Step step) {
     Verdict verdict = judge(step);
-    return verdict instanceof Verdict.Accepted accepted
-        ? accepted.state()
-        : fail("a valid block of " + step.payload() + " got the verdict " + verdict);
+    Set<Hash> acceptedBefore = step.leader().accepted;
+    if (verdict instanceof Verdict.Accepted valid && confirms(verdict, step)) {
+      acceptedBefore.add(step.block().commitment());
+      return valid.state();
+    }
+    boolean varies = acceptedBefore.contains(step.block().commitment());
+    throw (varies ? Rule.A1 : Rule.A3)
+        .violated(
+            culprit(step),
+            "the block was %s with state %s\n  validate then %s"
+                .formatted(
+                    varies ? "accepted" : "built",
+                    step.block().header().stateCommitment(),
+                    verdict instanceof Verdict.Rejected rejected
+                        ? "rejected it: " + rejected.reason()
+                        : outcome(verdict)),
+            null);
+  }
+
+  private static boolean confirms(Verdict verdict, Step step) {
+    return verdict instanceof Verdict.Accepted valid
+        && valid.state().commitment().equals(step.block().header().stateCommitment());
+  }
+
+  /**
+   * Builds ever longer parts of a block that is not confirmed, and returns the transaction with
+   * which that begins. Returns all transactions if no single one is to blame.
+   */
+  private Rule.Subject culprit(Step step) {
+    List<Transaction> all = step.payload().transactions();
+    if (!step.leader().parent.equals(parent)) {
+      return step.subject();
+    }
+    try {
+      for (int count = 0; count <= all.size(); count++) {
+        Step part = step.leader().build(all.subList(0, count));
+        if (!confirms(judge(part), part)) {
+          return count == 0 ? step.subject() : subject(List.of(all.get(count - 1)));
+        }
+      }
+      return step.subject();
+    } catch (AssertionError another) {
+      // Failure policy: a further defect must not hide the one that is being reported.
+      return step.subject();
+    }
   }
 
   DecidedBlock decide(Step step, StateRef after) {
@@ -134,15 +227,34 @@ final class ApplicationDriver {
     DecidedBlock decided = decided(step);
     // Every other block comes with its state, as a node gives some with and some without.
     Optional<StateRef> given = Optional.of(after).filter(any -> decided.height().value() % 2 == 0);
-    waiting.result(
-        "onDecide",
-        application.onDecide(
-            new DecidedBlock(decided.block(), decided.payload(), decided.proof(), given)));
+    apply(
+        application, new DecidedBlock(decided.block(), decided.payload(), decided.proof(), given));
     return decided;
   }
 
   void again(Step step) {
-    waiting.result("the repeated onDecide", application.onDecide(decided(step)));
+    DecidedBlock block = decided(step);
+    result("the repeated onDecide", step.subject(), () -> application.onDecide(block));
+  }
+
+  /** Gives a decided block to any node's application. */
+  void apply(Application node, DecidedBlock block) {
+    result("onDecide", subject(block), () -> node.onDecide(block));
+  }
+
+  static Rule.Subject subject(DecidedBlock block) {
+    return new Rule.Subject(block.height().value(), block.transactions());
+  }
+
+  private <T> T result(String method, Rule.Subject subject, Supplier<CompletionStage<T>> call) {
+    try {
+      return waiting.result(method, call.get());
+    } catch (AssertionError e) {
+      throw Rule.NO_FAILURE.violated(subject, String.valueOf(e.getMessage()), e);
+    } catch (RuntimeException e) {
+      // Failure policy: throwing means the same as a failed stage.
+      throw Rule.NO_FAILURE.violated(subject, method + " failed: " + e, e);
+    }
   }
 
   static String outcome(Verdict verdict) {

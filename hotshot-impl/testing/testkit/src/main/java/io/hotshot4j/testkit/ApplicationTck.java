@@ -1,11 +1,5 @@
 package io.hotshot4j.testkit;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.DecidedBlock;
@@ -25,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -82,6 +76,39 @@ public abstract class ApplicationTck {
     return new ApplicationDriver(application(), initialState(), new Waiting(patience()));
   }
 
+  private Application fresh() throws Exception {
+    return ApplicationDriver.scheduled(application());
+  }
+
+  private void requireSameState(
+      Rule rule,
+      ApplicationDriver expected,
+      ApplicationDriver actual,
+      ApplicationDriver.Step step,
+      String what) {
+    rule.requireEqual(
+        state(expected.application()), state(actual.application()), step.subject(), what);
+  }
+
+  private static void requireSameVerdict(
+      ApplicationDriver one, ApplicationDriver other, ApplicationDriver.Step step) {
+    Rule.A1.requireEqual(
+        ApplicationDriver.outcome(one.judge(step)),
+        ApplicationDriver.outcome(other.judge(step)),
+        step.subject(),
+        "the verdict of another node");
+  }
+
+  /** Both nodes validate and apply a block, and must end in the same state. */
+  private void decideOnBoth(
+      ApplicationDriver leader, ApplicationDriver follower, ApplicationDriver.Step step) {
+    StateRef own = leader.accept(step);
+    StateRef others = follower.accept(step);
+    leader.decide(step, own);
+    follower.decide(step, others);
+    requireSameState(Rule.SAME_STATE, leader, follower, step, "the state of another node");
+  }
+
   private List<Transaction> transactions(int from, int count) {
     return IntStream.range(from, from + count).mapToObj(this::transaction).toList();
   }
@@ -93,49 +120,50 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("the commitment depends only on the payload, on every node and thread")
   void commitmentIsAFunctionOfThePayload() throws Exception {
-    Application one = application();
-    Application other = application();
-    List<Payload> payloads = new ArrayList<>();
+    Application one = fresh();
+    Application other = fresh();
+    List<Payload> payloads = new ArrayList<>(List.of(Payload.EMPTY));
     for (int block = 0; block < BLOCKS; block++) {
       payloads.add(Payload.of(ofBlock(block)));
     }
     List<Hash> expected = payloads.stream().map(one::commit).toList();
-    AtomicInteger wrong = new AtomicInteger();
     new Waiting(patience())
         .inParallel(
             "committing",
             "tck-commit-",
-            i -> {
-              if (!payloads.stream().map(other::commit).toList().equals(expected)) {
-                wrong.incrementAndGet();
+            thread -> {
+              for (int i = 0; i < payloads.size(); i++) {
+                Payload payload = payloads.get(i);
+                Rule.Subject subject = Rule.Subject.ofPayload(payload.transactions());
+                Hash actual;
+                try {
+                  actual = other.commit(payload);
+                } catch (RuntimeException e) {
+                  // Failure policy: reported with the payload.
+                  throw Rule.NO_FAILURE.violated(subject, "commit failed: " + e, e);
+                }
+                Rule.COMMITMENT.requireEqual(
+                    expected.get(i), actual, subject, "the commitment on another node and thread");
               }
             });
-    assertEquals(0, wrong.get());
-    assertEquals(one.commit(Payload.EMPTY), other.commit(Payload.EMPTY));
   }
 
   @Test
   @DisplayName("different payloads have different commitments")
   void otherPayloadsHaveOtherCommitments() throws Exception {
-    Application application = application();
-    List<Transaction> all = new ArrayList<>(transactions(0, 3));
+    Application application = fresh();
+    List<Transaction> all = transactions(0, 3);
     Hash commitment = application.commit(Payload.of(all));
-    assertNotEquals(
-        commitment,
-        application.commit(Payload.of(all.subList(0, 2))),
-        "removing a transaction did not change the commitment");
-    assertNotEquals(
-        commitment, application.commit(Payload.EMPTY), "the empty payload has the same commitment");
-    java.util.Collections.reverse(all);
-    assertNotEquals(
-        commitment,
-        application.commit(Payload.of(all)),
-        "reordering did not change the commitment");
-    all.set(1, transaction(7));
-    assertNotEquals(
-        commitment,
-        application.commit(Payload.of(all)),
-        "replacing a transaction did not change the commitment");
+    BiConsumer<String, List<Transaction>> differs =
+        (change, other) ->
+            Rule.COMMITMENT.require(
+                !application.commit(Payload.of(other)).equals(commitment),
+                Rule.Subject.ofPayload(all),
+                change + " did not change the commitment");
+    differs.accept("removing the last transaction", all.subList(0, 2));
+    differs.accept("removing all transactions", List.of());
+    differs.accept("reordering", List.of(all.get(2), all.get(1), all.get(0)));
+    differs.accept("replacing a transaction", List.of(all.get(0), transaction(7), all.get(2)));
   }
 
   @Test
@@ -144,15 +172,25 @@ public abstract class ApplicationTck {
     ApplicationDriver leader = driver();
     ApplicationDriver follower = driver();
     for (int block = 0; block < BLOCKS; block++) {
-      ApplicationDriver.Step step = leader.build(ofBlock(block));
-      StateRef own = leader.accept(step);
-      StateRef others = follower.accept(step);
-      assertEquals(own.commitment(), others.commitment(), "block " + block);
-      assertEquals(step.block().header().stateCommitment(), own.commitment(), "block " + block);
-      leader.decide(step, own);
-      follower.decide(step, others);
+      decideOnBoth(leader, follower, leader.build(ofBlock(block)));
     }
-    assertEquals(state(leader.application()), state(follower.application()));
+  }
+
+  @Test
+  @DisplayName("A3: build, validate and onDecide agree on each block's timestamp and proposer")
+  void timeAndProposerComeFromTheBlock() throws Exception {
+    // Timestamps may repeat or jump, and failed views separate the proposer from the height.
+    long[] millis = {1_700_000_000_123L, 1, 0, 86_400_000, 999, 0};
+    long[] views = {2, 1, 3, 4, 1, 2};
+    ApplicationDriver leader = driver();
+    ApplicationDriver replaying = driver();
+    for (int block = 0; block < millis.length; block++) {
+      leader.pace(views[block], millis[block]);
+      ApplicationDriver.Step step = leader.build(ofBlock(block));
+      replaying.apply(replaying.application(), leader.decide(step, leader.accept(step)));
+      requireSameState(
+          Rule.SAME_STATE, leader, replaying, step, "the state of a node that only applies blocks");
+    }
   }
 
   @Test
@@ -163,22 +201,11 @@ public abstract class ApplicationTck {
     for (int block = 0; block < BLOCKS; block++) {
       ApplicationDriver.Step step = one.build(ofBlock(block));
       ApplicationDriver.Step sibling = one.build(transactions(1000 + block * PER_BLOCK, 2));
-      StateRef first = one.accept(step);
+      one.accept(step);
       one.accept(sibling);
-      assertEquals(
-          first.commitment(),
-          one.accept(step).commitment(),
-          "the state after validating the block again");
       other.accept(sibling);
-      StateRef afterwards = other.accept(step);
-      assertEquals(
-          first.commitment(),
-          afterwards.commitment(),
-          "the state after validating in another order");
-      one.decide(step, first);
-      other.decide(step, afterwards);
+      decideOnBoth(one, other, step);
     }
-    assertEquals(state(one.application()), state(other.application()));
   }
 
   @Test
@@ -188,13 +215,13 @@ public abstract class ApplicationTck {
     ApplicationDriver quiet = driver();
     for (int block = 0; block < BLOCKS; block++) {
       for (int i = 0; i < 3; i++) {
-        busy.accept(busy.build(transactions(2000 + 10 * block + i, 1)));
+        ApplicationDriver.Step sibling = busy.build(transactions(2000 + 10 * block + i, 1));
+        busy.accept(sibling);
+        requireSameState(
+            Rule.SAME_STATE, quiet, busy, sibling, "the state after validating an undecided block");
       }
-      ApplicationDriver.Step step = quiet.build(ofBlock(block));
-      quiet.decide(step, quiet.accept(step));
-      busy.decide(step, busy.accept(step));
+      decideOnBoth(quiet, busy, quiet.build(ofBlock(block)));
     }
-    assertEquals(state(quiet.application()), state(busy.application()));
   }
 
   @Test
@@ -206,10 +233,8 @@ public abstract class ApplicationTck {
     for (int i = 0; i < 200; i++) {
       Payload garbage = garbage(random);
       Bytes header = random.nextInt(4) > 0 ? Bytes.EMPTY : Bytes.ofUtf8("header");
-      ApplicationDriver.Step step =
-          one.step(new BlockDraft(garbage, one.state().commitment(), header));
-      assertEquals(
-          ApplicationDriver.outcome(one.judge(step)), ApplicationDriver.outcome(other.judge(step)));
+      requireSameVerdict(
+          one, other, one.step(new BlockDraft(garbage, one.state().commitment(), header)));
     }
   }
 
@@ -229,13 +254,21 @@ public abstract class ApplicationTck {
   void payloadsCountTheSameEverywhere() throws Exception {
     ApplicationDriver leader = driver();
     if (leader.application() instanceof DispersedApplication one
-        && application() instanceof DispersedApplication other) {
+        && fresh() instanceof DispersedApplication other) {
       Payload built = leader.build(ofBlock(0)).payload();
-      assertEquals(built, other.effective(built), "the effective part of another node's payload");
+      Rule.EFFECTIVE.requireEqual(
+          built,
+          other.effective(built),
+          leader.subject(built.transactions()),
+          "the effective part of a built payload");
       Random random = new Random(3);
       for (int i = 0; i < 200; i++) {
         Payload garbage = garbage(random);
-        assertEquals(one.effective(garbage), other.effective(garbage));
+        Rule.EFFECTIVE.requireEqual(
+            one.effective(garbage),
+            other.effective(garbage),
+            leader.subject(garbage.transactions()),
+            "the effective part on another node");
       }
     }
   }
@@ -245,9 +278,28 @@ public abstract class ApplicationTck {
   void emptyBlockGetsAVerdict() throws Exception {
     ApplicationDriver one = driver();
     ApplicationDriver other = driver();
-    ApplicationDriver.Step empty = one.unchanged();
-    assertEquals(
-        ApplicationDriver.outcome(one.judge(empty)), ApplicationDriver.outcome(other.judge(empty)));
+    requireSameVerdict(one, other, one.unchanged());
+  }
+
+  @Test
+  @DisplayName("A1: a leader can take the state of its empty block from validate")
+  void emptyBlockGetsItsStateFromValidate() throws Exception {
+    ApplicationDriver leader = driver();
+    ApplicationDriver follower = driver();
+    decideOnBoth(leader, follower, leader.build(ofBlock(0)));
+    // An application may reject all such blocks; its late leaders then lose their views.
+    if (leader.judge(leader.unchanged()) instanceof Verdict.Accepted trial) {
+      Hash state = trial.state().commitment();
+      ApplicationDriver.Step empty = leader.step(new BlockDraft(Payload.EMPTY, state, Bytes.EMPTY));
+      Rule.A1.requireEqual(
+          ApplicationDriver.outcome(trial),
+          ApplicationDriver.outcome(leader.judge(empty)),
+          empty.subject(),
+          "the state must not depend on the block's hash or state commitment, but the verdict on"
+              + " the empty block with the commitment that validate returned");
+      decideOnBoth(leader, follower, empty);
+      decideOnBoth(leader, follower, leader.build(ofBlock(1)));
+    }
   }
 
   @Test
@@ -257,14 +309,24 @@ public abstract class ApplicationTck {
     Verdict first = one.judge(one.unchanged());
     ApplicationDriver.Step step = one.build(ofBlock(0));
     one.decide(step, one.accept(step));
-    // An application may do without such blocks, but then everywhere.
-    if (one.judge(one.unchanged()) instanceof Verdict.Accepted) {
-      assertEquals(
-          "accepted, state " + initialState(),
-          ApplicationDriver.outcome(first),
-          "The state before the first block differs from the genesis; set it with"
+    // An application may reject empty blocks, or change its state in them.
+    if (one.judge(one.unchanged()) instanceof Verdict.Accepted later
+        && later.state().commitment().equals(one.state().commitment())) {
+      Rule.INITIAL_STATE.require(
+          first instanceof Verdict.Accepted accepted
+              && (accepted.state().commitment().equals(initialState()) || dependsOnTime(first)),
+          new Rule.Subject(1, List.of()),
+          "the state before the first block differs from the genesis; set it with"
               + " Genesis.withInitialState, and override initialState() in this test");
     }
+  }
+
+  /** Whether the verdict on an empty first block changes with its timestamp and proposer. */
+  private boolean dependsOnTime(Verdict first) throws Exception {
+    ApplicationDriver later = driver();
+    later.pace(2, 1_700_000_000_123L);
+    return !ApplicationDriver.outcome(later.judge(later.unchanged()))
+        .equals(ApplicationDriver.outcome(first));
   }
 
   @Test
@@ -277,9 +339,10 @@ public abstract class ApplicationTck {
     ApplicationDriver.Step lying =
         leader.step(new BlockDraft(honest.payload(), lie, honest.block().header().application()));
     Verdict verdict = follower.judge(lying);
-    assertTrue(
+    Rule.SAME_STATE.require(
         !(verdict instanceof Verdict.Accepted accepted)
             || !accepted.state().commitment().equals(lie),
+        lying.subject(),
         "validate returned the header's false state commitment instead of computing the state");
   }
 
@@ -292,10 +355,18 @@ public abstract class ApplicationTck {
         int bytes = 4 + transactions(0, count).stream().mapToInt(Payload::encodedLength).sum();
         BlockDraft draft = leader.draft(transactions(0, count), most, bytes);
         int built = draft.payload().transactions().size();
-        assertTrue(built <= most, built + " transactions exceed the limit of " + most);
+        Rule.Subject subject = leader.subject(draft.payload().transactions());
+        Rule.LIMITS.require(
+            built <= most, subject, built + " transactions exceed the limit of " + most);
         int length = draft.payload().encoded().length();
-        assertTrue(length <= bytes, length + " bytes exceed the limit of " + bytes);
-        assertTrue(draft.header().length() <= BlockHeader.MAX_APPLICATION_BYTES);
+        Rule.LIMITS.require(
+            length <= bytes, subject, length + " bytes exceed the limit of " + bytes);
+        Rule.LIMITS.require(
+            draft.header().length() <= BlockHeader.MAX_APPLICATION_BYTES,
+            subject,
+            "the application header is longer than "
+                + BlockHeader.MAX_APPLICATION_BYTES
+                + " bytes");
       }
     }
   }
@@ -314,17 +385,20 @@ public abstract class ApplicationTck {
         if (objection.isPresent()) {
           refused.putIfAbsent(each, "rejected" + when + " (" + objection.get() + ")");
         } else {
-          assertNull(
-              refused.get(each),
-              () -> each.utf8() + " was rejected earlier but is admitted" + when);
+          Rule.A6.require(
+              !refused.containsKey(each),
+              leader.subject(List.of(each)),
+              "a transaction was " + refused.get(each) + " but is admitted" + when);
         }
       }
       List<Transaction> pending = new ArrayList<>(refused.keySet());
       pending.addAll(ofBlock(block));
       ApplicationDriver.Step step = leader.build(pending);
       for (Transaction each : step.payload().transactions()) {
-        assertNull(
-            refused.get(each), () -> each.utf8() + " was rejected but is in a block built" + when);
+        Rule.A6.require(
+            !refused.containsKey(each),
+            leader.subject(List.of(each)),
+            "a transaction was " + refused.get(each) + " but is in a block built" + when);
       }
       leader.decide(step, leader.accept(step));
     }
@@ -343,7 +417,7 @@ public abstract class ApplicationTck {
       crashed.decide(step, own);
       crashed.again(step);
       crashed.again(step);
-      assertEquals(state(plain.application()), state(crashed.application()), "block " + block);
+      requireSameState(Rule.A4, plain, crashed, step, "the state after onDecide was repeated");
     }
   }
 
@@ -357,24 +431,25 @@ public abstract class ApplicationTck {
       chain.add(plain.decide(step, plain.accept(step)));
     }
     for (int crash = 0; crash <= BLOCKS; crash++) {
-      Waiting waiting = new Waiting(patience());
-      Application before = application();
+      Application before = fresh();
       before.onStart(BlockHeight.GENESIS);
-      for (DecidedBlock block : chain.subList(0, crash)) {
-        waiting.result("onDecide", before.onDecide(block));
-      }
-      Application after = restarted(before);
+      chain.subList(0, crash).forEach(block -> plain.apply(before, block));
+      Application after = ApplicationDriver.scheduled(restarted(before));
       BlockHeight resumed = after.onStart(new BlockHeight(crash));
-      assertTrue(
+      Rule.Subject last =
+          new Rule.Subject(crash, crash == 0 ? List.of() : chain.get(crash - 1).transactions());
+      Rule.A4.require(
           resumed.value() <= crash,
-          "onStart returned " + resumed + ", above the last decided height " + crash);
+          last,
+          "onStart returned " + resumed + ", above the last decided height");
       // Once more the last one it has, then what it has not.
       int from = (int) Math.max(0, resumed.value() - 1);
-      for (DecidedBlock block : chain.subList(from, BLOCKS)) {
-        waiting.result("onDecide", after.onDecide(block));
-      }
-      assertEquals(
-          state(plain.application()), state(after), "the state after a crash at height " + crash);
+      chain.subList(from, BLOCKS).forEach(block -> plain.apply(after, block));
+      Rule.A4.requireEqual(
+          state(plain.application()),
+          state(after),
+          last,
+          "after a crash at this height, the state at height " + BLOCKS);
     }
   }
 
@@ -385,11 +460,14 @@ public abstract class ApplicationTck {
     for (int block = 0; block < BLOCKS; block++) {
       ApplicationDriver.Step step = plain.build(ofBlock(block));
       StateRef state = plain.accept(step);
-      ApplicationDriver.Step forgotten = step.on(StateRef.of(step.parentState().commitment()));
-      Verdict verdict = plain.judge(forgotten);
-      assertInstanceOf(Verdict.Accepted.class, verdict, () -> "the verdict was " + verdict);
-      assertEquals(
-          state.commitment(), ((Verdict.Accepted) verdict).state().commitment(), "block " + block);
+      Verdict verdict = plain.judge(step.on(StateRef.of(step.parentState().commitment())));
+      Rule.A1.requireEqual(
+          ApplicationDriver.outcome(Verdict.accept(state)),
+          verdict instanceof Verdict.Rejected rejected
+              ? "rejected: " + rejected.reason()
+              : ApplicationDriver.outcome(verdict),
+          step.subject(),
+          "without a reference to the parent's state, the verdict");
       plain.decide(step, state);
     }
   }
@@ -397,7 +475,12 @@ public abstract class ApplicationTck {
   @Test
   @DisplayName("a new application starts at the genesis")
   void startsAtGenesis() throws Exception {
-    assertEquals(BlockHeight.GENESIS, application().onStart(BlockHeight.GENESIS));
-    assertTrue(application().onStart(new BlockHeight(5)).value() <= 5);
+    for (long decided : new long[] {0, 5}) {
+      BlockHeight resumed = fresh().onStart(new BlockHeight(decided));
+      Rule.A4.require(
+          resumed.value() <= decided,
+          new Rule.Subject(decided, List.of()),
+          "onStart of a new application returned " + resumed + ", above the last decided height");
+    }
   }
 }

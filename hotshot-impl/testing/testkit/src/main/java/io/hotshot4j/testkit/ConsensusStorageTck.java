@@ -413,8 +413,9 @@ public abstract class ConsensusStorageTck {
   void readsOverlapAppends() throws Exception {
     ConsensusStorage storage = recovered();
     AtomicReference<String> wrong = new AtomicReference<>("");
-    Thread reader =
-        new Thread(
+    Waiting.Worker reader =
+        Waiting.Worker.start(
+            "tck-reader",
             () -> {
               for (long height = 1; height <= 100 && !Thread.currentThread().isInterrupted(); ) {
                 Optional<StoredBlock> block = storage.decided(new BlockHeight(height));
@@ -424,10 +425,7 @@ public abstract class ConsensusStorageTck {
                 }
                 height += block.isPresent() ? 1 : 0;
               }
-            },
-            "tck-reader");
-    reader.setDaemon(true);
-    reader.start();
+            });
     for (long number = 1; number <= 101; number++) {
       storage.append(Records.step(number), Durability.BUFFERED);
     }
@@ -435,7 +433,7 @@ public abstract class ConsensusStorageTck {
     try {
       waiting().ends("reading all appended blocks", reader);
     } finally {
-      reader.interrupt();
+      reader.thread().interrupt();
     }
     assertEquals("", wrong.get());
   }

@@ -83,7 +83,7 @@ public abstract class SnapshotApplicationTck {
   @DisplayName("a snapshot gives another node the state after its block")
   void roundTrip() throws Exception {
     for (Checkpoint each : chain(PER_BLOCK)) {
-      SnapshotApplication fresh = application();
+      SnapshotApplication fresh = fresh();
       assertEquals(each.commitment(), restore(fresh, each), "the result of restore at " + each);
       fresh.onStart(each.block().height());
       assertEquals(each.state(), state(fresh), "the state restored at " + each);
@@ -95,7 +95,7 @@ public abstract class SnapshotApplicationTck {
   void startsAtTheSnapshot() throws Exception {
     Checkpoint offered = chain(PER_BLOCK).get(OFFERED - 1);
     for (int stored : new int[] {OFFERED, BLOCKS}) {
-      SnapshotApplication fresh = application();
+      SnapshotApplication fresh = fresh();
       restore(fresh, offered);
       assertEquals(offered.block().height(), fresh.onStart(new BlockHeight(stored)));
     }
@@ -105,7 +105,7 @@ public abstract class SnapshotApplicationTck {
   @DisplayName("a restored application validates, applies and takes snapshots like the others")
   void goesOnAlike() throws Exception {
     List<Checkpoint> chain = chain(PER_BLOCK);
-    SnapshotApplication restored = application();
+    SnapshotApplication restored = fresh();
     restore(restored, chain.get(OFFERED - 1));
     restored.onStart(new BlockHeight(OFFERED));
     follow(restored, chain.subList(OFFERED, BLOCKS));
@@ -114,7 +114,7 @@ public abstract class SnapshotApplicationTck {
     Bytes own = result("snapshot", restored.snapshot(last.decided()));
     assertEquals(
         last.commitment(),
-        result("restore", application().restore(last.block(), own)),
+        result("restore", fresh().restore(last.block(), own)),
         "the snapshot of a restored application");
   }
 
@@ -133,9 +133,9 @@ public abstract class SnapshotApplicationTck {
   @DisplayName("A4: after a restore and a restart, onStart returns the height of the kept state")
   void restartAfterRestore() throws Exception {
     List<Checkpoint> chain = chain(PER_BLOCK);
-    SnapshotApplication before = application();
+    SnapshotApplication before = fresh();
     restore(before, chain.get(OFFERED - 1));
-    SnapshotApplication after = restarted(before);
+    SnapshotApplication after = ApplicationDriver.scheduled(restarted(before));
     long kept = after.onStart(new BlockHeight(OFFERED)).value();
     assertTrue(
         kept <= OFFERED, "onStart returned " + kept + ", above the last decided height " + OFFERED);
@@ -256,7 +256,7 @@ public abstract class SnapshotApplicationTck {
   }
 
   private SnapshotApplication behind(List<Checkpoint> chain) throws Exception {
-    SnapshotApplication application = application();
+    SnapshotApplication application = fresh();
     application.onStart(BlockHeight.GENESIS);
     follow(application, chain.subList(0, BEHIND));
     return application;
@@ -275,6 +275,10 @@ public abstract class SnapshotApplicationTck {
           application.onDecide(new DecidedBlock(each.block(), payload, each.decided().proof())));
       assertEquals(each.state(), state(application), "the state at " + each);
     }
+  }
+
+  private SnapshotApplication fresh() throws Exception {
+    return ApplicationDriver.scheduled(application());
   }
 
   private Hash restore(SnapshotApplication application, Checkpoint at) {

@@ -48,16 +48,14 @@ public abstract class TransportLifecycleTck extends TransportFixture {
     Endpoint b = started(1);
     Endpoint c = started(2);
     meet(a, b, c);
-    Thread sender =
-        new Thread(
+    Waiting.Worker sender =
+        Waiting.Worker.start(
+            "tck-flood",
             () -> {
               for (int i = 0; i < FLOOD; i++) {
                 a.transport().send(b.peer(), frame("flood"));
               }
-            },
-            "tck-flood");
-    sender.setDaemon(true);
-    sender.start();
+            });
     waiting().until("delivery", () -> b.inbox().callbacks() > 10);
     b.transport().close();
     int heard = b.inbox().callbacks();
@@ -84,20 +82,18 @@ public abstract class TransportLifecycleTck extends TransportFixture {
             });
     inside.set(true);
     deliver(a, b, "one".getBytes(ASCII));
-    Thread closer =
-        new Thread(
+    Waiting.Worker closer =
+        Waiting.Worker.start(
+            "tck-closer",
             () -> {
               b.transport().close();
               early.set(inside.get());
-            },
-            "tck-closer");
-    closer.setDaemon(true);
-    closer.start();
+            });
     // That close has begun shows in what send answers, in most transports.
     new Waiting(Duration.ofSeconds(1))
         .happens(() -> b.transport().send(a.peer(), frame("closing")) == SendResult.CLOSED);
     // One that does not wait gets the time to return.
-    new Waiting(Duration.ofMillis(300)).happens(() -> !closer.isAlive());
+    new Waiting(Duration.ofMillis(300)).happens(() -> !closer.thread().isAlive());
     gate.countDown();
     waiting().ends("close", closer);
     assertTrue(!early.get(), "close returned while a callback was running");

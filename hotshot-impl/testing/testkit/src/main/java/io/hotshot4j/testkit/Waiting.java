@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -71,34 +72,43 @@ final class Waiting {
     }
   }
 
-  /** Runs something on a thread of its own and fails if it does not return. */
+  /** Runs something on a thread of its own and fails if it throws or does not return. */
   void returns(String what, Runnable action) {
-    Thread thread = new Thread(action, "tck-" + what.replace(' ', '-'));
-    thread.setDaemon(true);
-    thread.start();
-    ends(what, thread);
+    ends(what, Worker.start("tck-" + what.replace(' ', '-'), action));
   }
 
   /** Runs an action on 4 threads at once, passing each its index, and waits for all of them. */
   void inParallel(String what, String threadPrefix, IntConsumer action) {
-    List<Thread> threads =
+    List<Worker> workers =
         IntStream.range(0, 4)
-            .mapToObj(i -> new Thread(() -> action.accept(i), threadPrefix + i))
+            .mapToObj(i -> Worker.start(threadPrefix + i, () -> action.accept(i)))
             .toList();
-    threads.forEach(Thread::start);
-    threads.forEach(thread -> ends(what, thread));
+    workers.forEach(worker -> ends(what, worker));
   }
 
-  /** Waits for a thread. */
-  void ends(String what, Thread thread) {
+  /** Waits for a worker, and fails if its action has thrown. */
+  void ends(String what, Worker worker) {
     try {
-      thread.join(patience.toMillis());
+      worker.thread().join(patience.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       fail(what + " was interrupted");
     }
-    if (thread.isAlive()) {
+    if (worker.thread().isAlive()) {
       fail(what + " did not return within " + patience);
+    }
+    result(what + " on thread " + worker.thread().getName(), worker.outcome());
+  }
+
+  /** A daemon thread, and the outcome of its action. */
+  record Worker(Thread thread, CompletionStage<Void> outcome) {
+    static Worker start(String name, Runnable action) {
+      CompletableFuture<Void> begin = new CompletableFuture<>();
+      CompletionStage<Void> outcome = begin.thenRun(action);
+      Thread thread = new Thread(() -> begin.complete(null), name);
+      thread.setDaemon(true);
+      thread.start();
+      return new Worker(thread, outcome);
     }
   }
 }

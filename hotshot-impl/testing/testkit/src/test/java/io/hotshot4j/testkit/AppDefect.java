@@ -6,6 +6,7 @@ import java.util.Set;
 enum AppDefect implements Defect {
   NONE,
   COMMITS_TO_SOMETHING_OF_ITS_OWN("commitmentIsAFunctionOfThePayload"),
+  COMMIT_THROWS_ON_OTHER_THREADS("commitmentIsAFunctionOfThePayload"),
   COMMITS_TO_THE_COUNT_ONLY("otherPayloadsHaveOtherCommitments"),
   REJECTS_WHAT_IT_BUILT(
       "builtBlocksAreValid",
@@ -15,11 +16,24 @@ enum AppDefect implements Defect {
       "restartedApplicationGoesOn",
       "objectionsAreForEver",
       "judgesWithoutReferences"),
-  JUDGES_BY_HOW_OFTEN_IT_WAS_ASKED("validationIsDeterministic", "judgesWithoutReferences"),
+  BUILDS_ONE_TRANSACTION_WRONGLY(
+      "builtBlocksAreValid",
+      "validationIsDeterministic",
+      "judgingHasNoEffect",
+      "lastBlockMayComeAgain",
+      "restartedApplicationGoesOn",
+      "objectionsAreForEver",
+      "judgesWithoutReferences"),
+  GUESSES_THE_TIMESTAMP("timeAndProposerComeFromTheBlock"),
+  TAKES_THE_PROPOSER_FROM_THE_HEIGHT("timeAndProposerComeFromTheBlock"),
+  PUTS_THE_BLOCK_HASH_INTO_THE_STATE("emptyBlockGetsItsStateFromValidate"),
+  JUDGES_BY_HOW_OFTEN_IT_WAS_ASKED(
+      "validationIsDeterministic", "judgesWithoutReferences", "emptyBlockGetsItsStateFromValidate"),
   APPLIES_WHAT_IT_ONLY_JUDGES("judgingHasNoEffect"),
   THROWS_AT_GARBAGE("garbageGetsAVerdict"),
   JUDGES_GARBAGE_BY_CHANCE("garbageGetsAVerdict"),
-  FAILS_ON_THE_EMPTY_BLOCK("emptyBlockGetsAVerdict", "emptyBlockIsValidOnGenesis"),
+  FAILS_ON_THE_EMPTY_BLOCK(
+      "emptyBlockGetsAVerdict", "emptyBlockGetsItsStateFromValidate", "emptyBlockIsValidOnGenesis"),
   BEGINS_WITH_A_STATE_THAT_NO_GENESIS_NAMES("emptyBlockIsValidOnGenesis"),
   BELIEVES_THE_HEADER("stateIsNotTakenFromTheHeader"),
   IGNORES_THE_LIMITS("buildKeepsItsLimits"),

@@ -1,11 +1,15 @@
 package io.hotshot4j.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -67,7 +71,26 @@ class BrokenApplicationTest {
   @ParameterizedTest
   @EnumSource
   void defectIsFoundByTheRightChecks(AppDefect defect) {
-    Kit.expect(App.class, defect);
+    for (Throwable failure : Kit.expect(App.class, defect)) {
+      assertTrue(failure.toString().contains(") was violated "), failure::toString);
+    }
+  }
+
+  @Test
+  void aFailureNamesTheRuleAndTheTransaction() {
+    App kit = new App(AppDefect.BUILDS_ONE_TRANSACTION_WRONGLY);
+    List<String> report =
+        String.valueOf(assertThrows(AssertionError.class, kit::builtBlocksAreValid).getMessage())
+            .lines()
+            .toList();
+    assertEquals(
+        "A3 (a block that build produces passes validate) was violated at height 8:",
+        report.get(0));
+    assertEquals(
+        List.of(
+            "  validate then rejected it: another state",
+            "  transaction " + Transaction.ofUtf8("transaction 37") + ": \"transaction 37\""),
+        report.subList(2, report.size()));
   }
 
   @Test

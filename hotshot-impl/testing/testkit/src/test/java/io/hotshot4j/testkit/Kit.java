@@ -3,6 +3,7 @@ package io.hotshot4j.testkit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
@@ -44,11 +46,15 @@ final class Kit {
     }
   }
 
-  /** Fails unless exactly the expected checks fail. */
-  static void expect(Class<?> kit, Defect defect) {
+  /** Fails unless exactly the expected checks fail, and returns their failures. */
+  static List<Throwable> expect(Class<?> kit, Defect defect) {
     Events tests = run(kit, defect, any -> true);
     Set<String> failed = failedIn(tests);
     assertEquals(new TreeSet<>(defect.foundBy()), failed, () -> defect + reasons(tests));
+    return tests.failed().stream()
+        .map(event -> event.getRequiredPayload(TestExecutionResult.class))
+        .flatMap(result -> result.getThrowable().stream())
+        .toList();
   }
 
   /** The checks of a kit that fail, of those with the selected names. */
@@ -97,8 +103,8 @@ final class Kit {
                     + nameOf(event)
                     + ": "
                     + event
-                        .getPayload(org.junit.platform.engine.TestExecutionResult.class)
-                        .flatMap(org.junit.platform.engine.TestExecutionResult::getThrowable)
+                        .getPayload(TestExecutionResult.class)
+                        .flatMap(TestExecutionResult::getThrowable)
                         .orElse(null))
         .collect(Collectors.joining());
   }

@@ -29,6 +29,7 @@ enum SuiteDefect implements Defect {
   TAKES_CUT_KEYS("keysAreChecked"),
   JUDGES_ALL_BY_THE_FIRST("manyAreJudgedAsOneByOne"),
   SHARES_A_BUFFER("verifierIsThreadSafe"),
+  THROWS_ON_OTHER_THREADS("verifierIsThreadSafe"),
   ASKS_FOR_A_MAJORITY("everySetOfMembersCanProve"),
   TELLS_A_SHORT_GREATEST_LENGTH("proofsKeepTheirGreatestLength"),
   PROVES_FOR_ANOTHER_VIEW("proofsAreForOneStatement"),

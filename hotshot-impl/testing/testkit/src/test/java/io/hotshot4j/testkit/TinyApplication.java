@@ -1,6 +1,7 @@
 package io.hotshot4j.testkit;
 
 import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DispersedApplication;
@@ -14,14 +15,18 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
 import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** A ledger whose state is a hash over everything in it, with defects to choose from. */
 final class TinyApplication implements DispersedApplication {
@@ -38,6 +43,7 @@ final class TinyApplication implements DispersedApplication {
   private final Ledger ledger;
   private final int node;
   private final Map<Hash, Integer> asked = new HashMap<>();
+  private @Nullable ProposerSchedule proposers;
 
   TinyApplication(AppDefect defect, Ledger ledger, int node) {
     this.defect = defect;
@@ -61,6 +67,10 @@ final class TinyApplication implements DispersedApplication {
 
   @Override
   public Hash commit(Payload payload) {
+    if (defect == AppDefect.COMMIT_THROWS_ON_OTHER_THREADS
+        && Thread.currentThread().getName().startsWith("tck")) {
+      throw new ConcurrentModificationException();
+    }
     CanonicalWriter writer = new CanonicalWriter(64);
     if (defect == AppDefect.COMMITS_TO_SOMETHING_OF_ITS_OWN
         && Thread.currentThread().getName().startsWith("tck")) {
@@ -94,7 +104,12 @@ final class TinyApplication implements DispersedApplication {
   }
 
   @Override
-  public CompletionStage<BlockDraft> build(BuildContext context) {
+  public void setProposerSchedule(ProposerSchedule schedule) {
+    proposers = schedule;
+  }
+
+  @Override
+  public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
     List<Transaction> pending = new ArrayList<>(context.pending());
     if (defect != AppDefect.BUILDS_WITH_WHAT_IT_REFUSES) {
       pending.removeIf(each -> objectionToPending(each).isPresent());
@@ -103,7 +118,19 @@ final class TinyApplication implements DispersedApplication {
       pending.add(Transaction.of(Bytes.wrap(new byte[200])));
     }
     Payload payload = Payload.of(pending);
-    Hash after = after(stateAfter(context.parent().height(), context.parentState()), payload);
+    long millis =
+        defect == AppDefect.GUESSES_THE_TIMESTAMP
+            ? context.parent().header().timestampMillis() + 1_000
+            : stamp.timestampMillis();
+    int proposer =
+        defect == AppDefect.TAKES_THE_PROPOSER_FROM_THE_HEIGHT
+            ? (int) context.parent().height().next().value() % 4
+            : stamp.proposer().index();
+    Hash before = stateAfter(context.parent().height(), context.parentState());
+    boolean miscounts =
+        defect == AppDefect.BUILDS_ONE_TRANSACTION_WRONGLY
+            && pending.contains(Transaction.ofUtf8("transaction 37"));
+    Hash after = after(before, payload, miscounts ? 0 : millis, proposer);
     return CompletableFuture.completedStage(new BlockDraft(payload, after, Bytes.EMPTY));
   }
 
@@ -112,10 +139,15 @@ final class TinyApplication implements DispersedApplication {
     return height.equals(BlockHeight.GENESIS) ? INITIAL_STATE : state.commitment();
   }
 
-  private static Hash after(Hash before, Payload payload) {
+  private static Hash after(Hash before, Payload payload, long millis, int proposer) {
     return payload.transactions().isEmpty()
         ? before
-        : new CanonicalWriter(64).hash(before).hash(payload.merkleRoot()).sha256();
+        : new CanonicalWriter(64)
+            .hash(before)
+            .hash(payload.merkleRoot())
+            .i64(millis)
+            .i32(proposer)
+            .sha256();
   }
 
   @Override
@@ -144,7 +176,17 @@ final class TinyApplication implements DispersedApplication {
       return CompletableFuture.completedStage(Verdict.reject("on what?"));
     }
     BlockHeight parent = new BlockHeight(block.block().height().value() - 1);
-    Hash after = after(stateAfter(parent, block.parentState()), payload);
+    Hash after =
+        after(
+            stateAfter(parent, block.parentState()),
+            payload,
+            block.block().header().timestampMillis(),
+            Objects.requireNonNull(proposers).proposer(block.block()).index());
+    if (defect == AppDefect.PUTS_THE_BLOCK_HASH_INTO_THE_STATE
+        && payload.transactions().isEmpty()) {
+      return CompletableFuture.completedStage(
+          Verdict.accept(StateRef.of(block.block().commitment())));
+    }
     if (defect == AppDefect.APPLIES_WHAT_IT_ONLY_JUDGES && payload.transactions().size() == 1) {
       ledger.entries.addAll(payload.transactions());
     }

@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.View;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.ConcurrentModificationException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -113,6 +114,10 @@ final class TinySuite {
             && !signer.equals(key)
             && key.encoded().get(0) != 0x40) {
           return false;
+        }
+        if (defect == SuiteDefect.THROWS_ON_OTHER_THREADS
+            && Thread.currentThread().getName().startsWith("tck")) {
+          throw new ConcurrentModificationException();
         }
         boolean valid = holds(signer, statement, signature.encoded());
         return defect == SuiteDefect.SHARES_A_BUFFER ? disturbed(valid) : valid;
