@@ -84,7 +84,7 @@ public final class ApiServer implements AutoCloseable {
               new Proofs(decided, node, answers, lasting, large).register(config.routes, BASE);
               new NamespaceRange(decided, node, large).register(config.routes, BASE);
               new HeaderWindow(decided, answers).register(config.routes, BASE);
-              new Explorer(decided, large).register(config.routes, BASE);
+              new Explorer(decided, node, large).register(config.routes, BASE);
               new Dispersals(decided, node, large).register(config.routes, BASE);
               new StateSignatures(decided, node).register(config.routes, BASE);
               new Following(chain, node).register(config.routes, BASE);

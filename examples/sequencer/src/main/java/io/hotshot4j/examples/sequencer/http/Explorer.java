@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
@@ -28,6 +29,7 @@ final class Explorer {
   private static final int MOST_NAMESPACES = 10_000;
 
   private final Chain chain;
+  private final NodeGateway node;
   private final LatestReader latest;
   private final Throttle large;
 
@@ -36,7 +38,8 @@ final class Explorer {
    *
    * @param large bounds answers for which a whole payload is read
    */
-  Explorer(Chain chain, Throttle large) {
+  Explorer(Chain chain, NodeGateway node, Throttle large) {
+    this.node = node;
     this.chain = chain;
     this.latest = chain.reader().latest();
     this.large = large;
@@ -66,8 +69,9 @@ final class Explorer {
       long timestamp,
       long timestampMillis,
       int size,
-      int numTransactions) {
-    static BlockLine of(LatestReader.Line line) {
+      int numTransactions,
+      Shapes.@Nullable ProposerBody proposer) {
+    static BlockLine of(LatestReader.Line line, Optional<Genesis> genesis) {
       Block block = line.block();
       return new BlockLine(
           block.height().value(),
@@ -75,7 +79,8 @@ final class Explorer {
           block.header().timestampMillis() / 1000,
           block.header().timestampMillis(),
           line.isVoid() ? 0 : block.header().payloadLength(),
-          line.isVoid() ? 0 : block.header().transactionCount());
+          line.isVoid() ? 0 : block.header().transactionCount(),
+          Shapes.ProposerBody.of(block, genesis));
     }
   }
 
@@ -178,7 +183,9 @@ final class Explorer {
   }
 
   private List<BlockLine> blocks(long from, int most) {
-    return latest.blocks(from, most).stream().map(BlockLine::of).toList();
+    return latest.blocks(from, most).stream()
+        .map(line -> BlockLine.of(line, node.genesis()))
+        .toList();
   }
 
   private void blocks(Context context, long from) throws IOException {

@@ -2,10 +2,12 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.light.NamespaceEntry;
 import io.hotshot4j.light.NamespaceTable;
@@ -32,6 +34,17 @@ final class Shapes {
     }
   }
 
+  record ProposerBody(int index, String key) {
+    /** Null for the genesis block, and while the node does not know the genesis. */
+    static @Nullable ProposerBody of(Block block, Optional<Genesis> genesis) {
+      return genesis
+          .filter(known -> block.height().isAfter(BlockHeight.GENESIS))
+          .map(known -> ProposerSchedule.of(known).proposer(block))
+          .map(proposer -> new ProposerBody(proposer.index(), "0x" + proposer.key()))
+          .orElse(null);
+    }
+  }
+
   record Header(
       long height,
       long view,
@@ -44,7 +57,8 @@ final class Shapes {
       int numTransactions,
       String vidCommitment,
       String blockMerkleTreeRoot,
-      @Nullable ChainConfig chainConfig) {
+      @Nullable ChainConfig chainConfig,
+      @Nullable ProposerBody proposer) {
     static Header of(Block block, Optional<Genesis> genesis) {
       return new Header(
           block.height().value(),
@@ -58,7 +72,8 @@ final class Shapes {
           block.header().transactionCount(),
           block.header().vidCommitment().toString(),
           block.header().stateCommitment().toString(),
-          genesis.map(ChainConfig::of).orElse(null));
+          genesis.map(ChainConfig::of).orElse(null),
+          ProposerBody.of(block, genesis));
     }
   }
 

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.View;
@@ -19,15 +20,31 @@ import java.util.Optional;
  *
  * @param header the claimed header of the leaf
  * @param proof the claimed proof of finality
+ * @param proposer the claimed proposer; earlier releases name none
  */
-public record Evidence(Leaf leaf, BlockHeader header, Optional<CommitProof> proof) {
+public record Evidence(
+    Leaf leaf, BlockHeader header, Optional<CommitProof> proof, Optional<Proposer> proposer) {
+  /** Creates evidence that names no proposer. */
+  public Evidence(Leaf leaf, BlockHeader header, Optional<CommitProof> proof) {
+    this(leaf, header, proof, Optional.empty());
+  }
+
   static Evidence read(Fields fields) throws DocumentException {
     Optional<CommitProof> proof =
         fields.has("commit_proof")
             ? Optional.of(proof(fields.object("commit_proof")))
             : Optional.empty();
     Leaf leaf = leaf(fields.object("leaf"));
-    return new Evidence(leaf, header(fields.object("header"), leaf), proof);
+    Fields header = fields.object("header");
+    Optional<Proposer> proposer =
+        header.has("proposer")
+            ? Optional.of(proposer(header.object("proposer")))
+            : Optional.empty();
+    return new Evidence(leaf, header(header, leaf), proof, proposer);
+  }
+
+  private static Proposer proposer(Fields fields) throws DocumentException {
+    return new Proposer(fields.integer("index"), fields.key("key"));
   }
 
   long height() {

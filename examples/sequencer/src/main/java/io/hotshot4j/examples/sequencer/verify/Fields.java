@@ -3,8 +3,10 @@ package io.hotshot4j.examples.sequencer.verify;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 
 /** Reads the fields of a JSON object. Each error states the field's path and the expected value. */
@@ -32,6 +34,14 @@ record Fields(JsonNode node, String where) {
 
   Hash hash(String name) throws DocumentException {
     return hash(node.path(name), path(name));
+  }
+
+  PublicKey key(String name) throws DocumentException {
+    String text = node.path(name).asText();
+    if (!text.matches("0x([0-9a-fA-F]{2}){1,64}")) {
+      throw wrong(path(name), "a public key: 0x and 2 to 128 hex digits");
+    }
+    return new PublicKey(Bytes.wrap(HexFormat.of().parseHex(text.substring(2))));
   }
 
   List<Hash> hashes(String name, int most) throws DocumentException {

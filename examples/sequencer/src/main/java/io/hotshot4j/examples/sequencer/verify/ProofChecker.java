@@ -3,8 +3,11 @@ package io.hotshot4j.examples.sequencer.verify;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.FinalityVerifier;
@@ -59,6 +62,11 @@ public final class ProofChecker {
     }
     if (!isHeaderOfLeaf(document.block())) {
       return Verdict.no("the block's header does not match the commitment in its leaf");
+    }
+    if (!hasRightProposer(document.block())
+        || document instanceof ProofDocument.OfOlderBlock older
+            && !hasRightProposer(older.below())) {
+      return Verdict.no("the header's proposer is not the leader of the block's view");
     }
     if (encoded.isPresent()
         && payloads.payload(document.block().header(), encoded.get()).isEmpty()) {
@@ -209,6 +217,16 @@ public final class ProofChecker {
         proof.isLinked()
             ? "the certificate is not signed by a quorum of the members in this genesis"
             : "the leaves of the commit proof are not linked");
+  }
+
+  private boolean hasRightProposer(Evidence block) {
+    Leaf leaf = block.leaf();
+    return block.proposer().isEmpty()
+        || block.height() > 0
+            && leaf.epoch().equals(Epoch.FIRST)
+            && ProposerSchedule.of(genesis)
+                .leader(leaf.epoch(), leaf.view())
+                .equals(block.proposer().get());
   }
 
   private static boolean isHeaderOfLeaf(Evidence block) {

@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.http.ApiSettings;
 import io.hotshot4j.query.SampleChain;
@@ -78,6 +79,18 @@ class QueryApiTest {
     assertEquals(block.path("payload"), api.get(BASE + "/payload/1").path("data"));
     assertEquals(api.get(BASE + "/payload/1"), api.get(BASE + "/payload/hash/" + payload));
     assertEquals(api.get(BASE + "/payload/1"), api.get(BASE + "/payload/block-hash/" + hash));
+  }
+
+  @Test
+  void blocksNameTheirProposer() throws Exception {
+    Committee committee = SampleChain.GENESIS.committee();
+    int leader = (int) (first.block().view().value() % committee.size());
+    JsonNode proposer = api.get(BASE + "/block/1").at("/header/proposer");
+    assertEquals(leader, proposer.path("index").asInt(-1));
+    assertEquals("0x" + committee.member(leader).key(), proposer.path("key").asText());
+    assertEquals(proposer, api.get(BASE + "/leaf/1").at("/header/proposer"));
+    assertEquals(proposer, api.get("/v0/explorer/blocks/1/1").at("/block_summaries/0/proposer"));
+    assertTrue(api.get(BASE + "/header/0").path("proposer").isNull());
   }
 
   @Test
