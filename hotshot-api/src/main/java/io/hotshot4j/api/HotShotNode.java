@@ -17,6 +17,11 @@ public interface HotShotNode extends AutoCloseable {
    * Submits a transaction to the pool without blocking. The stage completes once the pool accepts
    * or rejects it, before it is decided. The stage fails if the node is not running, or with a
    * {@link TransactionRefusedException} if the application reports that it can never be valid.
+   *
+   * <p>The pool drops bytes that it holds or remembers as decided. Its memory is bounded, is only
+   * partly restored at a restart, and omits blocks skipped with a snapshot; a faulty leader can
+   * ignore it. The same bytes can therefore be decided more than once, and replay protection is the
+   * application's job.
    */
   CompletionStage<SubmitResult> submit(Transaction transaction);
 

@@ -8,7 +8,10 @@ package io.hotshot4j.api;
 public enum SubmitResult {
   /** Added to the pool, and proposed until it is decided or becomes permanently invalid. */
   ACCEPTED,
-  /** Already in the pool, or recently decided. */
+  /**
+   * Already in the pool, or decided as far as this node remembers. This is no guarantee against
+   * replays; see {@link HotShotNode#submit}.
+   */
   DUPLICATE,
   /**
    * Rejected, even if it is a duplicate: the pool has reached its transaction or byte limit, either

@@ -18,6 +18,10 @@
  *       objectionToPending} has rejected is invalid in every later block.
  * </ul>
  *
+ * <p>A4 is about blocks. The same transaction {@linkplain io.hotshot4j.api.HotShotNode#submit can
+ * be decided more than once}, so an application that must not execute it twice needs replay
+ * protection in its state, such as a sequence number for each sender.
+ *
  * <p>{@code onStart}, {@code build}, {@code validate}, {@code onDecide}, {@code
  * objectionToPending}, {@code snapshot} and {@code restore} are called on the application thread,
  * one at a time; the stages they return may complete on any thread. {@code commit}, {@code

@@ -158,7 +158,8 @@ public final class HotShotClient implements AutoCloseable {
 
   /**
    * Submits a transaction and returns its hash. The node proposes it until it is decided.
-   * Resubmitting it is harmless and returns the same hash.
+   * Resubmitting it returns the same hash, and has no effect on a node that remembers it. The same
+   * bytes can still be decided more than once, so consumers need their own replay protection.
    *
    * @param namespace the transaction's namespace, an unsigned number
    * @throws ClientException if no node accepts the transaction

@@ -29,6 +29,7 @@ final class Book {
     return new Book(accounts);
   }
 
+  // snippet:replay
   /** Returns the state after a transfer, or empty if the transfer is invalid in this state. */
   Optional<Book> after(Transfer transfer) {
     Account from = accounts.get(transfer.from());
@@ -36,7 +37,7 @@ final class Book {
     if (from == null
         || to == null
         || transfer.from().equals(transfer.to())
-        || transfer.number() != from.transfers() + 1
+        || transfer.number() != from.transfers() + 1 // A replay has a used sequence number.
         || transfer.amount() > from.balance()) {
       return Optional.empty();
     }
@@ -45,6 +46,8 @@ final class Book {
     after.put(transfer.to(), new Account(to.balance() + transfer.amount(), to.transfers()));
     return Optional.of(new Book(after));
   }
+
+  // end:replay
 
   /** Returns the reason why a transfer can never become valid, or empty if it still can. */
   Optional<String> objectionTo(Transfer transfer) {

@@ -39,7 +39,8 @@ public final class HelloConsensus {
   /**
    * Starts a network of four nodes and submits a greeting to the first.
    *
-   * @param decided receives each decided transaction once per node, on that node's thread
+   * @param decided receives the transactions of each decided block from every node, on that node's
+   *     thread
    */
   static List<HotShotNode> start(Consumer<String> decided) {
     List<HotShotNode> nodes = new ArrayList<>();

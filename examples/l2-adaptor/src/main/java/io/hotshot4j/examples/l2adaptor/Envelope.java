@@ -6,8 +6,9 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 
 /**
- * Wraps a rollup transaction for HotShot. HotShot decides identical bytes only once, so the attempt
- * number allows resubmitting a transaction that was ordered before it could be executed.
+ * Wraps a rollup transaction for HotShot. HotShot's pools drop bytes that were recently decided, so
+ * the attempt number allows resubmitting a transaction that was ordered before it could be
+ * executed.
  *
  * @param attempt the attempt number, starting at 0
  * @param transaction the signed transaction, as the wallet sent it

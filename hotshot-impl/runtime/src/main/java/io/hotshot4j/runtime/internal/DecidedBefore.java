@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Tells a new pool what was decided before this start, as far back as it would remember without a
- * restart: a client that asks again must not get its transaction into the chain again.
+ * Tells a new pool what was decided shortly before this start, so that a client's retry is still
+ * recognized as a duplicate. The limits bound the start time; doc/guide/transactions.md states
+ * them.
  */
 final class DecidedBefore {
   private static final int MOST_BLOCKS = 2_048;
