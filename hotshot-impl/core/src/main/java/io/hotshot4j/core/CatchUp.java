@@ -7,19 +7,24 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
- * Asks one member after the other for the next range of decided blocks, until they have nothing to
- * add, and others for {@link RangesAhead those that follow}. If they have decided more and none of
- * them keeps what comes next, only a snapshot helps.
+ * Fetches ranges of decided blocks until the members have nothing to add. Members take turns of one
+ * second as the source, in the order of a {@link Rotation}. A member can give up its own turn, but
+ * nothing that it sends extends a turn, ends another member's turn or changes the order, so faulty
+ * members waste only their own turns. {@link RangesAhead} makes the requests.
+ *
+ * <p>A round lasts until every reachable member has had a turn. If its members report that they
+ * have pruned the next blocks, the node needs a snapshot.
  */
 final class CatchUp {
-  /** How long one peer is asked for ranges, whatever it answers. */
-  private static final long RANGE_TURN_NANOS = RangesAhead.ANSWER_NANOS;
+  /** How long one member is the source, whatever it answers. */
+  private static final long TURN_NANOS = RangesAhead.ANSWER_NANOS;
 
   /**
    * After peers had no ranges to give, what is missing is not decided: it is fetched one by one.
@@ -35,29 +40,38 @@ final class CatchUp {
   private final ReplicaState state;
   private final Presence presence;
   private final RangesAhead ahead;
+  private final Rotation rotation;
   private boolean underway;
-  private int asked;
-  private int fruitless;
-  private int silent;
   private OptionalLong fruitlessNanos = OptionalLong.empty();
 
-  /** Whose turn has passed since a range was last of use. */
+  /** The number of turns that have run out since a range last added blocks. */
+  private int silent;
+
+  /** Whether the source was not known to be reachable when its turn began. */
+  private boolean guessed;
+
+  /** Whether a range has added blocks in this round. */
+  private boolean progressed;
+
+  /** The members that have had a turn in this round. */
   private final TreeSet<Integer> passed = new TreeSet<>();
 
-  /**
-   * Those of them who have decided the next blocks and do not keep them, and up to where they say
-   * that they have decided.
-   */
-  private final TreeMap<Integer, Long> forgetful = new TreeMap<>();
+  /** The members that have reported no later block since a range last added blocks. */
+  private final TreeSet<Integer> exhausted = new TreeSet<>();
 
-  /** Above which height the last round that ended so found the blocks forgotten. */
-  private OptionalLong stranded = OptionalLong.empty();
+  /** The members that have reported pruned blocks in this round, and their decided heights. */
+  private final TreeMap<Integer, Long> pruned = new TreeMap<>();
+
+  /** The end of the last round that found the next blocks pruned by an honest member. */
+  private Optional<Stranded> stranded = Optional.empty();
+
+  private record Stranded(long height, long nanos) {}
 
   CatchUp(ReplicaState state, Presence presence) {
     this.state = state;
     this.presence = presence;
     this.ahead = new RangesAhead(state, presence);
-    this.asked = state.self.orElse(0);
+    this.rotation = new Rotation(state.committee, state.self.orElse(0));
   }
 
   /** Whether members have just had nothing to give. */
@@ -74,22 +88,26 @@ final class CatchUp {
   void begin() {
     if (!underway) {
       underway = true;
+      silent = 0;
       beginRound();
-      askNext();
+      beginTurn();
     }
   }
 
   private void beginRound() {
-    fruitless = 0;
-    silent = 0;
+    progressed = false;
     passed.clear();
-    forgetful.clear();
+    exhausted.clear();
+    pruned.clear();
   }
 
   /** Somebody can be reached: nobody waits for one that cannot. */
   void onPresent() {
-    if (underway && !presence.isPresent(asked)) {
-      askNext();
+    if (underway && !presence.isPresent(rotation.current())) {
+      if (guessed) {
+        rotation.cancel();
+      }
+      nextTurn();
     }
   }
 
@@ -103,7 +121,7 @@ final class CatchUp {
     }
     if (underway && ahead.onAnswer(input.message().from(), range).isPresent()) {
       ahead.keep(input, range);
-      askAhead();
+      fetch();
     }
     return true;
   }
@@ -114,55 +132,67 @@ final class CatchUp {
    */
   void onRange(PeerId from, RangeResponse response, boolean useful) {
     if (!underway) {
-      return;
-    }
-    Optional<RangesAhead.Request> answered = ahead.onAnswer(from, response);
-    if (useful) {
-      beginRound();
-      goOn(state.member(from));
-      return;
-    }
-    boolean late = !response.blocks().isEmpty(); // Another member was quicker.
-    if (late || answered.filter(request -> request.from() > next()).isPresent()) {
-      if (ahead.find(next()).isEmpty()) {
-        goOn(OptionalInt.empty());
-      } else {
-        askAhead();
+      if (useful) {
+        begin(); // The answer took longer than the round.
       }
       return;
     }
-    if (!from.equals(state.peer(asked))) {
-      return;
+    Optional<RangesAhead.Request> answered =
+        ahead.onAnswer(from, response).filter(request -> request.from() <= next());
+    boolean hasMore = response.decided().value() >= next();
+    if (useful) {
+      progressed = true;
+      silent = 0;
+      exhausted.clear();
+    } else if (answered.isPresent() && (response.blocks().isEmpty() || !hasMore)) {
+      int member = answered.get().member();
+      passed.add(member);
+      if (hasMore) {
+        pruned.put(member, response.decided().value());
+      } else {
+        exhausted.add(member);
+      }
+      if (member == rotation.current()) {
+        nextTurn();
+        return;
+      }
     }
-    fruitless++;
-    passed.add(asked);
-    if (response.blocks().isEmpty() && response.decided().isAfter(state.tree.decided().height())) {
-      forgetful.put(asked, response.decided().value());
-    }
-    if (forgetful.isEmpty() ? fruitless > state.committee.size() / 3 : everyoneHadATurn()) {
-      end();
-    } else {
-      askNext();
-    }
+    fetch();
   }
 
-  /** This peer's turn is over, or it is time for another round. */
+  /** The source's turn is over, or it is time for another round. */
   void onTimer() {
     if (!underway) {
       begin();
       return;
     }
     silent++;
-    passed.add(asked);
-    if (!forgetful.isEmpty() && everyoneHadATurn()) {
+    passed.add(rotation.current());
+    nextTurn();
+  }
+
+  private void nextTurn() {
+    if (pruned.isEmpty() && includesHonest(exhausted)) {
       end();
+    } else if (!others().filter(reachable()).allMatch(passed::contains)) {
+      beginTurn();
     } else {
-      askNext();
+      endRound();
     }
   }
 
-  private boolean everyoneHadATurn() {
-    return passed.contains(nextPeer());
+  private void endRound() {
+    OptionalLong known = decidedByOthers();
+    known.ifPresent(this::considerSnapshot);
+    if (progressed || exhausted.isEmpty() && pruned.isEmpty()) {
+      beginRound();
+      beginTurn();
+      return;
+    }
+    end();
+    if (known.isPresent()) {
+      state.setTimer(TimerKind.CATCH_UP, state.now + FRUITLESS_NANOS);
+    }
   }
 
   private void end() {
@@ -170,27 +200,29 @@ final class CatchUp {
     ahead.clear();
     fruitlessNanos = OptionalLong.of(state.now);
     state.cancelTimer(TimerKind.CATCH_UP);
-    OptionalLong known = decidedByOthers();
-    if (known.isEmpty()) {
+  }
+
+  private void considerSnapshot(long known) {
+    // Blocks too far below the next proven one come in no range: single ones need their chance.
+    if (stranded.isPresent() && state.now - stranded.get().nanos() < FRUITLESS_NANOS) {
       return;
     }
     long decided = state.tree.decided().height().value();
-    // Blocks too far below the next proven one come in no range: single ones had their chance.
     if (stranded.isPresent()
-        && decided - stranded.getAsLong() < (known.getAsLong() - decided) / LEAST_PROGRESS + 1) {
+        && decided - stranded.get().height() < (known - decided) / LEAST_PROGRESS + 1) {
       state.emit(new Effect.SeekSnapshot(state.tree.decided().height()));
     }
-    stranded = OptionalLong.of(decided);
-    state.setTimer(TimerKind.CATCH_UP, state.now + FRUITLESS_NANOS);
+    stranded = Optional.of(new Stranded(decided, state.now));
   }
 
   /**
-   * A height that an honest one of those who do not keep the next blocks has decided, or says so;
-   * none if there may be no honest one among them.
+   * A later height that an honest one of those who do not keep the next blocks has decided, or says
+   * so; none if there may be no honest one among them.
    */
   private OptionalLong decidedByOthers() {
     List<Map.Entry<Integer, Long>> highestFirst =
-        forgetful.entrySet().stream()
+        pruned.entrySet().stream()
+            .filter(each -> each.getValue() >= next())
             .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
             .toList();
     long weight = 0;
@@ -203,75 +235,43 @@ final class CatchUp {
     return OptionalLong.empty();
   }
 
-  private void askNext() {
-    asked = nextPeer();
-    if (state.isSelf(state.peer(asked))) {
-      underway = false;
-      ahead.clear();
-      return;
-    }
-    ask();
-    state.setTimer(TimerKind.CATCH_UP, state.now + RANGE_TURN_NANOS);
-    askAhead();
+  private boolean includesHonest(TreeSet<Integer> members) {
+    return members.stream().mapToLong(member -> state.committee.member(member).stake()).sum()
+        >= state.config.rules().thresholds().oneHonest();
   }
 
-  /** The next range may have come already, be on its way, or be still to be asked for. */
-  private void goOn(OptionalInt last) {
-    Optional<Input.Received> kept = ahead.take(next());
-    if (kept.isPresent()) {
-      state.emit(new Effect.Redeliver(kept.get()));
-      return;
-    }
-    Optional<RangesAhead.Request> request = ahead.find(next());
-    if (request.isPresent()) {
-      asked = request.get().member();
-      state.setTimer(TimerKind.CATCH_UP, request.get().sinceNanos() + RANGE_TURN_NANOS);
-    } else if (last.isPresent() && last.getAsInt() != asked && ahead.isIdle(last.getAsInt())) {
-      askInstead(last.getAsInt());
+  private void beginTurn() {
+    IntPredicate eligible =
+        member -> isOther(member) && !exhausted.contains(member) && !pruned.containsKey(member);
+    if (rotation.advance(eligible.and(reachable()))) {
+      state.setTimer(TimerKind.CATCH_UP, state.now + TURN_NANOS);
+      guessed = !presence.isPresent(rotation.current());
+      ahead.onNewTurn();
+      fetch();
     } else {
-      ask();
+      underway = false; // There is no other member.
     }
-    askAhead();
   }
 
-  private void askInstead(int member) {
-    asked = member;
-    ask();
-    state.setTimer(TimerKind.CATCH_UP, state.now + RANGE_TURN_NANOS);
-  }
-
-  /** Whoever has nothing left to do is asked for the range that all others wait for. */
-  private void askAhead() {
-    ahead.askAhead(next());
-    if (ahead.isHeldUp(next())) {
-      ahead.idle().ifPresent(this::askInstead);
-    }
+  private void fetch() {
+    ahead.fetch(rotation.current(), next());
   }
 
   /**
-   * The next member that can be reached. If none is known to be, or all of them have been silent,
-   * what the transport believes is not worth much, and it is simply the next member's turn.
+   * The members that can be reached. If none is known to be, or all of them have been silent, what
+   * the transport believes is not worth much, and every member counts.
    */
-  private int nextPeer() {
-    int size = state.committee.size();
-    int next = asked;
-    int present = 0;
-    for (int i = size; i > 0; i--) {
-      int member = (asked + i) % size;
-      if (presence.isPresent(member) && !state.isSelf(state.peer(member))) {
-        next = member;
-        present++;
-      }
-    }
-    if (present > 0 && silent <= present) {
-      return next;
-    }
-    next = (asked + 1) % size;
-    return state.isSelf(state.peer(next)) ? (next + 1) % size : next;
+  private IntPredicate reachable() {
+    long present = others().filter(presence::isPresent).count();
+    return present > 0 && silent <= present ? presence::isPresent : member -> true;
   }
 
-  private void ask() {
-    ahead.ask(asked, next());
+  private IntStream others() {
+    return IntStream.range(0, state.committee.size()).filter(this::isOther);
+  }
+
+  private boolean isOther(int member) {
+    return !state.isSelf(state.peer(member));
   }
 
   private long next() {

@@ -7,16 +7,18 @@ import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Ranges of decided blocks above the next one. While one member is asked for that, others are asked
- * for those that follow, each for one at a time; over a long line nearly all of catch-up would be
- * waiting otherwise. What comes before its turn is kept, within bounds that no peer can move.
+ * Requests ranges of decided blocks, and buffers those that arrive early. The source always has a
+ * request to answer, and never waits for another member. Other members are asked for the ranges
+ * that follow, each for one at a time; over a long link nearly all of catch-up would be waiting
+ * otherwise. What comes before its turn is kept, within bounds that no peer can move.
  *
  * <p>Where a range ends is known only once it is there, so the next one is asked for where it would
  * begin if it were as long as those before. A gap that is left is closed by an ordinary request.
@@ -47,14 +49,26 @@ final class RangesAhead {
   private long strideBytes;
   private long highest;
 
+  /** The first height of the last range that a source was asked for ahead of a missing one. */
+  private long sourceAhead;
+
+  /** The first height of the kept range that the replica is about to get again, and since when. */
+  private long redelivered;
+
+  private long redeliveredNanos;
+
+  /** The last member that was asked in addition to the source. */
+  private int lastOther;
+
   /**
    * A request without an answer.
    *
    * @param member who was asked
    * @param from the first height
    * @param sinceNanos when
+   * @param present whether the member was known to be reachable then
    */
-  record Request(int member, long from, long sinceNanos) {}
+  record Request(int member, long from, long sinceNanos, boolean present) {}
 
   RangesAhead(ReplicaState state, Presence presence) {
     this.state = state;
@@ -67,11 +81,14 @@ final class RangesAhead {
     kept.clear();
     keptBytes = 0;
     stride = 0;
+    highest = 0;
+    sourceAhead = 0;
+    redelivered = 0;
   }
 
-  void ask(int member, long from) {
+  private void ask(int member, long from) {
     open.removeIf(request -> state.now - request.sinceNanos() >= REST_NANOS);
-    open.add(new Request(member, from, state.now));
+    open.add(new Request(member, from, state.now, presence.isPresent(member)));
     state.send(Recipients.only(state.peer(member)), new RangeRequest(new BlockHeight(from)));
   }
 
@@ -96,7 +113,7 @@ final class RangesAhead {
       // nor more than there is room for.
       stride = Math.max(range.blocks().size(), stride / 2);
       strideBytes = Math.max(bytes(range), strideBytes / 2);
-      highest = range.decided().value();
+      highest = Math.max(highest, range.decided().value());
     }
     return answered;
   }
@@ -112,91 +129,123 @@ final class RangesAhead {
     }
   }
 
-  /** Takes out the range that has the next block, if it is kept, and lets go of all below. */
-  Optional<Input.Received> take(long next) {
-    while (!kept.isEmpty() && kept.firstKey() <= next) {
-      Input.Received lowest = kept.pollFirstEntry().getValue();
-      keptBytes -= bytes(range(lowest));
-      if (last(range(lowest)) >= next) {
-        return Optional.of(lowest);
-      }
-    }
-    return Optional.empty();
-  }
-
   /** How much is kept. */
   long keptBytes() {
     return keptBytes;
   }
 
-  /** Who is asked for the range from a height on and may still answer in time. */
-  Optional<Request> find(long from) {
-    for (Request request : open) {
-      if (request.from() == from && isTimely(request)) {
-        return Optional.of(request);
-      }
-    }
-    return Optional.empty();
+  /** Stops waiting for requests to members that were offline: those are probably lost. */
+  void onNewTurn() {
+    open.removeIf(request -> !request.present());
   }
 
-  private boolean isTimely(Request request) {
-    return state.now - request.sinceNanos() < ANSWER_NANOS;
+  /** Hands over the kept range with the next block, if any, and makes the requests that are due. */
+  void fetch(int source, long next) {
+    redeliver(next);
+    long missing = firstMissing(next);
+    if (timely().noneMatch(request -> request.member() == source)) {
+      askSource(source, next, missing);
+    }
+    for (OptionalLong from = unrequested(missing); from.isPresent(); from = unrequested(missing)) {
+      if (!askAnother(source, from.getAsLong())) {
+        return;
+      }
+    }
+    // Everything else has arrived, and one member alone is asked for the next range.
+    if (!kept.isEmpty() && missing == next && timely().count() == 1) {
+      askAnother(source, next);
+    }
   }
 
-  /** Asks members that have nothing to do for what comes after the range with the next block. */
-  void askAhead(long next) {
-    if (state.config.memberIndex().isEmpty()) {
-      return; // Members give others little, and all of them together.
+  private void redeliver(long next) {
+    while (!kept.isEmpty() && last(range(kept.firstEntry().getValue())) < next) {
+      keptBytes -= bytes(range(kept.pollFirstEntry().getValue()));
     }
-    long from = next;
-    for (int i = 0; i < MOST && stride > 0 && from <= highest; i++) {
-      Map.Entry<Long, Input.Received> below = kept.floorEntry(from);
-      if (below != null && last(range(below.getValue())) >= from) {
-        from = last(range(below.getValue())) + 1;
-        continue;
-      }
-      if (from > next && find(from).isEmpty()) {
-        OptionalInt idle = idle();
-        long expected = (open.size() + 1) * strideBytes;
-        if (idle.isEmpty() || kept.size() >= MOST || keptBytes + expected > Limits.EARLY_BYTES) {
-          return;
-        }
-        ask(idle.getAsInt(), from);
-      }
-      from += stride;
+    if (!kept.isEmpty()
+        && kept.firstKey() <= next
+        && (kept.firstKey() != redelivered || state.now - redeliveredNanos >= REST_NANOS)) {
+      redelivered = kept.firstKey();
+      redeliveredNanos = state.now;
+      state.emit(new Effect.Redeliver(kept.firstEntry().getValue()));
     }
   }
 
   /**
-   * Whether everything above the next range that was asked for has come, and one member alone is
-   * still asked for that.
+   * Asks the source for the first missing range, even if another member has been asked for it. The
+   * source is asked for a later range only if nothing is missing below the last such range, so
+   * other members cannot keep it busy with ranges that the node cannot use.
    */
-  boolean isHeldUp(long next) {
-    if (kept.isEmpty()) {
-      return false;
+  private void askSource(int source, long next, long missing) {
+    OptionalLong free = isResting(source) ? OptionalLong.empty() : unrequested(missing);
+    if (free.isPresent() && free.getAsLong() > missing && missing > sourceAhead) {
+      sourceAhead = free.getAsLong();
+      ask(source, sourceAhead);
+    } else if (missing == next || free.equals(OptionalLong.of(missing))) {
+      ask(source, missing);
     }
-    List<Request> timely = open.stream().filter(this::isTimely).toList();
-    return timely.size() == 1 && timely.get(0).from() == next;
   }
 
-  /** A member that can be reached and has nothing to answer. */
-  OptionalInt idle() {
-    for (int member = 0; member < state.committee.size(); member++) {
-      if (isIdle(member)) {
-        return OptionalInt.of(member);
+  /** Returns the first height from this one on that is in no kept range. */
+  private long firstMissing(long from) {
+    long missing = from;
+    for (Input.Received each : kept.values()) {
+      if (first(range(each)) <= missing) {
+        missing = Math.max(missing, last(range(each)) + 1);
       }
     }
-    return OptionalInt.empty();
+    return missing;
   }
 
-  boolean isIdle(int member) {
-    Long since = restingSince.get(member);
+  /**
+   * Returns the first height that is neither kept nor expected, if there is room to prefetch it.
+   */
+  private OptionalLong unrequested(long missing) {
+    if (state.config.memberIndex().isEmpty() // Members give others little, and all together.
+        || stride == 0
+        || kept.size() + timely().count() >= MOST
+        || keptBytes + (open.size() + 1) * strideBytes > Limits.EARLY_BYTES) {
+      return OptionalLong.empty();
+    }
+    long from = missing;
+    for (Request request : timely().sorted(Comparator.comparingLong(Request::from)).toList()) {
+      if (request.from() <= from) {
+        from = firstMissing(Math.max(from, request.from() + stride));
+      }
+    }
+    return from <= highest ? OptionalLong.of(from) : OptionalLong.empty();
+  }
+
+  /** The requests that may still be answered in time. */
+  private Stream<Request> timely() {
+    return open.stream().filter(request -> state.now - request.sinceNanos() < ANSWER_NANOS);
+  }
+
+  /** Asks the next member that can be reached and has nothing to answer, if there is one. */
+  private boolean askAnother(int source, long from) {
+    int size = state.committee.size();
+    for (int i = 1; i <= size; i++) {
+      int member = (lastOther + i) % size;
+      if (member != source && isIdle(member)) {
+        lastOther = member;
+        ask(member, from);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean isIdle(int member) {
     return presence.isPresent(member)
         && !state.isSelf(state.peer(member))
-        && (since == null || state.now - since >= REST_NANOS)
+        && !isResting(member)
         && open.stream()
             .noneMatch(
                 each -> each.member() == member && state.now - each.sinceNanos() < REST_NANOS);
+  }
+
+  private boolean isResting(int member) {
+    Long since = restingSince.get(member);
+    return since != null && state.now - since < REST_NANOS;
   }
 
   private static RangeResponse range(Input.Received input) {
