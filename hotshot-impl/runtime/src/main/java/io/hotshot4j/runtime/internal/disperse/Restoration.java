@@ -10,6 +10,7 @@ import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.Recovery;
 import io.hotshot4j.vid.VidCommon;
 import io.hotshot4j.vid.VidShare;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class Restoration {
   final Block block;
 
-  /** How many of those who keep payloads have been asked in this round. */
-  int keepersAsked;
+  /** The members who keep payloads and have been asked in this round. */
+  final BitSet keepersAsked = new BitSet();
 
   /** Whether they have nothing to give, so that shares are gathered. */
   boolean gathering;

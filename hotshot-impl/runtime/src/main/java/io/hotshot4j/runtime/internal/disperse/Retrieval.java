@@ -26,7 +26,9 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -78,6 +80,7 @@ public final class Retrieval implements Wanted {
 
   private final Deque<BlockHeight> waiting = new ArrayDeque<>();
   private final Map<BlockHeight, Restoration> active = new TreeMap<>();
+  private final Keepers keepers;
   private boolean askAgain;
   private long patience = LEAST_PATIENCE_NANOS;
 
@@ -104,6 +107,7 @@ public final class Retrieval implements Wanted {
     this.log = log;
     this.outbound = outbound;
     this.members = List.copyOf(members);
+    this.keepers = new Keepers(custody.keepers(), members.size());
     this.present = present;
     this.check = check;
     this.scheduling = scheduling;
@@ -169,10 +173,24 @@ public final class Retrieval implements Wanted {
           for (Restoration each : List.copyOf(active.values())) {
             if (each.block.commitment().equals(leaf)) {
               patience = each.patienceAfterAnswer(from, patience);
-              payload.ifPresentOrElse(found -> handOver(each, found), () -> each.askedNanos = -1);
+              onAnswer(each, from, payload);
             }
           }
         });
+  }
+
+  /** A keeper that lacks the payload ends only the wait for its own answer. */
+  private void onAnswer(Restoration each, PeerId from, Optional<Payload> payload) {
+    boolean awaited = Objects.equals(from, each.asked) && each.askedNanos >= 0 && !each.handedOver;
+    if (payload.isPresent()) {
+      if (awaited) {
+        keepers.onDelivered(
+            members.indexOf(from), each.askedNanos + each.patience - scheduling.nanoTime());
+      }
+      handOver(each, payload.get());
+    } else if (awaited) {
+      each.askedNanos = -1;
+    }
   }
 
   @Override
@@ -279,19 +297,21 @@ public final class Retrieval implements Wanted {
   }
 
   private void askKeeper(Restoration each) {
-    List<Integer> keepers = custody.keepers();
-    if (each.keepersAsked >= keepers.size()) {
+    OptionalInt keeper =
+        keepers.choose(
+            member -> present.test(members.get(member)),
+            each.keepersAsked::get,
+            each.block.height().value() + custody.self(),
+            each.patience);
+    if (keeper.isEmpty()) {
       each.gathering = true;
-      each.keepersAsked = 0;
+      each.keepersAsked.clear();
+      each.asked = null;
       askForShares(each);
       return;
     }
-    long turn = each.block.height().value() + custody.self() + each.keepersAsked++;
-    int member = keepers.get((int) Math.floorMod(turn, (long) keepers.size()));
-    if (!present.test(members.get(member))) {
-      askKeeper(each);
-      return;
-    }
+    int member = keeper.getAsInt();
+    each.keepersAsked.set(member);
     each.asked = members.get(member);
     outbound.send(
         Recipients.only(members.get(member)), new BlockRequest(each.block.commitment(), true));
