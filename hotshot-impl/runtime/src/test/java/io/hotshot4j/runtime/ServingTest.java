@@ -46,6 +46,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How many bytes a node gives to those who ask, counted in virtual time. */
 class ServingTest {
@@ -180,6 +182,50 @@ class ServingTest {
     long got = network.toAll();
     assertTrue(got < 33 * MIB, got + " bytes in 30 s");
     assertTrue(got > 20 * MIB, got + " bytes in 30 s: they may have what there is for them");
+  }
+
+  /**
+   * The flood asks for whole blocks, with one key or with a new key each time. The observer asks
+   * for a header, and again 300 ms after each answer or after a second without one.
+   */
+  @ParameterizedTest
+  @CsvSource({"false, 60", "true, 10"})
+  void aFloodOfRequestsLeavesRoomForAnObserver(boolean changingKeys, int leastAnswers) {
+    Serving serving = serving();
+    PeerId observer = peer(100);
+    int answers = 0;
+    long before = 0;
+    int due = 0;
+    for (int tick = 0; tick < 600; tick++) {
+      for (int i = 0; i < 10; i++) {
+        int key = changingKeys ? 10 * tick + i : 0;
+        serving.onRequest(
+            PeerId.of(ByteBuffer.allocate(4).putInt(key).array()),
+            new BlockRequest(history.block(1 + i).commitment(), true));
+      }
+      if (network.to(observer) > before) {
+        before = network.to(observer);
+        answers++;
+        due = tick + 6;
+      } else if (tick >= due) {
+        serving.onRequest(observer, new BlockRequest(history.block(1).commitment(), false));
+        due = tick + 20;
+      }
+      scheduling.advance(SECOND / 20);
+    }
+    assertTrue(answers >= leastAnswers, answers + " answers in 30 s");
+    assertTrue(network.toAll() < 33 * MIB, network.toAll() + " bytes in 30 s");
+  }
+
+  @Test
+  void requestsOfOthersDoNotKeepCertificatesFromAnObserver() {
+    Serving serving = serving();
+    for (int height = 1; height <= 8; height++) {
+      serving.onRequest(peer(101), new RangeRequest(new BlockHeight(height)));
+    }
+    scheduling.advance(SECOND / 10);
+    Certificates certificates = new Certificates(genesis.quorumCertificate(), Optional.empty());
+    assertEquals(SendResult.SENT, outbound.send(Recipients.only(peer(100)), certificates));
   }
 
   @Test

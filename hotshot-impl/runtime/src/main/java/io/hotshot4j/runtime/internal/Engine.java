@@ -209,7 +209,8 @@ final class Engine implements DispersedMode.LatePayloads {
             loop::progress,
             newRequests(members.size()));
     InboxLimits limits = InboxLimits.of(members.size() + 1, node.codec.limits().frameBytes());
-    Supplier<MessageInbox> inboxes = () -> new MessageInbox(members, limits);
+    Supplier<MessageInbox> inboxes =
+        () -> new MessageInbox(members, limits, node.strangers::account);
 
     int threads = components.options().verifyThreads();
     if (threads == 0) {

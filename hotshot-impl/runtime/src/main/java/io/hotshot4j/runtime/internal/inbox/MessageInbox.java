@@ -7,28 +7,39 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Frames of peers in the order they came, peers in turn: whoever floods fills its own queue and
- * delays the others by one frame each. Members have a queue each; all other peers share one.
+ * delays the others by one frame each. Members have a queue each; all other peers share one, in
+ * which the same holds for their accounts.
  */
 public final class MessageInbox {
   // All guarded by this.
   private final Map<PeerId, PeerQueue> members = new HashMap<>();
   private final ArrayDeque<PeerQueue> ring = new ArrayDeque<>();
   private final PeerQueue strangers;
+  private final UnaryOperator<PeerId> accounts;
 
-  /** With a queue for each of these peers. */
+  /** With a queue for each of these peers, and an account for each other peer. */
   public MessageInbox(Collection<PeerId> memberPeers, InboxLimits limits) {
-    memberPeers.forEach(peer -> members.put(peer, new PeerQueue(limits)));
-    strangers = new PeerQueue(limits);
+    this(memberPeers, limits, UnaryOperator.identity());
   }
 
-  /** Takes a frame in, unless the peer's queue is full. */
+  /** With a queue for each of these peers, and a function that gives the account of any other. */
+  public MessageInbox(
+      Collection<PeerId> memberPeers, InboxLimits limits, UnaryOperator<PeerId> accounts) {
+    memberPeers.forEach(peer -> members.put(peer, new PeerQueue(limits, peer)));
+    this.strangers = new PeerQueue(limits, null);
+    this.accounts = accounts;
+  }
+
+  /** Takes a frame in, unless the peer's queue is full and no other account holds more of it. */
   public synchronized boolean offer(PeerId from, Bytes frame) {
     PeerQueue queue = members.getOrDefault(from, strangers);
-    if (!queue.add(new Frame(from, frame, queue))) {
+    PeerId account = members.containsKey(from) ? from : accounts.apply(from);
+    if (!queue.add(account, new Frame(from, frame, queue))) {
       return false;
     }
     if (!queue.setListed(true)) {

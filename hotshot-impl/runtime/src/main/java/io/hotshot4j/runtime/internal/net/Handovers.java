@@ -7,6 +7,8 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -15,7 +17,12 @@ import java.util.function.Supplier;
  * How many transactions of others this node looks at while a view lasts. That is work for the
  * thread that votes, and sending them costs next to nothing: without a bound a flood would make
  * views longer and longer. What is left out is not lost, since its owner forwards it again. Members
- * have the same each, all others together have as much as one. Any thread.
+ * have the same each, all others together have as much as one.
+ *
+ * <p>That common share is divided equally among the accounts that have forwarded lately, with one
+ * portion to spare for the next. An account that stays within its portion is admitted whatever the
+ * others have overdrawn. A larger forward overdraws the portion, and is admitted unless the common
+ * share is overdrawn by more than one account. Any thread.
  */
 public final class Handovers {
   /** The most that a node forwards in a view, if all of it is short transactions, takes less. */
@@ -27,6 +34,12 @@ public final class Handovers {
   /** A view may last long; peers forward again every second. */
   private static final long LONGEST_NANOS = 500_000_000L;
 
+  /** More views without a forward are not counted, so that no product can overflow. */
+  private static final long MOST_TURNS = 4096;
+
+  /** An account that has been silent for so long has no portion. */
+  private static final long ACTIVE_NANOS = 10_000_000_000L;
+
   private final Strangers strangers;
   private final Supplier<View> currentView;
   private final LongSupplier nanoTime;
@@ -34,6 +47,14 @@ public final class Handovers {
   // Guarded by this.
   private final Map<PeerId, Share> ofMembers = new HashMap<>();
   private final Share ofStrangers = new Share();
+  private final Map<PeerId, Share> ofAccounts = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** The portion that is overdrawn the most. */
+  private Share overdrawn = new Share();
+
+  /** The work that was admitted within portions in this turn. */
+  private long withinPortions;
+
   private View view = View.GENESIS;
   private long begun;
   private long turn;
@@ -42,16 +63,11 @@ public final class Handovers {
   private static final class Share {
     private long left = WORK_OF_A_VIEW;
     private long turn;
+    private long heardNanos;
 
-    /** A peer may overdraw it once, and has to make up for that. */
-    boolean take(long work, long now) {
-      left = Math.min(WORK_OF_A_VIEW, left + (now - turn) * WORK_OF_A_VIEW);
+    void refill(long perTurn, long now) {
+      left = Math.min(perTurn, left + (now - turn) * perTurn);
       turn = now;
-      if (left <= 0) {
-        return false;
-      }
-      left -= work;
-      return true;
     }
   }
 
@@ -74,6 +90,11 @@ public final class Handovers {
             ? 0
             : new CanonicalReader(transactions)
                 .count(TransactionPool.MAX_FORWARDED, "number of transactions");
+    if (count > 0 && count >= transactions.length() / Integer.BYTES) {
+      throw new DecodeException(
+          "%d forwarded transactions do not fit in %d bytes"
+              .formatted(count, transactions.length()));
+    }
     return take(from, transactions.length() + (long) WORK_OF_A_TRANSACTION * count);
   }
 
@@ -81,14 +102,47 @@ public final class Handovers {
     View current = currentView.get();
     long now = nanoTime.getAsLong();
     if (!current.equals(view) || now - begun >= LONGEST_NANOS) {
+      turn += Math.max(1, Math.min(current.value() - view.value(), MOST_TURNS));
       view = current;
       begun = now;
-      turn++;
+      withinPortions = 0;
     }
-    Share share =
-        strangers.include(from)
-            ? ofStrangers
-            : ofMembers.computeIfAbsent(from, member -> new Share());
-    return share.take(work, turn);
+    if (strangers.include(from)) {
+      return takeCommon(active(strangers.account(from), now), work);
+    }
+    Share share = ofMembers.computeIfAbsent(from, member -> new Share());
+    share.refill(WORK_OF_A_VIEW, turn);
+    if (share.left <= 0) {
+      return false;
+    }
+    share.left -= work; // A member may overdraw its share once, and has to make up for that.
+    return true;
+  }
+
+  private boolean takeCommon(Share portion, long work) {
+    long perTurn = WORK_OF_A_VIEW / (ofAccounts.size() + 1);
+    portion.refill(perTurn, turn);
+    overdrawn.refill(perTurn, turn);
+    ofStrangers.refill(WORK_OF_A_VIEW, turn);
+    if (work <= portion.left && withinPortions + work <= WORK_OF_A_VIEW) {
+      withinPortions += work;
+    } else if (portion.left <= 0 || ofStrangers.left - Math.min(0, overdrawn.left) <= 0) {
+      return false;
+    }
+    portion.left -= work;
+    ofStrangers.left -= work;
+    overdrawn = portion.left < overdrawn.left ? portion : overdrawn;
+    return true;
+  }
+
+  /** Returns the portion of an account, and drops those of accounts that are no longer active. */
+  private Share active(PeerId account, long now) {
+    Share portion = ofAccounts.computeIfAbsent(account, first -> new Share());
+    portion.heardNanos = now;
+    Iterator<Share> eldest = ofAccounts.values().iterator();
+    while (now - eldest.next().heardNanos >= ACTIVE_NANOS || ofAccounts.size() > Accounts.MOST) {
+      eldest.remove();
+    }
+    return portion;
   }
 }

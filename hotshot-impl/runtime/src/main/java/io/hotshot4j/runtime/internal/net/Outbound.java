@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Encodes a message once and hands it to the transport. What goes to one peer that is no member is
- * an answer, whatever it is: it counts against what strangers get. Any thread.
+ * Encodes a message once and hands it to the transport. Whatever goes to a single non-member counts
+ * against the allowance of {@link Strangers}. Any thread.
  */
 public final class Outbound {
   private static final Logger LOG = LoggerFactory.getLogger(Outbound.class);
@@ -64,7 +64,7 @@ public final class Outbound {
     if (peer.equals(self)) {
       return SendResult.UNREACHABLE;
     }
-    if (isStranger && strangers.nanosUntilNext() > 0) {
+    if (isStranger && !strangers.admitsUnrequested()) {
       return SendResult.BACK_PRESSURED;
     }
     pendingRequests.onRequest(peer, message);
@@ -73,9 +73,19 @@ public final class Outbound {
       return SendResult.UNREACHABLE;
     }
     if (isStranger) {
-      strangers.onSpent(frame.remaining());
+      strangers.onUnrequested(frame.remaining());
     }
     return transport.send(peer, frame);
+  }
+
+  /** Sends the answer to a request and returns its length, which the caller accounts for. */
+  int answer(PeerId peer, Message message) {
+    ByteBuffer frame = codec.frame(message);
+    int length = frame.remaining();
+    if (!closed && !peer.equals(self) && fits(message, frame)) {
+      transport.send(peer, frame);
+    }
+    return length;
   }
 
   /** How much of payloads one message may hold: less than usual in a network of small blocks. */

@@ -1,10 +1,8 @@
 package io.hotshot4j.runtime.internal.net;
 
-import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -35,7 +33,6 @@ public final class Serving {
   static final long REQUEST_WORK = 4 << 10;
 
   private static final int MEMBER_REQUESTS = 64;
-  private static final int STRANGERS = 64;
   private static final int STRANGER_REQUESTS = 8;
 
   private final Answers answers;
@@ -43,7 +40,7 @@ public final class Serving {
   private final Strangers strangers;
   private final TokenBucket allowance;
   private final Turns ofMembers;
-  private final Turns ofStrangers = new Turns(STRANGERS, STRANGER_REQUESTS);
+  private final Turns ofStrangers = new Turns(Accounts.MOST, STRANGER_REQUESTS);
   private final Loop loop;
 
   /**
@@ -71,7 +68,7 @@ public final class Serving {
   /** Takes a request. Any thread. */
   public void onRequest(PeerId from, Message request) {
     Turns turns = strangers.include(from) ? ofStrangers : ofMembers;
-    if (turns.add(from, request)) {
+    if (turns.add(new Turns.Request(strangers.account(from), from, request))) {
       loop.wake();
     } else {
       LOG.debug("Dropped a request from peer {}: too many are queued", from);
@@ -84,15 +81,17 @@ public final class Serving {
   }
 
   private long turn() {
-    long untilStrangers = ofStrangers.isEmpty() ? Turn.IDLE : strangers.nanosUntilNext();
+    long untilStrangers = ofStrangers.nanosUntilNext(strangers::nanosUntilAnswer);
     if (untilStrangers == 0) {
       // They have so little that they need not wait for members as well.
-      ofStrangers.next().ifPresent(next -> answer(next, STRANGER_RANGE_BYTES));
+      ofStrangers
+          .next(strangers::nanosUntilAnswer)
+          .ifPresent(next -> answer(next, STRANGER_RANGE_BYTES));
       return 0;
     }
-    long untilMembers = ofMembers.isEmpty() ? Turn.IDLE : allowance.nanosUntilOpen();
+    long untilMembers = ofMembers.nanosUntilNext(member -> allowance.nanosUntilOpen());
     if (untilMembers == 0) {
-      ofMembers.next().ifPresent(next -> answer(next, MEMBER_RANGE_BYTES));
+      ofMembers.next(member -> 0).ifPresent(next -> answer(next, MEMBER_RANGE_BYTES));
       return 0;
     }
     return Math.min(untilStrangers, untilMembers);
@@ -107,12 +106,14 @@ public final class Serving {
       LOG.warn("Cannot read a block requested by peer {}: {}", peer, e.getMessage());
       answer = Optional.empty();
     }
-    long work = REQUEST_WORK + answer.map(Answers.Answer::work).orElse(0L);
-    long bytes = work + answer.map(Answers.Answer::bytes).orElse(0L);
-    answer.ifPresent(found -> outbound.send(Recipients.only(peer), found.message()));
+    long bytes = REQUEST_WORK;
+    if (answer.isPresent()) {
+      int sent = outbound.answer(peer, answer.get().message());
+      bytes += answer.get().work() + Math.max(sent, answer.get().bytes());
+    }
     if (strangers.include(peer)) {
-      strangers.onSpent(work); // What was sent has been counted.
-      ofStrangers.onAnswered(peer, bytes);
+      strangers.onAnswered(request.account(), bytes);
+      ofStrangers.onAnswered(request.account(), bytes);
     } else {
       allowance.take(bytes);
       ofMembers.onAnswered(peer, bytes);

@@ -37,8 +37,4 @@ final class TokenBucket {
   synchronized void take(long amount) {
     tokens -= amount;
   }
-
-  synchronized void add(long amount) {
-    tokens = Math.min(capacity, tokens + amount);
-  }
 }

@@ -1,15 +1,18 @@
 package io.hotshot4j.runtime.internal.net;
 
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
- * Requests that wait for an answer. The next one is of the peer that has got least, so all get the
- * same however much one of them asks for. Any thread.
+ * Requests that wait for an answer. The next one is of the account that has got least, so all get
+ * the same however much one of them asks for. A new account starts behind all that are waiting. Any
+ * thread.
  */
 final class Turns {
   private final int maxPeers;
@@ -24,20 +27,21 @@ final class Turns {
   /**
    * A request.
    *
+   * @param account what it counts against
    * @param from who asks
    * @param message what for
    */
-  record Request(PeerId from, Message message) {}
+  record Request(PeerId account, PeerId from, Message message) {}
 
   private static final class Line {
-    final ArrayDeque<Message> requests = new ArrayDeque<>();
+    final ArrayDeque<Request> requests = new ArrayDeque<>();
     long got;
   }
 
   /**
    * Without requests.
    *
-   * @param maxPeers of how many peers requests may wait
+   * @param maxPeers of how many accounts requests may wait
    * @param maxRequests how many of each
    */
   Turns(int maxPeers, int maxRequests) {
@@ -46,8 +50,8 @@ final class Turns {
   }
 
   /** Takes a request, unless the same one waits already or there are too many. */
-  synchronized boolean add(PeerId from, Message request) {
-    Line line = lines.get(from);
+  synchronized boolean add(Request request) {
+    Line line = lines.get(request.account());
     if (line == null) {
       if (lines.size() >= maxPeers) {
         lines.values().removeIf(idle -> idle.requests.isEmpty());
@@ -56,7 +60,10 @@ final class Turns {
         return false;
       }
       line = new Line();
-      lines.put(from, line);
+      for (Line other : lines.values()) {
+        line.got = other.requests.isEmpty() ? line.got : Math.max(line.got, other.got);
+      }
+      lines.put(request.account(), line);
     }
     if (line.requests.size() >= maxRequests || line.requests.contains(request)) {
       return false;
@@ -67,26 +74,35 @@ final class Turns {
     return line.requests.add(request);
   }
 
-  synchronized boolean isEmpty() {
-    return lines.values().stream().allMatch(line -> line.requests.isEmpty());
+  /**
+   * Returns the shortest delay of an account with requests, or {@link Turn#IDLE} if there is none.
+   */
+  synchronized long nanosUntilNext(ToLongFunction<PeerId> delay) {
+    return lines.entrySet().stream()
+        .filter(line -> !line.getValue().requests.isEmpty())
+        .mapToLong(line -> delay.applyAsLong(line.getKey()))
+        .min()
+        .orElse(Turn.IDLE);
   }
 
-  /** The next request, which does not wait any more. */
-  synchronized Optional<Request> next() {
-    Optional<Map.Entry<PeerId, Line>> least =
+  /** Removes and returns the next request of an account that has no delay. */
+  synchronized Optional<Request> next(ToLongFunction<PeerId> delay) {
+    Optional<Line> least =
         lines.entrySet().stream()
             .filter(line -> !line.getValue().requests.isEmpty())
-            .min((one, other) -> Long.compare(one.getValue().got, other.getValue().got));
+            .filter(line -> delay.applyAsLong(line.getKey()) == 0)
+            .map(Map.Entry::getValue)
+            .min((one, other) -> Long.compare(one.got, other.got));
     return least.map(
         line -> {
-          level = line.getValue().got;
-          return new Request(line.getKey(), line.getValue().requests.remove());
+          level = line.got;
+          return line.requests.remove();
         });
   }
 
-  /** A peer has got an answer of so many bytes. */
-  synchronized void onAnswered(PeerId peer, long bytes) {
-    Line line = lines.get(peer);
+  /** An account has got an answer of so many bytes. */
+  synchronized void onAnswered(PeerId account, long bytes) {
+    Line line = lines.get(account);
     if (line != null) {
       line.got += bytes;
     }

@@ -10,7 +10,7 @@ final class Pending {
   /** Whose share of the pool it fills. */
   Quota quota;
 
-  /** Whose it is, among this node's clients; 0 for nobody in particular. */
+  /** Whose it is, among this node's clients or among non-members; 0 for nobody in particular. */
   long sender;
 
   /** For which view it was last put into an own block or forwarded to the proposer; 0 for none. */

@@ -2,8 +2,15 @@ package io.hotshot4j.runtime.internal.pool;
 
 import io.hotshot4j.api.types.Hash;
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
 
-/** A bounded part of the pool: that of this node's clients, or that of one forwarding peer. */
+/**
+ * A bounded part of the pool: that of this node's clients, or that of one member, or that of all
+ * non-members.
+ */
 final class Quota {
   private final int maxTransactions;
   private final long maxBytes;
@@ -12,6 +19,9 @@ final class Quota {
 
   /** Arrival order, for making room; holds hashes of transactions that have left as well. */
   private final ArrayDeque<Hash> arrivals = new ArrayDeque<>();
+
+  /** The transactions of each non-member that are here, in arrival order. */
+  private final Map<Long, Set<Hash>> bySender = new HashMap<>();
 
   private final boolean makesRoom;
   private final SenderQuotas senders = new SenderQuotas();
@@ -41,6 +51,11 @@ final class Quota {
         arrivals.remove();
       }
       arrivals.add(pending.transaction.hash());
+      if (pending.sender != 0) {
+        bySender
+            .computeIfAbsent(pending.sender, sender -> new LinkedHashSet<>())
+            .add(pending.transaction.hash());
+      }
     }
   }
 
@@ -48,17 +63,29 @@ final class Quota {
     transactions--;
     bytes -= pending.length();
     senders.remove(pending);
+    Set<Hash> ofSender = makesRoom && pending.sender != 0 ? bySender.get(pending.sender) : null;
+    if (ofSender != null && ofSender.remove(pending.transaction.hash()) && ofSender.isEmpty()) {
+      bySender.remove(pending.sender);
+    }
     if (transactions == 0) {
       arrivals.clear();
     }
   }
 
-  /** The one that came first of those that may still be here. */
-  Hash pollOldest() {
-    return arrivals.remove();
+  /**
+   * Returns the transaction to evict for a sender's next one: the sender's own oldest if it holds
+   * as much as it may, otherwise the oldest that may still be here.
+   */
+  Hash pollOldest(long sender, int length) {
+    Set<Hash> own = bySender.get(sender);
+    boolean overLimit =
+        !senders.mayAdd(sender, length, maxTransactions - transactions, maxBytes - bytes);
+    return own != null && (overLimit || arrivals.isEmpty())
+        ? own.iterator().next()
+        : arrivals.remove();
   }
 
-  boolean hasArrivals() {
-    return !arrivals.isEmpty();
+  boolean hasArrivals(long sender) {
+    return !arrivals.isEmpty() || bySender.containsKey(sender);
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.pool;
 
+import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -18,6 +19,15 @@ final class SenderQuotas {
   }
 
   private final Map<Long, Held> held = new HashMap<>();
+
+  /** Returns a number other than 0 for a peer. To match another's, it must try about 2^63 keys. */
+  static long of(PeerId peer) {
+    long folded = 0;
+    for (byte each : peer.toByteArray()) {
+      folded = (folded + each) * 0x9E3779B97F4A7C15L;
+    }
+    return folded | 1;
+  }
 
   /** Whether one may add a transaction of a length where so much is left. */
   boolean mayAdd(long sender, int length, int transactionsLeft, long bytesLeft) {

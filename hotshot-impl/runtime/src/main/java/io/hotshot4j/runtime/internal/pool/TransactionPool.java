@@ -195,16 +195,17 @@ public final class TransactionPool {
 
   private synchronized void addWanted(PeerId from, List<Transaction> transactions) {
     Quota quota = forwarding.getOrDefault(from, strangers);
+    long sender = forwarding.containsKey(from) ? 0 : SenderQuotas.of(from);
     for (Transaction transaction : transactions) {
       int length = transaction.bytes().length();
       if (!isKnown(transaction.hash())) {
-        while (!quota.hasRoom(length) && quota.hasArrivals()) {
-          Pending oldest = pending.get(quota.pollOldest());
+        while (!quota.hasRoomFor(sender, length) && quota.hasArrivals(sender)) {
+          Pending oldest = pending.get(quota.pollOldest(sender, length));
           if (oldest != null && oldest.quota == quota) {
             remove(oldest);
           }
         }
-        add(transaction.detached(), quota, 0); // Its frame may be far longer than is counted.
+        add(transaction.detached(), quota, sender); // Its frame may be far longer than it.
       }
     }
   }

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 class MessageInboxTest {
   private static final PeerId ALICE = PeerId.of(new byte[] {1});
   private static final PeerId BOB = PeerId.of(new byte[] {2});
+  private static final PeerId FLOODER = PeerId.of(new byte[] {3});
+  private static final PeerId OBSERVER = PeerId.of(new byte[] {4});
 
   private final MessageInbox inbox = new MessageInbox(List.of(ALICE, BOB), new InboxLimits(4, 100));
 
@@ -52,6 +54,35 @@ class MessageInboxTest {
     }
     assertFalse(inbox.offer(PeerId.of(new byte[] {20}), Bytes.EMPTY));
     assertTrue(inbox.offer(ALICE, Bytes.EMPTY));
+  }
+
+  @Test
+  void aStrangerThatFillsTheQueueLosesItsLatestFrameToAnother() {
+    for (int i = 0; i < 4; i++) {
+      assertTrue(inbox.offer(FLOODER, Bytes.ofUtf8("f" + i)));
+    }
+    assertTrue(inbox.offer(OBSERVER, Bytes.ofUtf8("o")));
+    assertFalse(inbox.offer(FLOODER, Bytes.ofUtf8("f4")));
+    assertEquals(List.of("f0", "o", "f1", "f2"), drain());
+  }
+
+  @Test
+  void aStrangerWithTheMostBytesLosesThemToAnother() {
+    assertTrue(inbox.offer(FLOODER, Bytes.wrap(new byte[100])));
+    assertTrue(inbox.offer(OBSERVER, Bytes.ofUtf8("o")));
+    assertFalse(inbox.offer(FLOODER, Bytes.wrap(new byte[100])));
+    assertEquals(List.of("o"), drain());
+  }
+
+  @Test
+  void keysOfOneAccountShareItsPart() {
+    MessageInbox shared =
+        new MessageInbox(
+            List.of(), new InboxLimits(4, 100), peer -> peer.equals(OBSERVER) ? peer : FLOODER);
+    for (int i = 0; i < 10; i++) {
+      assertEquals(i < 4, shared.offer(PeerId.of(new byte[] {0, (byte) i}), Bytes.EMPTY));
+    }
+    assertTrue(shared.offer(OBSERVER, Bytes.EMPTY));
   }
 
   private List<String> drain() {

@@ -11,10 +11,13 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.transport.PeerId;
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Time and views pass when the test says so. */
 class HandoversTest {
@@ -77,6 +80,45 @@ class HandoversTest {
       now += 500_000_000L;
     }
     assertTrue(admitted >= 25 && admitted <= 31, admitted + " in half a minute");
+  }
+
+  /** The flood comes just before each of the observer's forwards, which are so many views apart. */
+  @ParameterizedTest
+  @CsvSource({"1, 1, 1000000, 2", "1, 1, 1000000, 8", "1, 5000, 8, 8", "8, 250, 250, 1"})
+  void aFloodOfOtherStrangersLeavesRoomForAnObserver(int flooders, int count, int length, int every)
+      throws DecodeException {
+    Bytes honest = of(count, length);
+    for (int i = 1; i <= 50; i++) {
+      view = new View((long) i * every);
+      admitted(strangers.subList(1, 1 + flooders), 100, SHORTEST);
+      assertTrue(handovers.admit(strangers.get(0), honest), "in view " + view);
+    }
+  }
+
+  @Test
+  void changingKeysLeavesRoomForAnObserverAndBuysNoMoreWork() throws DecodeException {
+    Bytes honest = of(10, 250);
+    Bytes small = of(200, 0);
+    int key = 0;
+    long work = 0;
+    for (int i = 1; i <= 50; i++) {
+      view = new View(i);
+      now += 100_000_000L;
+      for (int frame = 0; frame < 200; frame++) {
+        Bytes flood = frame % 2 == 0 ? small : SHORTEST;
+        PeerId fresh = PeerId.of(ByteBuffer.allocate(4).putInt(key++).array());
+        work += handovers.admit(fresh, flood) ? flood.length() * 65L : 0;
+      }
+      assertTrue(handovers.admit(strangers.get(0), honest) || i <= 10, "in view " + i);
+    }
+    assertTrue(work <= 55 * Handovers.WORK_OF_A_VIEW, work + " in 50 views");
+  }
+
+  @Test
+  void transactionsThatAreOnlyClaimedCostNothing() throws DecodeException {
+    Bytes hollow = SHORTEST.slice(0, SHORTEST.length() - 1);
+    assertThrows(DecodeException.class, () -> handovers.admit(strangers.get(0), hollow));
+    assertTrue(handovers.admit(strangers.get(0), SHORTEST));
   }
 
   @Test

@@ -71,6 +71,18 @@ class TransactionPoolTest {
     assertEquals(100, pool.size());
   }
 
+  @Test
+  void aNonMemberEvictsOnlyItsOwnTransactions() {
+    PeerId flooder = PeerId.of(new byte[] {8});
+    List<Transaction> flood = IntStream.range(1, 2_001).mapToObj(TransactionPoolTest::tx).toList();
+    pool.addForwarded(flooder, flood.subList(0, 1_000));
+    pool.addForwarded(PeerId.of(new byte[] {9}), List.of(tx(0)));
+    pool.addForwarded(flooder, flood.subList(1_000, 2_000));
+    List<Transaction> kept = pool.select(VIEW, ROOT, 2_000, 100_000);
+    assertTrue(kept.contains(tx(0)) && kept.contains(tx(2_000)), kept::toString);
+    assertTrue(kept.size() <= 64, kept.size() + " are kept");
+  }
+
   /** A frame of many megabytes may bring a single byte that is kept. */
   @Test
   void aForwardedTransactionDoesNotKeepItsFrame() {
