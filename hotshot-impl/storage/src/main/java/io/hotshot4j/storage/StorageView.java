@@ -62,7 +62,7 @@ public final class StorageView implements AutoCloseable {
 
   private static StorageView open(Path directory, boolean inUse) throws IOException {
     ViewDisk disk = new ViewDisk(directory);
-    DiskStorage storage = DiskStorage.open(disk);
+    DiskStorage storage = DiskStorage.openStrictly(disk);
     if (inUse) {
       storage.discardSafetyRecord();
     }

@@ -32,6 +32,7 @@ public final class DiskStorage implements ConsensusStorage {
   private final Supplier<Writing> writing;
   private @Nullable StorageWriter writer;
   private boolean discardsRecord;
+  private boolean strict;
   private boolean closed;
 
   private DiskStorage(Disk disk, SegmentedLog log, Supplier<Writing> writing) {
@@ -45,6 +46,13 @@ public final class DiskStorage implements ConsensusStorage {
   /** On a disk that is nobody else's; it is closed with the storage. */
   public static DiskStorage open(Disk disk) {
     return open(disk, SEGMENT_BYTES, new SecureRandom()::nextInt, WriterThread::new);
+  }
+
+  /** The same for a tool that reports damage: recovery refuses any that it finds. */
+  public static DiskStorage openStrictly(Disk disk) {
+    DiskStorage storage = open(disk);
+    storage.strict = true;
+    return storage;
   }
 
   static DiskStorage open(Disk disk, long segmentBytes, IntSupplier salts) {
@@ -90,7 +98,7 @@ public final class DiskStorage implements ConsensusStorage {
     SafetyFile safety = SafetyFile.open(disk, notes);
     try {
       List<Bytes> undecided = new ArrayList<>();
-      new LogRecovery(disk, index, notes)
+      new LogRecovery(disk, index, notes, strict)
           .recoverInto(
               log,
               safety.current().logSequence(),
@@ -113,7 +121,7 @@ public final class DiskStorage implements ConsensusStorage {
     try {
       List<Bytes> undecided = new ArrayList<>();
       long sequence =
-          new LogRecovery(disk, index, notes)
+          new LogRecovery(disk, index, notes, strict)
               .recoverInto(log, 0, record -> readUndecided(undecided));
       SafetyFile safety = SafetyFile.discarding(disk, sequence);
       try {
@@ -251,7 +259,11 @@ public final class DiskStorage implements ConsensusStorage {
 
   private void readUndecided(List<Bytes> undecided) throws IOException {
     for (BlockEntry entry : index.undecidedByView()) {
-      undecided.add(Bytes.wrap(records.read(entry.block())));
+      try {
+        undecided.add(Bytes.wrap(records.read(entry.block())));
+      } catch (IOException e) {
+        throw new IOException(e.getMessage() + LogRecovery.WAY_OUT, e);
+      }
     }
   }
 

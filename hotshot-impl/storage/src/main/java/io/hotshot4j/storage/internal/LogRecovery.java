@@ -12,16 +12,18 @@ import org.slf4j.LoggerFactory;
  * Reads the log into an index, from behind the last segment whose index file is intact to the end;
  * segments on the way get one. An unfinished write at the very end is cut, with what an earlier use
  * of the file has left behind it, which has lower sequences; what cannot be one is damage, and
- * damage is an error. What is not read here is checked whenever it is.
+ * damage is an error, unless it is confined to the data of a block or a proof, which other members
+ * can supply. What is not read here is checked whenever it is.
  */
 final class LogRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
-  private static final String WAY_OUT =
+  static final String WAY_OUT =
       "; move the directory away and let the node rejoin with an empty one";
 
   private final Disk disk;
   private final BlockIndex index;
   private final List<String> notes;
+  private final boolean strict;
   private final List<Long> segments = new ArrayList<>();
 
   private @Nullable StorageFile last;
@@ -34,6 +36,7 @@ final class LogRecovery {
   /** Records in the segment read last. */
   private int records;
 
+  private boolean hasDamage;
   private long sequence;
   private long durableSequence;
 
@@ -54,7 +57,9 @@ final class LogRecovery {
     void check(long safetySequence) throws IOException;
   }
 
-  LogRecovery(Disk disk, BlockIndex index, List<String> notes) {
+  /** A {@code strict} recovery also refuses damaged blocks and proofs. */
+  LogRecovery(Disk disk, BlockIndex index, List<String> notes, boolean strict) {
+    this.strict = strict;
     this.disk = disk;
     this.index = index;
     this.notes = notes;
@@ -258,7 +263,7 @@ final class LogRecovery {
       if (frame == null
           || frame.sequence() != sequence + 1
           || frame.dataBytes() > reader.size() - position - frame.headBytes()
-          || (isLast && !dataAreIntact(reader, frame, position))) {
+          || (isLast && !isUsable(name, reader, frame, position))) {
         cut(name, file, reader, position, isLast);
         return;
       }
@@ -270,16 +275,33 @@ final class LogRecovery {
     }
   }
 
-  private static boolean dataAreIntact(SegmentReader reader, Frame frame, long position)
+  /** Whether a frame's data are intact, or damaged only as a later read would report. */
+  private boolean isUsable(String name, SegmentReader reader, Frame frame, long position)
       throws IOException {
     long data = position + frame.headBytes();
+    long firstDamaged = -1;
     for (Item.Head head : frame.heads()) {
       if (reader.checksum(data, head.length()) != head.crc()) {
-        return false;
+        if (strict || head.type() == Item.PRUNED) {
+          return false;
+        }
+        firstDamaged = firstDamaged < 0 ? data : firstDamaged;
       }
       data += head.length();
     }
-    return true;
+    if (firstDamaged < 0) {
+      return true;
+    }
+    // Unless the frame is known to have been durable, it is a torn write.
+    boolean wasDurable =
+        frame.sequence() <= durableSequence || holdsFrameAfterDurable(reader, data);
+    if (wasDurable && !hasDamage) {
+      hasDamage = true;
+      notes.add(
+          "a stored block in %s is damaged at offset %d and cannot be read"
+              .formatted(disk.describe(name), firstDamaged));
+    }
+    return wasDurable;
   }
 
   /** A crash leaves a torn batch only where nothing was durable yet, and only at the end. */

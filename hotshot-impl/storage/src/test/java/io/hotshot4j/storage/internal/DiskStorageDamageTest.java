@@ -72,6 +72,32 @@ class DiskStorageDamageTest {
     }
   }
 
+  /** C-05: other members can supply the block, so the rest of the log stays usable. */
+  @Test
+  void aDamagedDecidedBlockInTheLastSegmentFailsOnlyItsOwnReads() throws IOException {
+    disk = new SimulatedDisk();
+    try (DiskStorage storage = DiskStorage.open(disk, 1 << 20, () -> SALT)) {
+      storage.recover();
+      for (int i = 1; i <= 3; i++) {
+        append(storage, Batches.vote(i));
+        append(storage, Batches.decision(i, i));
+      }
+    }
+    String name = Segment.name(1);
+    String block = new String(Batches.blockBytes(2).toByteArray(), StandardCharsets.ISO_8859_1);
+    int offset = new String(disk.content(name), StandardCharsets.ISO_8859_1).indexOf(block);
+    try (DiskStorage strict = DiskStorage.openStrictly(flipped(name, offset))) {
+      assertThrows(IOException.class, strict::recover);
+    }
+    try (DiskStorage storage = open(flipped(name, offset))) {
+      RecoveredState state = storage.recover();
+      assertEquals(Optional.of(new BlockHeight(3)), state.lastDecided());
+      assertTrue(state.notes().get(0).contains("is damaged at offset " + offset), state::toString);
+      assertThrows(UncheckedIOException.class, () -> storage.decided(new BlockHeight(2)));
+      assertTrue(storage.decided(new BlockHeight(3)).isPresent());
+    }
+  }
+
   /** C-04: a tail cut anywhere loses the frames it cuts into, or is refused. */
   @Test
   void tailCutAtEveryOffset() throws IOException {
