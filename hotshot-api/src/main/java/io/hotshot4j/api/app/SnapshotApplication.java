@@ -25,7 +25,10 @@ public interface SnapshotApplication extends Application {
    * return the height of this block.
    *
    * <p>Also called on a running node, between calls to {@link #onDecide}, if all peers have pruned
-   * the blocks that it needs next. Delivery then continues with the block after this one.
+   * the blocks that it needs next. Delivery then continues with the block after this one. Until the
+   * stage completes, the node does not call {@link #build}, {@link #validate} or {@link
+   * #objectionToPending}. After a successful restore it uses no {@link StateRef} that was returned
+   * before.
    *
    * @param at the final block after which the snapshot was taken; its header contains the expected
    *     state commitment

@@ -86,6 +86,19 @@ class ApplyCursorTest {
   }
 
   @Test
+  void aSnapshotTakesThePlaceOfABlockThatIsAwaited() {
+    storage.broken = true;
+    ApplyCursor cursor = cursor();
+    cursor.resume(new BlockHeight(LENGTH));
+    assertEquals(BlockHeight.GENESIS, cursor.pause().getNow(null));
+    storage.broken = false;
+    cursor.goOn(new BlockHeight(3));
+    given.completeExceptionally(new IOException("nobody has it"));
+    assertEquals(List.of(4L, 5L), ledger.heights);
+    assertEquals(List.of(), failures);
+  }
+
+  @Test
   void withoutOthersTheReasonIsTold() {
     storage.broken = true;
     IOException why = new IOException("nobody has it");

@@ -237,6 +237,23 @@ class SnapshotsTest {
     assertEquals(10, snapshots.neededFrom(), "whoever got the first one has yet to restore it");
   }
 
+  /** A peer that never finishes must not keep the snapshot and the blocks above it for ever. */
+  @Test
+  void aSlowDownloadExtendsTheHoldUpToALimit() {
+    Snapshots snapshots = everyTen();
+    apply(snapshots, 1, 10, 0);
+    SnapshotResponse first = snapshots.answer(SnapshotRequest.OFFER, log());
+    SnapshotRequest chunk = new SnapshotRequest(first.offer().orElseThrow().hash(), 1);
+    long limit = now + MINUTE + first.offer().orElseThrow().length() * (MINUTE / 60) / (64 << 10);
+    apply(snapshots, 11, 20, 0);
+    now += held(first) - 1;
+    assertEquals(10, offered(snapshots.answer(chunk, log())));
+    now = limit - 1;
+    assertEquals(10, offered(snapshots.answer(chunk, log())));
+    now = limit;
+    assertEquals(20, offered(snapshots.answer(chunk, log())));
+  }
+
   @Test
   void theBlocksAboveWhatSomebodyFetchesAreNeeded() {
     Snapshots snapshots = everyTen();

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime;
 
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
@@ -35,6 +36,11 @@ final class VirtualScheduling implements Scheduling {
   @Override
   public long wallMillis() {
     return now / 1_000_000;
+  }
+
+  @Override
+  public Hash nonce() {
+    return Hash.ZERO;
   }
 
   @Override

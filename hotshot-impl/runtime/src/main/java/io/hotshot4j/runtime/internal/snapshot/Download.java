@@ -17,13 +17,16 @@ final class Download {
   final Candidate candidate;
   final long begunNanos;
   private final int chunkBytes;
+  private final long expectedNanos;
   private final TreeMap<Integer, Bytes> chunks = new TreeMap<>();
   private Window window;
   private int received;
   private long delivered;
   private long progressNanos;
 
-  Download(Candidate candidate, int chunkBytes, long now) {
+  /** Starts on a link on which replies are expected to queue for so long. */
+  Download(Candidate candidate, int chunkBytes, long queueNanos, long now) {
+    this.expectedNanos = candidate.roundTripNanos + queueNanos;
     this.candidate = candidate;
     this.chunkBytes = chunkBytes;
     this.begunNanos = now;
@@ -33,7 +36,7 @@ final class Download {
 
   private Window newWindow(long now) {
     int count = (candidate.offer.length() - 1) / chunkBytes + 1;
-    return new Window(count, chunkBytes, candidate.roundTripNanos, now);
+    return new Window(count, chunkBytes, expectedNanos, now);
   }
 
   /** Starts again, because the candidate's offer has changed. */
@@ -60,6 +63,11 @@ final class Download {
   /** The bytes received, including those before a restart. */
   long delivered() {
     return delivered;
+  }
+
+  /** The bytes that are requested and have not arrived, at most. */
+  long outstanding() {
+    return (long) window.outstanding() * chunkBytes;
   }
 
   /** When the download began or last received a chunk. */

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ final class Race {
 
   private final Sources sources;
   private final int chunkBytes;
+  private final Random random;
   private final Consumer<String> info;
 
   /** The members that have not failed, including those being downloaded from. */
@@ -53,14 +55,16 @@ final class Race {
   private long mainBefore;
   private long trialBefore;
 
-  Race(Sources sources, int chunkBytes, Consumer<String> info) {
+  Race(Sources sources, int chunkBytes, long seed, Consumer<String> info) {
+    this.random = new Random(seed);
     this.sources = sources;
     this.chunkBytes = chunkBytes;
     this.info = info;
   }
 
+  /** Offers of the same height are tried in random order, so replying first is no advantage. */
   void add(Candidate candidate) {
-    candidates.add(candidate);
+    candidates.add(random.nextInt(candidates.size() + 1), candidate);
   }
 
   /** The members that have not failed. */
@@ -70,6 +74,11 @@ final class Race {
 
   List<Download> downloads() {
     return Stream.of(main, trial).filter(Objects::nonNull).toList();
+  }
+
+  /** When a download last began or received a chunk. The two may share a slow link. */
+  long progressNanos() {
+    return downloads().stream().mapToLong(Download::progressNanos).max().orElse(0);
   }
 
   /** Ends a download. Its member is not used again. */
@@ -107,7 +116,13 @@ final class Race {
     info.accept(
         "fetching the snapshot at height %s (%d bytes) from %s"
             .formatted(candidate.height(), candidate.offer.length(), candidate.peer));
-    return new Download(candidate, chunkBytes, now);
+    // If the node's own link is what limits the main download, it delays this one as much.
+    Download first = main;
+    long queueNanos =
+        first == null
+            ? 0
+            : (now - first.begunNanos) / (1 + first.delivered() / chunkBytes) * TRIAL_CHUNKS;
+    return new Download(candidate, chunkBytes, queueNanos, now);
   }
 
   private void lead(@Nullable Download download, long now) {
@@ -160,7 +175,8 @@ final class Race {
     if (2.0 * second.remaining() * ofMain >= (double) first.remaining() * ofTrial) {
       second.candidate.lostTrials++;
       trial = null;
-      double costNanos = (double) (now - sinceNanos) * ofTrial / (ofMain + ofTrial);
+      long wasted = ofTrial + Math.min(ofTrial, second.outstanding());
+      double costNanos = (double) (now - sinceNanos) * wasted / (ofMain + ofTrial);
       nextTrialNanos = now + (long) ((TRIAL_SHARE - 1) * costNanos);
     } else if (second.candidate.hasDisplaced) {
       // Both continue. A member that is quick only at first must not undo progress repeatedly.

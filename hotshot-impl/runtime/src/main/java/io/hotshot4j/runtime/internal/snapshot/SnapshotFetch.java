@@ -33,8 +33,8 @@ public final class SnapshotFetch {
 
   private static final long ASK_AGAIN_NANOS = 1_000_000_000L;
 
-  /** A member that sends no chunk for this long has failed. */
-  private static final long SILENCE_NANOS = 20_000_000_000L;
+  /** The downloads have failed if no chunk arrives for this long. */
+  private static final long SILENCE_NANOS = 60_000_000_000L;
 
   private static final long TICK_NANOS = 250_000_000L;
 
@@ -124,7 +124,7 @@ public final class SnapshotFetch {
     this.scheduling = scheduling;
     this.info = info;
     this.replies = new Replies(sources.members(), codec.limits());
-    this.race = new Race(sources, codec.limits().chunkBytes(), info);
+    this.race = new Race(sources, codec.limits().chunkBytes(), scheduling.nonce().hashCode(), info);
     this.loop = scheduling.loop("snapshot", this::turn, this::fail);
   }
 
@@ -211,7 +211,7 @@ public final class SnapshotFetch {
         }
         info.accept(
             "the snapshot from " + each.candidate.peer + " does not match the offered hash");
-      } else if (now - each.progressNanos() >= SILENCE_NANOS) {
+      } else if (now - race.progressNanos() >= SILENCE_NANOS) {
         leave(each, "stopped responding");
       } else if (isDispensable()
           && now - each.begunNanos >= Snapshots.holdNanos(each.delivered())) {

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 
 /**
- * Decides when to request each chunk of a download. The number of outstanding requests grows until
- * replies start to queue, so a long link is filled and a slow one is not flooded. On the loop of
- * {@link SnapshotFetch}.
+ * Decides when to request each chunk of a download. As many requests are outstanding as chunks have
+ * arrived in the last 1.5 round trips, plus one, so a long link is filled and a slow one is not
+ * flooded. On the loop of {@link SnapshotFetch}.
  */
 final class Window {
   /** Fewer than a member queues for another member. */
@@ -22,7 +22,7 @@ final class Window {
   private static final long JITTER_NANOS = 20_000_000L;
 
   private static final long MIN_TIMEOUT_NANOS = 1_000_000_000L;
-  private static final long MAX_TIMEOUT_NANOS = 10_000_000_000L;
+  private static final long MAX_TIMEOUT_NANOS = 25_000_000_000L;
 
   private final int chunks;
   private final int maxSize;
@@ -31,9 +31,13 @@ final class Window {
   private final Map<Integer, Request> outstanding = new LinkedHashMap<>();
 
   private final ArrayDeque<Integer> lost = new ArrayDeque<>();
+
+  /** When the latest chunks arrived. */
+  private final ArrayDeque<Long> arrivals = new ArrayDeque<>();
+
   private int next;
   private int size = MIN_REQUESTS;
-  private long shortestNanos = Long.MAX_VALUE;
+  private long shortestNanos = MAX_TIMEOUT_NANOS;
   private long timeoutNanos;
   private long quietSinceNanos;
 
@@ -43,11 +47,11 @@ final class Window {
   /** The reply to a request that was {@code repeated} does not measure the round-trip time. */
   private record Request(long sentNanos, boolean repeated) {}
 
-  /** Starts with a timeout based on the round-trip time of the offer. */
-  Window(int chunks, int chunkBytes, long offerNanos, long now) {
+  /** Starts with a timeout based on the expected round-trip time of a chunk. */
+  Window(int chunks, int chunkBytes, long expectedNanos, long now) {
     this.chunks = chunks;
     this.maxSize = Math.min(MAX_REQUESTS, MAX_BYTES / chunkBytes);
-    this.timeoutNanos = timeout(MIN_TIMEOUT_NANOS + offerNanos);
+    this.timeoutNanos = timeout(2 * MIN_TIMEOUT_NANOS + expectedNanos);
     this.quietSinceNanos = now;
   }
 
@@ -63,7 +67,6 @@ final class Window {
         outstanding.computeIfPresent(chunk, (key, old) -> new Request(old.sentNanos(), true));
         send.accept(chunk);
       }
-      repeats = Math.min(2 * repeats, maxSize);
       timeoutNanos = timeout(timeoutNanos);
       quietSinceNanos = now;
     }
@@ -84,29 +87,36 @@ final class Window {
   boolean onChunk(int chunk, long now, boolean mayShrink) {
     Request request = outstanding.remove(chunk);
     if (request == null) {
-      return lost.remove(chunk);
+      if (lost.remove(chunk)) {
+        return true;
+      }
+      // A request was repeated needlessly: the link is slow, and busy with the second reply.
+      repeats = 1;
+      timeoutNanos = timeout(timeoutNanos);
+      quietSinceNanos = now;
+      return false;
     }
     quietSinceNanos = now;
-    // The last chunk is shorter, so it may be quicker and overtake the others.
-    if (!request.repeated() && chunk < chunks - 1) {
+    if (request.repeated()) {
+      repeats = Math.min(2 * repeats, maxSize);
+    } else if (chunk < chunks - 1) { // The last one is shorter, so it may overtake the others.
       long roundTrip = now - request.sentNanos();
       shortestNanos = Math.min(shortestNanos, roundTrip);
       timeoutNanos = timeout(roundTrip);
       repeats = 1;
-      if (loseBefore(request.sentNanos() - roundTrip / 4 - JITTER_NANOS)) {
-        size = Math.max(MIN_REQUESTS, size / 2);
-      } else if (roundTrip <= shortestNanos * 3 / 2 + JITTER_NANOS) {
-        size = Math.min(maxSize, size + 1);
-      } else if (mayShrink) {
-        size = Math.max(MIN_REQUESTS, size - 1);
-      }
+      loseBefore(request.sentNanos() - roundTrip / 4 - JITTER_NANOS);
     }
+    arrivals.add(now);
+    while (arrivals.size() >= maxSize
+        || now - arrivals.element() > shortestNanos * 3 / 2 + JITTER_NANOS) {
+      arrivals.remove();
+    }
+    size = Math.max(mayShrink ? MIN_REQUESTS : size, arrivals.size() + 1);
     return true;
   }
 
   /** Members reply in order, so requests well before one that was answered are lost. */
-  private boolean loseBefore(long nanos) {
-    int before = lost.size();
+  private void loseBefore(long nanos) {
     for (Iterator<Map.Entry<Integer, Request>> all = outstanding.entrySet().iterator();
         all.hasNext(); ) {
       Map.Entry<Integer, Request> each = all.next();
@@ -115,6 +125,10 @@ final class Window {
         all.remove();
       }
     }
-    return lost.size() > before;
+  }
+
+  /** The number of requests that have not been answered. */
+  int outstanding() {
+    return outstanding.size();
   }
 }

@@ -1,5 +1,7 @@
 package io.hotshot4j.runtimesim.kit;
 
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
@@ -23,6 +25,7 @@ public final class SimScheduling implements Scheduling {
   private final List<Fibers.Fiber> own = new ArrayList<>();
   private boolean inTurn;
   private boolean dead;
+  private long nonces;
 
   /**
    * For one incarnation.
@@ -44,6 +47,12 @@ public final class SimScheduling implements Scheduling {
   @Override
   public long wallMillis() {
     return clock.wallMillis();
+  }
+
+  /** Depends only on the seed, because it determines the order in which snapshots are tried. */
+  @Override
+  public Hash nonce() {
+    return new CanonicalWriter(16).i64(universe.time.nowNanos()).i64(nonces++).sha256();
   }
 
   @Override

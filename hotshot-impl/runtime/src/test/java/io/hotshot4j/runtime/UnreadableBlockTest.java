@@ -1,0 +1,309 @@
+package io.hotshot4j.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.ForwardingStorage;
+import io.hotshot4j.api.storage.RecoveredState;
+import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Sha256;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.core.message.BlockRequest;
+import io.hotshot4j.core.message.BlockResponse;
+import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.SnapshotRequest;
+import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.storage.FileStorage;
+import io.hotshot4j.storage.MemoryStorage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** C-05: a member cannot read some of its blocks, and the others have them or a snapshot. */
+@Execution(ExecutionMode.CONCURRENT)
+class UnreadableBlockTest {
+  private static final int SELF = 3;
+  private static final int STORED = 8;
+  private static final int LENGTH = 14;
+
+  private final TestNetwork network =
+      TestNetwork.of(4).with(TestNetwork.OPTIONS.withRetainedBlocks(100));
+  private final List<Tally.State> states = new ArrayList<>();
+  private final History history = history(network, LENGTH, states);
+  private final List<ScriptedPeer<Message>> others = new ArrayList<>();
+  private final Tally tally = new Tally();
+
+  // What the other members have.
+  private volatile int keptFrom = 1;
+  private volatile int snapshotAt;
+
+  private static History history(TestNetwork network, int length, List<Tally.State> into) {
+    into.add(Tally.State.EMPTY);
+    return new History(
+        network.genesis,
+        network.keys,
+        Math.min(3, network.genesis.committee().size()),
+        length,
+        "true",
+        payload -> {
+          into.add(into.get(into.size() - 1).after(payload));
+          return into.get(into.size() - 1).commitment();
+        });
+  }
+
+  @AfterEach
+  void close() {
+    network.close();
+    others.forEach(ScriptedPeer::close);
+  }
+
+  /** With the decided blocks and one undecided block. */
+  private <S extends ConsensusStorage> S filled(S storage) throws IOException {
+    history(network, STORED, new ArrayList<>()).writeTo(storage, SELF, STORED);
+    return storage;
+  }
+
+  private static UncheckedIOException badSector() {
+    return new UncheckedIOException(new IOException("bad sector"));
+  }
+
+  private static ConsensusStorage unreadable(ConsensusStorage storage, LongPredicate heights) {
+    return new ForwardingStorage(storage) {
+      @Override
+      public Optional<StoredBlock> decided(BlockHeight height) {
+        Optional<StoredBlock> stored = super.decided(height);
+        if (stored.isPresent() && heights.test(height.value())) {
+          throw badSector();
+        }
+        return stored;
+      }
+    };
+  }
+
+  private HotShotNode start(ConsensusStorage storage, int applied) {
+    for (int member = others.size(); member < SELF; member++) {
+      others.add(new ScriptedPeer<>(network, member, Message.class, this::answer));
+    }
+    tally.state = states.get(applied);
+    tally.height = applied;
+    HotShotNode node = network.builder(SELF).application(tally).storage(storage).start();
+    network.nodes.put(SELF, node);
+    assertTrue(tally.height >= STORED, "the start waits for the replay");
+    return node;
+  }
+
+  private void assertCatchesUp(int restoredAt) {
+    Await.until(() -> "height " + tally.height, () -> tally.height == LENGTH);
+    assertEquals(states.get(LENGTH), tally.state);
+    assertEquals(restoredAt, tally.restoredAt);
+  }
+
+  private Optional<Message> answer(Message message) {
+    if (message instanceof RangeRequest request) {
+      int from = (int) request.from().value();
+      boolean has = from >= keptFrom && from <= LENGTH;
+      return Optional.of(
+          new RangeResponse(
+              new BlockHeight(LENGTH),
+              IntStream.rangeClosed(from, has ? LENGTH : 0)
+                  .mapToObj(i -> new RangeResponse.Entry(history.block(i), history.payload(i)))
+                  .toList(),
+              has ? Optional.of(history.proof(LENGTH)) : Optional.empty()));
+    }
+    if (message instanceof BlockRequest request
+        && request.leaf().equals(history.block(STORED + 2).commitment())) {
+      return Optional.of(
+          new BlockResponse(
+              history.block(STORED + 2),
+              history.proof(STORED).childQc(),
+              history.payload(STORED + 2)));
+    }
+    return message instanceof SnapshotRequest request
+        ? Optional.of(snapshotAt == 0 ? SnapshotResponse.NONE : chunk(request))
+        : Optional.empty();
+  }
+
+  private SnapshotRecord snapshot(int height) {
+    return SnapshotRecord.of(
+        history.block(height),
+        history.proof(height),
+        history.payload(height),
+        states.get(height).snapshot());
+  }
+
+  private SnapshotResponse chunk(SnapshotRequest request) {
+    SnapshotRecord record = snapshot(snapshotAt);
+    Bytes content = record.content();
+    int from = request.chunk() * SnapshotResponse.MAX_CHUNK_BYTES;
+    int length = Math.min(SnapshotResponse.MAX_CHUNK_BYTES, content.length() - from);
+    return new SnapshotResponse(
+        Optional.of(
+            new SnapshotResponse.Offer(
+                record.block(), record.proof(), content.length(), Sha256.hash(content))),
+        request.chunk(),
+        content.slice(from, request.isForOffer() ? 0 : length));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1, 0", "5, 5, 2", "8, 8, 0", "8, 8, 8", "1, 8, 0"})
+  void membersSupplyThemAtTheStart(int from, int to, int applied) throws IOException {
+    start(unreadable(filled(MemoryStorage.create()), h -> h >= from && h <= to), applied);
+    assertCatchesUp(0);
+  }
+
+  @Test
+  void theDuplicateFilterGetsTheBlocksAtAndBelowAnUnreadableOne() throws IOException {
+    HotShotNode node = start(unreadable(filled(MemoryStorage.create()), h -> h == 5), STORED);
+    assertCatchesUp(0);
+    for (int height : new int[] {4, 5}) {
+      Transaction again = Transaction.ofUtf8("true transaction " + height);
+      assertEquals(SubmitResult.DUPLICATE, node.submit(again).toCompletableFuture().join());
+    }
+  }
+
+  @Test
+  void anUndecidedRecordThatCannotBeDecodedIsSkipped() throws IOException {
+    ConsensusStorage storage =
+        new ForwardingStorage(filled(MemoryStorage.create())) {
+          @Override
+          public RecoveredState recover() throws IOException {
+            RecoveredState state = super.recover();
+            return new RecoveredState(
+                state.safetyRecord(),
+                List.of(Bytes.ofUtf8("junk")),
+                state.lastDecided(),
+                List.of());
+          }
+        };
+    start(storage, STORED);
+    assertCatchesUp(0);
+  }
+
+  @Test
+  @Tag("slow")
+  void aPayloadThatCannotBeDecodedIsFetchedWhenItsBlockIsDecided() throws IOException {
+    Hash damaged = history.block(STORED + 1).commitment();
+    ConsensusStorage storage =
+        new ForwardingStorage(filled(MemoryStorage.create())) {
+          @Override
+          public Optional<Bytes> block(Hash leaf) {
+            if (leaf.equals(damaged)) {
+              keptFrom = 1; // Not earlier, or the block would be decided from a range.
+            }
+            return super.block(leaf)
+                .map(bytes -> leaf.equals(damaged) ? bytes.slice(0, bytes.length() - 1) : bytes);
+          }
+        };
+    keptFrom = Integer.MAX_VALUE;
+    start(storage, STORED);
+    decideTheUndecidedBlock();
+    assertCatchesUp(0);
+  }
+
+  /** Sends the certificate of the block's child, which the node then fetches. */
+  private void decideTheUndecidedBlock() {
+    others.get(0).say(new Certificates(history.proof(STORED + 1).childQc(), Optional.empty()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, STORED})
+  void aFlippedBitInTheFileIsRepaired(int height, @TempDir Path directory) throws IOException {
+    filled(FileStorage.open(directory));
+    Path log = directory.resolve("log-0000000000000001");
+    byte[] bytes = Files.readAllBytes(log);
+    bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("transaction " + height)] ^= 1;
+    Files.write(log, bytes);
+    HotShotNode node = start(FileStorage.open(directory), 0);
+    assertCatchesUp(0);
+    assertEquals(
+        history.block(height), node.decided(new BlockHeight(height)).orElseThrow().block());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 6", "3, 11", "8, 11"})
+  @Tag("slow")
+  void aSnapshotReplacesABlockThatMembersHavePruned(int height, int snapshot) throws IOException {
+    keptFrom = snapshot;
+    snapshotAt = snapshot;
+    start(unreadable(filled(MemoryStorage.create()), h -> h == height), 0);
+    assertCatchesUp(snapshot);
+  }
+
+  @Test
+  @Tag("slow")
+  void theOwnSnapshotReplacesItIfMembersHaveNone() throws IOException {
+    MemoryStorage storage = filled(MemoryStorage.create());
+    storage.recover();
+    storage.keepSnapshot(snapshot(6).encoded());
+    storage.close();
+    keptFrom = 6;
+    start(unreadable(storage, h -> h == 3), 0);
+    assertCatchesUp(6);
+  }
+
+  /** The node has decided the later blocks, which wait for the payload in memory. */
+  @Test
+  @Tag("slow")
+  void decisionsAboveTheSnapshotAreKept() throws IOException {
+    Hash damaged = history.block(STORED + 1).commitment();
+    ConsensusStorage storage =
+        new ForwardingStorage(filled(MemoryStorage.create())) {
+          @Override
+          public Optional<Bytes> block(Hash leaf) {
+            if (leaf.equals(damaged)) {
+              throw badSector();
+            }
+            return super.block(leaf);
+          }
+        };
+    keptFrom = STORED + 2;
+    snapshotAt = 11;
+    start(storage, STORED);
+    decideTheUndecidedBlock();
+    assertCatchesUp(11);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void withoutOtherMembersTheErrorSaysWhatToDo(int height) throws IOException {
+    try (TestNetwork alone = TestNetwork.of(1)) {
+      MemoryStorage storage = MemoryStorage.create();
+      history(alone, 2, new ArrayList<>()).writeTo(storage, 0, 2);
+      NodeBuilder builder =
+          alone.builder(0).application(tally).storage(unreadable(storage, h -> h == height));
+      String message =
+          String.valueOf(assertThrows(HotShotException.class, builder::start).getMessage());
+      assertTrue(
+          message.matches("Cannot read the block at height " + height + ".*bad sector.*backup"),
+          message);
+    }
+  }
+}
