@@ -39,6 +39,11 @@ final class BlockFetcher {
     long dueNanos;
     long retryNanos = FIRST_RETRY_NANOS;
 
+    // The last stalled view that waited for this, and when and how many peers were asked for it.
+    View hurriedIn = View.GENESIS;
+    long hurriedNanos;
+    int fanOut;
+
     Want(View view, Message request, List<PeerId> candidates, long dueNanos) {
       this.view = view;
       this.request = request;
@@ -55,6 +60,20 @@ final class BlockFetcher {
       PeerId next = unasked.stream().filter(isPresent).findFirst().orElse(unasked.get(0));
       unasked.remove(next);
       return next;
+    }
+
+    /** Whether it is no longer assumed to be on its way. */
+    boolean isMissing(long nowNanos) {
+      return attempts > 0 || dueNanos <= nowNanos;
+    }
+
+    /** A request outside the normal schedule, which continues after it. */
+    Request hurried(PeerId peer, View stalled, long nowNanos) {
+      attempts++;
+      hurriedIn = stalled;
+      hurriedNanos = nowNanos;
+      dueNanos = nowNanos + FIRST_RETRY_NANOS;
+      return new Request(peer, request);
     }
   }
 
@@ -138,6 +157,41 @@ final class BlockFetcher {
             }
           }
         });
+    return requests;
+  }
+
+  /** Asks the leader of a stalled view for each missing item, once in that view. */
+  List<Request> askLeader(long nowNanos, View stalled, PeerId leader) {
+    List<Request> requests = new ArrayList<>();
+    for (Want want : wants.values()) {
+      if (want.isMissing(nowNanos) && !want.hurriedIn.equals(stalled)) {
+        requests.add(want.hurried(leader, stalled, nowNanos));
+      }
+    }
+    return requests;
+  }
+
+  /**
+   * Asks further peers for each missing item, unless that was done since {@code periodNanos}. In a
+   * stalled view, each call asks twice as many as the one before.
+   */
+  List<Request> askMore(
+      long nowNanos, long periodNanos, View stalled, Predicate<PeerId> isPresent) {
+    List<Request> requests = new ArrayList<>();
+    for (Want want : wants.values()) {
+      if (!want.hurriedIn.equals(stalled) && want.isMissing(nowNanos)) {
+        want.fanOut = want.attempts == 0 ? 1 : 2;
+      } else if (want.hurriedIn.equals(stalled)
+          && want.hurriedNanos < periodNanos
+          && want.fanOut < want.candidates.size()) {
+        want.fanOut *= 2;
+      } else {
+        continue;
+      }
+      for (int i = 0; i < Math.min(want.fanOut, want.candidates.size()); i++) {
+        requests.add(want.hurried(want.next(isPresent), stalled, nowNanos));
+      }
+    }
     return requests;
   }
 

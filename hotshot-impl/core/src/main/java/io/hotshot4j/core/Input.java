@@ -79,7 +79,13 @@ public sealed interface Input {
     }
   }
 
-  /** A peer's vote was dropped unverified because its view is certified. The peer may be behind. */
+  /**
+   * A peer's message was dropped unverified because it brings nothing new. The peer may be behind.
+   *
+   * @param from the peer
+   * @param view the view of the message. {@link View#GENESIS} stands for certificates that the
+   *     replica knows and for a late proposal, which still count as a reminder or heartbeat
+   */
   record Stale(PeerId from, View view) implements Input {
     @Override
     public void accept(Visitor visitor) {

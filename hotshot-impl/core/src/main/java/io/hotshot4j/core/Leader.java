@@ -54,6 +54,11 @@ final class Leader {
     pipeline.onProposal(block);
   }
 
+  /** Whether the proposal of the current view waits for the application. */
+  boolean isBuilding() {
+    return stage == Stage.BUILDING;
+  }
+
   /** Whether a proposal of this very view brings everybody the highest certificate, or will. */
   boolean isProposing() {
     return stage == Stage.BUILDING

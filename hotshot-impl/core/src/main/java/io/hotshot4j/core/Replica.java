@@ -1,6 +1,5 @@
 package io.hotshot4j.core;
 
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.QuorumCertificate;
@@ -28,7 +27,6 @@ import io.hotshot4j.core.votes.VoteCollector;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The HotShot protocol as a pure state machine: propose ({@link Leader}), vote ({@link Voter}),
@@ -49,8 +47,9 @@ public final class Replica implements Input.Visitor {
   private final TimeoutCollector timeouts;
   private final Presence presence;
   private final ViewSchedule schedule;
+  private final Reminders reminders;
   private final Retransmitter retransmitter;
-  private final TreeMap<View, Proposal> proposals = new TreeMap<>();
+  private final Proposals proposals;
   private final MisbehaviourReporter misbehaviour;
   private final DataAvailability availability;
   private final SafetyRecovery safetyRecovery;
@@ -68,16 +67,18 @@ public final class Replica implements Input.Visitor {
     state = new ReplicaState(config, recovered, voteBroadcastLimit);
     presence = new Presence(genesis.committee(), config.memberIndex(), rules);
     catchUp = new CatchUp(state, presence);
-    synchronizer = new Synchronizer(state, presence, catchUp);
-    committer = new Committer(state, synchronizer);
     schedule = new ViewSchedule(state, presence);
+    synchronizer = new Synchronizer(state, presence, catchUp, schedule);
+    committer = new Committer(state, synchronizer);
+    reminders = new Reminders(state, schedule, synchronizer);
     leader = new Leader(state, synchronizer, schedule);
     votes = new VoteCollector(genesis, config.quorums(), rules.thresholds().quorum());
     timeouts = new TimeoutCollector(genesis, config.quorums(), rules.thresholds());
     misbehaviour = new MisbehaviourReporter(state);
+    proposals = new Proposals(state, misbehaviour);
     availability = new DataAvailability(state, synchronizer, misbehaviour);
-    voter = new Voter(state, synchronizer, availability, misbehaviour);
-    retransmitter = new Retransmitter(state, availability, recovered.record());
+    voter = new Voter(state, synchronizer, schedule, availability, misbehaviour);
+    retransmitter = new Retransmitter(state, availability, schedule, recovered.record());
     safetyRecovery = new SafetyRecovery(state, recovered.wayBack());
     for (Recovered.Undecided stored : recovered.undecided()) {
       state.restore(stored);
@@ -95,13 +96,14 @@ public final class Replica implements Input.Visitor {
     certified = false;
     input.accept(this);
     committer.decideWhatCanBe();
-    Optional.ofNullable(proposals.get(state.view())).ifPresent(availability::vouch);
+    proposals.of(state.view()).ifPresent(availability::vouch);
     voter.consider();
     leader.consider();
     if (certified && !state.votesGoToEveryone() && !leader.isProposing()) {
-      state.send(Recipients.EVERYONE, retransmitter.certificates());
+      state.send(Recipients.EVERYONE, state.certificates());
     }
     schedule.arm();
+    reminders.consider(leader.isBuilding());
     synchronizer.flush();
     return state.takeEffects();
   }
@@ -145,31 +147,16 @@ public final class Replica implements Input.Visitor {
   private void onProposal(Proposal proposal) {
     learn(proposal.justify());
     proposal.timeoutCertificate().ifPresent(this::learn);
-    View view = proposal.view();
-    Block block = proposal.block();
-    if (view.isAfter(state.view())
-        || state.isForgotten(view)
-        || !view.isAfter(state.tree.decided().view())) {
+    if (proposal.view().isAfter(state.view())) {
       return;
     }
-    if (block.view().isAfter(view) || !block.leaf().parent().equals(proposal.justify().leaf())) {
-      misbehaviour.notVoted(
-          proposal, "V3: the leaf is from a later view, or its parent is not the certified leaf");
-      return;
-    }
-    Proposal known = proposals.get(view);
-    if (known != null && !known.block().commitment().equals(block.commitment())) {
-      misbehaviour.equivocation(Kind.PROPOSAL, state.leaders.leader(view), view, known, proposal);
-      return;
-    }
-    if (known != null && !known.leastJustification().isAfter(proposal.leastJustification())) {
-      return; // Only a copy with better evidence is news: somebody may have cut the first one's.
-    }
-    proposals.put(view, proposal);
-    state.insert(block, proposal.justify());
-    if (view.equals(state.view())) {
-      voter.onProposal(proposal);
-      leader.onProposal(block);
+    schedule.onProposal(proposal.view());
+    if (proposals.add(proposal)) {
+      state.insert(proposal.block(), proposal.justify());
+      if (proposal.view().equals(state.view())) {
+        voter.onProposal(proposal);
+        leader.onProposal(proposal.block());
+      }
     }
   }
 
@@ -209,6 +196,7 @@ public final class Replica implements Input.Visitor {
     state.record = state.record.learning(qc);
     state.tree.certify(qc);
     synchronizer.expect(qc);
+    schedule.onBlock(qc.leaf());
     if (!state.view().isAfter(qc.view())) {
       schedule.onCertified(qc.view());
       enter(qc.view().next(), EntryReason.QC);
@@ -220,9 +208,10 @@ public final class Replica implements Input.Visitor {
     learn(tc.highQc());
     state.witness(tc);
     state.record = state.record.learning(tc);
+    schedule.onSkipped(tc.highQc().view(), tc.view().next());
     if (!state.view().isAfter(tc.view())) {
       state.pacemaker.failed();
-      schedule.onFailed(tc.view());
+      schedule.onTimedOut(tc.view());
       enter(tc.view().next(), EntryReason.TC);
     }
   }
@@ -234,7 +223,8 @@ public final class Replica implements Input.Visitor {
     voter.onViewEntered();
     forgetBefore(view);
     schedule.onViewEntered();
-    retransmitter.onViewEntered(schedule.patienceNanos());
+    reminders.onViewEntered();
+    retransmitter.onViewEntered();
     state.emit(new InternalEffect.EnterView(view, reason == EntryReason.QC));
     state.trace(new TraceEvent.ViewEntered(view, state.leader(), reason));
     leader.onViewEntered(reason);
@@ -247,7 +237,7 @@ public final class Replica implements Input.Visitor {
     votes.forgetUpTo(View.max(state.record.highQc().view(), oldest));
     timeouts.forgetBelow(view);
     availability.forgetBelow(view);
-    proposals.headMap(View.max(state.tree.decided().view(), oldest), true).clear();
+    proposals.forgetUpTo(View.max(state.tree.decided().view(), oldest));
     state.tree.forgetPayloads(view, Limits.PAYLOAD_MEMORY);
     state.tree.forgetUncertifiedBefore(oldest);
   }
@@ -271,7 +261,6 @@ public final class Replica implements Input.Visitor {
         schedule.timeoutsGoToCollector()
             ? Recipients.only(state.peer(schedule.collector(state.view())))
             : Recipients.EVERYONE);
-    retransmitter.repeatAfter(schedule.patienceNanos());
   }
 
   private void onTimeout(PeerId from, Timeout timeout) {
@@ -299,23 +288,26 @@ public final class Replica implements Input.Visitor {
       learn(tc.get());
       PeerId next = state.peer(state.leader());
       if (told) {
-        state.send(Recipients.EVERYONE, retransmitter.certificates());
+        state.send(Recipients.EVERYONE, state.certificates());
       } else if (!state.isSelf(next)) {
-        state.send(Recipients.only(next), retransmitter.certificates());
+        state.send(Recipients.only(next), state.certificates());
       }
     } else {
-      schedule.onImpatience();
+      schedule.onDemand();
       join(timeouts.joinable());
     }
   }
 
-  /** Gives up together with members of whom one is honest, in their view. */
+  /**
+   * Times out together with members of whom one is honest, in their view. A replica that is
+   * validating votes first: the others may have timed out only because they were faster.
+   */
   private void join(View view) {
     if (view.isAfter(state.view())) {
       state.pacemaker.failed();
       enter(view, EntryReason.JOIN);
     }
-    if (view.equals(state.view())) {
+    if (view.equals(state.view()) && !schedule.isValidating()) {
       giveUp();
     }
   }
@@ -353,13 +345,15 @@ public final class Replica implements Input.Visitor {
     } else if (message instanceof DaVote vote) {
       availability.onVote(vote);
     } else if (message instanceof DaCertified news) {
-      availability.learn(news.certificate(), proposals.get(news.certificate().view()));
+      availability.learn(news.certificate(), proposals.of(news.certificate().view()).orElse(null));
     } else if (message instanceof Certificates pair) {
       learn(pair.highQc());
       pair.highTc().ifPresent(this::learn);
+      state.member(from).ifPresent(schedule::onCertificates);
     } else if (message instanceof BlockResponse response) {
       if (synchronizer.onBlock(response)) {
         learn(response.justify());
+        schedule.onBlock(response.block().commitment());
       }
     } else if (message instanceof ReportRequest request) {
       safetyRecovery.answer(from, request.nonce());
@@ -390,7 +384,11 @@ public final class Replica implements Input.Visitor {
 
   @Override
   public void onStale(Input.Stale input) {
-    retransmitter.answerIfOld(input.from(), input.view());
+    if (input.view().equals(View.GENESIS)) {
+      state.member(input.from()).ifPresent(schedule::onCertificates);
+    } else {
+      retransmitter.answerIfOld(input.from(), input.view());
+    }
   }
 
   @Override
@@ -433,7 +431,7 @@ public final class Replica implements Input.Visitor {
         }
       }
       case LEADER_GONE -> {
-        if (schedule.isLeaderGone()) {
+        if (schedule.isLeaderGone() && !schedule.isValidating()) {
           giveUp();
         }
       }

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.internal.EffectList;
 import io.hotshot4j.core.internal.InternalEffect;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.pacemaker.Pacemaker;
 import io.hotshot4j.core.rules.LeaderSchedule;
@@ -220,9 +221,20 @@ final class ReplicaState {
     hold(view, kept.of(header));
   }
 
-  /** Asks for a block on top of this one; it has a quarter of a view for that. */
+  /** Asks for a block on top of this one. */
   void build(View view, Block parent) {
-    emit(new Effect.Build(view, parent, pacemaker.timeoutNanos() / 4));
+    emit(new Effect.Build(view, parent, buildNanos()));
+  }
+
+  /** The time that an application has to build a block. */
+  long buildNanos() {
+    return pacemaker.timeoutNanos() / 4;
+  }
+
+  /** The highest certificates; the timeout certificate only if it says more. */
+  Certificates certificates() {
+    QuorumCertificate highQc = record.highQc();
+    return new Certificates(highQc, record.highTc().filter(tc -> tc.view().isAfter(highQc.view())));
   }
 
   /** Sends the payload of an own block, which is held. */

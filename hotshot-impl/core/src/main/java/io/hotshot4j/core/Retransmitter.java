@@ -1,12 +1,11 @@
 package io.hotshot4j.core;
 
-import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
@@ -27,7 +26,6 @@ final class Retransmitter {
   /** How old the current view must be for a trailing message to mean that its sender is behind. */
   private static final long ANSWER_PATIENCE_NANOS = 500_000_000L;
 
-  /** A quarter of what a view may take is not worth more than this. */
   private static final long SHORTEST_REPEAT_NANOS = 50_000_000L;
 
   private static final long LONGEST_REPEAT_NANOS = 8_000_000_000L;
@@ -35,6 +33,7 @@ final class Retransmitter {
   private final ReplicaState state;
   private final SafetyRecord stored;
   private final DataAvailability availability;
+  private final ViewSchedule schedule;
   private final TreeMap<PeerId, Long> answered = new TreeMap<>();
   private Optional<Proposal> proposal = Optional.empty();
   private Optional<Vote> vote = Optional.empty();
@@ -48,27 +47,28 @@ final class Retransmitter {
    * @param stored the record it resumes with: a timeout can only be repeated with the certificate
    *     that was signed in it, even if the decided blocks prove a higher one
    */
-  Retransmitter(ReplicaState state, DataAvailability availability, SafetyRecord stored) {
+  Retransmitter(
+      ReplicaState state,
+      DataAvailability availability,
+      ViewSchedule schedule,
+      SafetyRecord stored) {
+    this.schedule = schedule;
     this.state = state;
     this.availability = availability;
     this.stored = stored;
   }
 
-  /**
-   * Nothing has been said in this view.
-   *
-   * @param patienceNanos how long its leader is waited for
-   */
-  void onViewEntered(long patienceNanos) {
+  /** Nothing has been said in this view. */
+  void onViewEntered() {
     proposal = Optional.empty();
     vote = Optional.empty();
     daVote = Optional.empty();
     timeout = Optional.empty();
-    repeatAfter(patienceNanos / 4); // And once more before it is over.
+    repeatAfter(schedule.retransmitNanos());
   }
 
   /** What is to be said now is said again after so long, later each time. */
-  void repeatAfter(long nanos) {
+  private void repeatAfter(long nanos) {
     repeatNanos = Math.min(Math.max(nanos, SHORTEST_REPEAT_NANOS), LONGEST_REPEAT_NANOS);
     state.setTimer(TimerKind.RESEND, state.now + repeatNanos);
   }
@@ -78,8 +78,11 @@ final class Retransmitter {
     return vote;
   }
 
-  /** An own statement is durable and has been sent. */
+  /** An own statement is durable and has been sent. The wait to retransmit it starts now. */
   void remember(Message own) {
+    if (own instanceof ViewMessage mine && mine.view().equals(state.view())) {
+      repeatAfter(own instanceof Timeout ? schedule.timeoutNanos() : schedule.retransmitNanos());
+    }
     if (own instanceof Proposal mine && mine.view().equals(state.view())) {
       proposal = Optional.of(mine);
     } else if (own instanceof Vote mine && mine.view().equals(state.view())) {
@@ -102,7 +105,7 @@ final class Retransmitter {
   void greet(PeerId peer) {
     sayAgain(Recipients.only(peer));
     if (state.record.highQc().view().isAfter(View.GENESIS) || state.record.highTc().isPresent()) {
-      state.send(Recipients.only(peer), certificates());
+      state.send(Recipients.only(peer), state.certificates());
     }
   }
 
@@ -137,39 +140,43 @@ final class Retransmitter {
   }
 
   /**
-   * Answers somebody who speaks of an earlier view. Votes trail behind a certificate all the time;
-   * only one that comes late shows a laggard.
+   * Answers a message for an earlier view if it shows that its sender is behind. Votes trail behind
+   * their certificate all the time, so only a late message does. But a member that does not collect
+   * votes receives one only if it is retransmitted: the collector has withheld the certificate.
    */
   void answerIfOld(PeerId from, View view) {
-    if (state.view().isAfter(view)
-        && state.now - state.pacemaker.enteredNanos() >= ANSWER_PATIENCE_NANOS) {
+    if (!state.view().isAfter(view)) {
+      return;
+    }
+    if (view.equals(state.record.highQc().view())
+        && !state.votesGoTo(view).equals(Recipients.EVERYONE)
+        && !schedule.collects(view)) {
+      answer(from, state.member(from).isPresent() ? SHORTEST_REPEAT_NANOS : ANSWER_PATIENCE_NANOS);
+    } else if (state.now - state.pacemaker.enteredNanos() >= ANSWER_PATIENCE_NANOS) {
       answerLaggard(from);
     }
   }
 
   /** Sends somebody who is behind the highest certificates, at most twice a second each. */
   void answerLaggard(PeerId peer) {
+    answer(peer, ANSWER_PATIENCE_NANOS);
+  }
+
+  private void answer(PeerId peer, long pauseNanos) {
     Long last = answered.get(peer);
-    if (state.isSelf(peer) || last != null && state.now - last < ANSWER_PATIENCE_NANOS) {
+    if (state.isSelf(peer) || last != null && state.now - last < pauseNanos) {
       return;
     }
     if (answered.size() >= Limits.LAGGARDS) {
       answered.clear();
     }
     answered.put(peer, state.now);
-    state.send(Recipients.only(peer), certificates());
+    state.send(Recipients.only(peer), state.certificates());
   }
 
   /** How many peers it is remembered about. */
   int laggards() {
     return answered.size();
-  }
-
-  /** The highest certificates; the timeout certificate only if it says more. */
-  Certificates certificates() {
-    QuorumCertificate highQc = state.record.highQc();
-    return new Certificates(
-        highQc, state.record.highTc().filter(tc -> tc.view().isAfter(highQc.view())));
   }
 
   /**

@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -27,7 +28,8 @@ final class Synchronizer {
   /** What is probably on its way is asked for only after a while. */
   private static final long LEAF_PATIENCE_NANOS = 100_000_000L;
 
-  private static final long PAYLOAD_PATIENCE_NANOS = 500_000_000L;
+  /** The longest wait for a payload, and before a view that lacks something counts as stalled. */
+  private static final long LONGEST_PATIENCE_NANOS = 500_000_000L;
 
   /** A gap of more heights than this is closed by ranges. */
   private static final int RANGE_GAP = 8;
@@ -38,6 +40,7 @@ final class Synchronizer {
   private final ReplicaState state;
   private final Presence presence;
   private final CatchUp catchUp;
+  private final ViewSchedule schedule;
   private final BlockFetcher fetcher = new BlockFetcher();
 
   /** Where there is a gap right above the decided block, and since when. */
@@ -45,7 +48,8 @@ final class Synchronizer {
 
   private long gapSinceNanos;
 
-  Synchronizer(ReplicaState state, Presence presence, CatchUp catchUp) {
+  Synchronizer(ReplicaState state, Presence presence, CatchUp catchUp, ViewSchedule schedule) {
+    this.schedule = schedule;
     this.state = state;
     this.presence = presence;
     this.catchUp = catchUp;
@@ -70,11 +74,13 @@ final class Synchronizer {
    * next step towards it: asks for what is missing or has the lowest unjudged one judged.
    */
   boolean isJudged(Entry top, boolean aboutToVote) {
-    for (Entry entry : pathIfKnown(top)) {
+    List<Entry> path = pathIfKnown(top);
+    for (Entry entry : path) {
       if (entry.certificate().isPresent()) {
         entry.forgetClock();
       }
       if (!mayDoWithout(entry)) {
+        path.forEach(this::mayDoWithout); // Fetches the later payloads at the same time.
         return false;
       }
       if (entry.verdict() == Entry.Verdict.ACCEPTED) {
@@ -123,9 +129,12 @@ final class Synchronizer {
       return complete.entries();
     }
     if (path instanceof Path.Missing missing) {
-      if (isWide(top) && !catchUp.isFruitless()) {
+      boolean byRanges = isWide(top) && !catchUp.isFruitless();
+      if (byRanges) {
         catchUp.begin();
-      } else {
+      }
+      // Faulty leaders can open a gap of less than a round, and the next view waits for it.
+      if (!byRanges || gap(top) < state.committee.size()) {
         want(missing.certificate(), state.now);
       }
     }
@@ -138,8 +147,11 @@ final class Synchronizer {
       belowGap = decided;
       gapSinceNanos = state.now;
     }
-    return top.block().height().value() - decided.height().value() > RANGE_GAP
-        || state.now - gapSinceNanos > GAP_PATIENCE_NANOS;
+    return gap(top) > RANGE_GAP || state.now - gapSinceNanos > GAP_PATIENCE_NANOS;
+  }
+
+  private long gap(Entry top) {
+    return top.block().height().value() - state.tree.decided().height().value();
   }
 
   /** A certificate of a block that is not known: it is probably on its way. */
@@ -170,7 +182,11 @@ final class Synchronizer {
             ? new ShareRequest(entry.commitment(), state.self.orElse(0))
             : new BlockRequest(entry.commitment(), true),
         state.dispersed() ? keepers(view) : holders(view, entry.certificate()),
-        state.now + PAYLOAD_PATIENCE_NANOS);
+        state.now + patienceNanos());
+  }
+
+  private long patienceNanos() {
+    return Math.min(Math.max(schedule.overdueNanos(), LEAF_PATIENCE_NANOS), LONGEST_PATIENCE_NANOS);
   }
 
   /**
@@ -230,13 +246,47 @@ final class Synchronizer {
       return; // As after almost every step.
     }
     fetcher.forgetIf(this::isOfNoUse);
-    for (BlockFetcher.Request request : fetcher.due(state.now, this::isPresent)) {
-      state.send(Recipients.only(request.peer()), request.message());
-    }
+    OptionalLong hurryNanos = hurry();
+    send(fetcher.due(state.now, this::isPresent));
     fetcher
         .nextNanos()
         .ifPresentOrElse(
-            at -> state.setTimer(TimerKind.FETCH, at), () -> state.cancelTimer(TimerKind.FETCH));
+            at -> state.setTimer(TimerKind.FETCH, Math.min(at, hurryNanos.orElse(at))),
+            () -> state.cancelTimer(TimerKind.FETCH));
+  }
+
+  /**
+   * Speeds up the requests if the current view has stalled for lack of this member's vote or
+   * proposal. Faulty members that are asked first must not make an honest leader's view fail. A
+   * voter asks the leader, which has everything that its block builds on. The leader knows no such
+   * member, so it asks twice as many each time.
+   *
+   * @return when to call this again
+   */
+  private OptionalLong hurry() {
+    View view = state.view();
+    boolean leads = state.leads(view);
+    if (state.self.isEmpty()
+        || state.hasGivenUp()
+        || schedule.startNanos().isEmpty()
+        || !view.isAfter(leads ? state.record.lastProposedView() : state.record.lastVotedView())
+        || !leads && schedule.awaitsProposalSince().isPresent()) {
+      return OptionalLong.empty();
+    }
+    long start = schedule.startNanos().getAsLong();
+    long patience = patienceNanos();
+    long periods = Math.max(0, state.now - start) / patience;
+    if (periods > 0) {
+      send(
+          leads
+              ? fetcher.askMore(state.now, start + periods * patience, view, this::isPresent)
+              : fetcher.askLeader(state.now, view, state.peer(state.leader())));
+    }
+    return OptionalLong.of(start + (periods + 1) * patience);
+  }
+
+  private void send(List<BlockFetcher.Request> requests) {
+    requests.forEach(request -> state.send(Recipients.only(request.peer()), request.message()));
   }
 
   /** Payloads that are dispersed are needed to vote and for nothing else. */

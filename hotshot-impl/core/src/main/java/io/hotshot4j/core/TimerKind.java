@@ -4,7 +4,7 @@ package io.hotshot4j.core;
 public enum TimerKind {
   /** The adaptive view timeout has expired. */
   VIEW,
-  /** The leader's wait for transactions has ended. */
+  /** The leader's wait for transactions has ended, or a heartbeat or reminder is due. */
   PROPOSE,
   /** The statements of the current view are due for retransmission. */
   RESEND,

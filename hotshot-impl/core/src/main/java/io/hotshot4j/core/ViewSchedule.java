@@ -1,40 +1,48 @@
 package io.hotshot4j.core;
 
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Vote;
-import io.hotshot4j.core.pacemaker.Patience;
 import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.core.pacemaker.ProposeTiming;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * When the leader of the current view proposes, and how long the others wait for it. An idle leader
- * may take as long as the configured timeout allows; one that has something to do gets {@link
- * Patience}.
+ * When the leader of the current view proposes, and when the others time out. An idle leader may
+ * use the configured view timeout. Once its proposal is due, {@link ViewClock} runs and {@link
+ * TimeoutRule} applies.
  */
 final class ViewSchedule {
-  /** A leader that is told that others have lost patience proposes so much later. */
-  private static final long HURRY_NANOS = 250_000_000L;
+  /** An idle view lasts this long even if a member asks for a block, which limits empty blocks. */
+  private static final long SHORTEST_IDLE_NANOS = 250_000_000L;
 
   private final ReplicaState state;
   private final Presence presence;
   private final ProposeTiming timing;
-  private final Patience patience;
+  private final TimeoutRule rule;
+  private final ViewClock clock = new ViewClock();
 
   /** Transactions that wait here, as far as they count towards the minimum. */
   private int pending;
 
   private long pendingSinceNanos;
-  private OptionalLong hurriedSinceNanos = OptionalLong.empty();
 
-  /** Since when the leader of this view has had something to do, as it was seen last. */
-  private OptionalLong busySinceNanos = OptionalLong.empty();
+  /** When the proposal is due because another member has shown that it expects one. */
+  private OptionalLong demandedNanos = OptionalLong.empty();
+
+  /** Whether the leader of this view has sent a heartbeat, or a block that was not rejected. */
+  private boolean leaderIsActive;
+
+  /** The block of this view, if the application has rejected it. */
+  private Optional<Hash> rejected = Optional.empty();
 
   /** Until when an observer waits for the later leader that it has turned to in this view. */
   private OptionalLong passedOverUntilNanos = OptionalLong.empty();
 
-  /** Whether this member has yet to show the others that it leads again. */
-  private boolean restarted;
+  /** Whether the others may consider this member silent although it has seen no view fail. */
+  private boolean mayLookSilent;
 
   /**
    * Whether the timer counts on undecided transactions, which a late payload or block may decide.
@@ -44,19 +52,32 @@ final class ViewSchedule {
   private boolean changed;
 
   ViewSchedule(ReplicaState state, Presence presence) {
+    Timing configured = state.config.timing();
     this.state = state;
     this.presence = presence;
-    this.timing = new ProposeTiming(state.config.timing());
-    this.patience = new Patience(state.committee.size());
-    this.restarted = state.record.highQc().view().isAfter(View.GENESIS);
+    this.timing = new ProposeTiming(configured);
+    this.rule =
+        new TimeoutRule(
+            state.committee,
+            state.leaders,
+            configured.viewTimeout().toNanos() * Timing.MAX_BACKOFF);
+    this.mayLookSilent = state.record.highQc().view().isAfter(View.GENESIS);
   }
 
   // ---------------------------------------------------------------- what happened
 
   void onViewEntered() {
+    clock.reset(state.now);
+    leaderIsActive = false;
     passedOverUntilNanos = OptionalLong.empty();
-    hurriedSinceNanos = OptionalLong.empty();
+    demandedNanos = OptionalLong.empty();
     changed = true;
+    if (rejected.equals(Optional.of(state.record.highQc().leaf()))) {
+      // A quorum disagrees with this member. If its clock is wrong, it learns the time from further
+      // proposals. If its state is wrong, it finds out when the block is decided.
+      onDemand();
+    }
+    rejected = Optional.empty();
   }
 
   void onPoolChanged(int transactions) {
@@ -67,44 +88,120 @@ final class ViewSchedule {
     changed = true;
   }
 
-  /** Somebody has given the current view up: it has something to do, or nobody leads. */
-  void onImpatience() {
-    if (hurriedSinceNanos.isEmpty()) {
-      hurriedSinceNanos = OptionalLong.of(state.now);
+  /** A member has timed out in the current view, or has reminded this leader. */
+  void onDemand() {
+    if (demandedNanos.isEmpty()) {
+      long earliest = state.pacemaker.enteredNanos() + SHORTEST_IDLE_NANOS;
+      demandedNanos = OptionalLong.of(Math.max(state.now, earliest));
       changed = true;
     }
   }
 
+  /**
+   * A member has sent its certificates. To the leader they are a reminder, unless they are the ones
+   * that several members send when a view begins.
+   */
+  void onCertificates(int sender) {
+    onHeartbeat(sender);
+    if (state.leads(state.view())
+        && state.now - state.pacemaker.enteredNanos() >= ViewClock.HEARTBEAT_NANOS / 2) {
+      onDemand();
+    }
+  }
+
+  /** A member has shown that it can lead. If it leads now, it claims to be building. */
+  void onHeartbeat(int sender) {
+    if (sender != state.leader()) {
+      rule.setSilent(sender, false);
+    } else if (!clock.hasProposal()) {
+      setLeaderActive(true);
+      if (!rule.hasFailed(sender)) {
+        clock.onHeartbeat(state.now, state.buildNanos());
+      }
+    }
+  }
+
+  /** A proposal has arrived. It shows that its leader is not silent even if its view has ended. */
+  void onProposal(View view) {
+    if (state.view().isAfter(view)) {
+      rule.setSilent(state.leaders.leader(view), false);
+      changed = true;
+    } else if (!clock.hasProposal()) {
+      clock.set(dueNanos(), timeoutNanos());
+      clock.onProposal(state.now);
+      setLeaderActive(true);
+    }
+  }
+
+  /** The application has rejected the proposal, so the leader is no better than a silent one. */
+  void onRejected(Hash leaf) {
+    rejected = Optional.of(leaf);
+    setLeaderActive(false);
+  }
+
+  private void setLeaderActive(boolean active) {
+    leaderIsActive = active;
+    rule.setSilent(state.leader(), !active);
+    changed = true;
+  }
+
+  /** Records whether the vote in this view waits for the application. */
+  void setValidating(boolean validating) {
+    changed |= clock.setValidating(validating, state.now);
+  }
+
+  /** A view of this member has ended without its proposal. */
+  void onMissedTurn() {
+    mayLookSilent = true;
+  }
+
   /** An observer cannot give a view up. It has turned to the next leader, who gets as long. */
   void onPassedOver() {
-    long until = state.now + patienceNanos();
+    long until = state.now + timeoutNanos();
     passedOverUntilNanos = OptionalLong.of(until);
     state.setTimer(TimerKind.VIEW, until);
   }
 
   /** A view was certified, the current one or a later one. */
   void onCertified(View view) {
-    int leader = state.leaders.leader(view);
-    restarted &= !state.leads(view);
-    patience.succeeded(leader);
-    if (view.equals(state.view())
-        && busySinceNanos.isPresent()
-        && state.now > busySinceNanos.getAsLong()) {
-      patience.measured(
-          leader, state.now - busySinceNanos.getAsLong(), state.pacemaker.failedViews());
+    mayLookSilent &= !state.leads(view);
+    OptionalLong elapsed = clock.elapsedNanos(state.now);
+    if (view.equals(state.view()) && elapsed.isPresent()) {
+      rule.certified(view, elapsed.getAsLong());
+    } else {
+      rule.forgive(state.leaders.leader(view), view);
     }
   }
 
-  /** A view ended by a timeout certificate. */
-  void onFailed(View view) {
-    patience.failed(state.leaders.leader(view));
+  /** A timeout certificate has ended a view, the current one or a later one. */
+  void onTimedOut(View view) {
+    if (!view.equals(state.view()) || !leaderIsActive) {
+      rule.setSilent(state.leaders.leader(view), true);
+    }
+  }
+
+  /** A block or its certificate has arrived. The views that a certified block skips have failed. */
+  void onBlock(Hash leaf) {
+    state
+        .tree
+        .find(leaf)
+        .filter(entry -> entry.certificate().isPresent())
+        .ifPresent(entry -> onSkipped(entry.justify().view(), entry.block().view()));
+  }
+
+  /** A certificate proves that every view between these two has a timeout certificate. */
+  void onSkipped(View before, View after) {
+    if (!after.follows(before)) {
+      rule.failedBetween(before, after);
+      changed = true;
+    }
   }
 
   /** The transport reports a member as there or gone. One that has come back leads anew. */
   void onPresence(int member, boolean present) {
     presence.report(member, present, state.now);
     if (present) {
-      patience.trust(member);
+      rule.forgive(member, state.view());
     }
     changed = true;
   }
@@ -112,7 +209,8 @@ final class ViewSchedule {
   /** The own vote of a view is out: it goes to whoever can be relied on to collect, too. */
   void onVoted(Vote vote) {
     int collector = collector(vote.view());
-    if (!state.votesGoToEveryone() && collector != state.leaders.leader(vote.view().next())) {
+    if (!state.votesGoTo(vote.view()).equals(Recipients.EVERYONE)
+        && collector != state.leaders.leader(vote.view().next())) {
       state.send(Recipients.only(state.peer(collector)), vote);
     }
   }
@@ -126,16 +224,14 @@ final class ViewSchedule {
   /** When the leader of the current view, this member, proposes; may be past. */
   long proposeNanos() {
     long entered = state.pacemaker.enteredNanos();
-    if (restarted || patience.hasFailed(state.leader())) {
-      return entered; // The others do not wait long, and a certified block gains their trust.
+    if (mayLookSilent || rule.hasFailed(state.leader())) {
+      return entered; // The others may not wait long.
     }
     if (hasEnough() && !state.view().follows(state.record.highQc().view())) {
       return entered; // The view before has failed: transactions have waited long enough.
     }
     long due = timing.dueNanos(entered, pending, hasUndecidedTransactions());
-    return hurriedSinceNanos.isPresent()
-        ? Math.min(due, hurriedSinceNanos.getAsLong() + HURRY_NANOS)
-        : due;
+    return Math.min(due, demandedNanos.orElse(due));
   }
 
   /** When the delay before the proposal is over, which becomes due now. */
@@ -143,7 +239,7 @@ final class ViewSchedule {
     return timing.delayedUntilNanos(state.pacemaker.enteredNanos(), state.now);
   }
 
-  /** Sees to it that the view is given up in time. Called once a step has done all else. */
+  /** Sets the timers that end the view. Called once a step has done all else. */
   void arm() {
     if (!changed && (!hadUndecided || hasUndecidedTransactions())) {
       return;
@@ -155,14 +251,12 @@ final class ViewSchedule {
         .ifPresentOrElse(
             at -> state.setTimer(TimerKind.LEADER_GONE, at),
             () -> state.cancelTimer(TimerKind.LEADER_GONE));
-    busySinceNanos = busySince();
+    clock.set(dueNanos(), timeoutNanos());
     if (state.self.isPresent() && state.hasGivenUp()) {
       return;
     }
-    long at = state.pacemaker.enteredNanos() + state.pacemaker.timeoutNanos();
-    if (busySinceNanos.isPresent()) {
-      at = Math.min(at, busySinceNanos.getAsLong() + patienceNanos());
-    }
+    long limit = state.pacemaker.enteredNanos() + state.pacemaker.timeoutNanos();
+    long at = Math.min(limit, clock.deadlineNanos().orElse(limit));
     state.setTimer(TimerKind.VIEW, Math.max(at, passedOverUntilNanos.orElse(at)));
   }
 
@@ -172,29 +266,54 @@ final class ViewSchedule {
     return gone.isPresent() && gone.getAsLong() <= state.now;
   }
 
-  /** How long the leader of the current view is waited for. */
-  long patienceNanos() {
-    long nanos = patience.nanos(state.leader(), state.pacemaker.failedViews());
+  /** Whether the vote in this view waits for the application. */
+  boolean isValidating() {
+    return clock.isValidating();
+  }
+
+  /** The timeout of the current view, without extensions. */
+  long timeoutNanos() {
+    long nanos = rule.timeoutNanos(state.leader(), state.pacemaker.failedViews());
     return Math.min(nanos, state.pacemaker.timeoutNanos());
   }
 
+  /** How long to wait before a statement is first retransmitted. */
+  long retransmitNanos() {
+    long nanos = Math.max(rule.overdueNanos(), rule.minimumNanos() / 4);
+    return Math.min(nanos, state.pacemaker.timeoutNanos() / 2);
+  }
+
+  /** How long something that a view needs may be in transit. */
+  long overdueNanos() {
+    return rule.overdueNanos();
+  }
+
+  /** When the clock of the current view starts, or empty while its leader may be idle. */
+  OptionalLong startNanos() {
+    return clock.startNanos();
+  }
+
+  /** When the proposal became or becomes due, or empty if it has arrived or is not expected. */
+  OptionalLong awaitsProposalSince() {
+    return clock.hasProposal() ? OptionalLong.empty() : clock.startNanos();
+  }
+
   /**
-   * When the proposal of the current view is due, if its leader has something to do: it has failed
-   * and is to show itself, transactions wait here, or somebody has given the view up. The last
-   * counts only for those who know of nothing else, or whoever gives up at once could make them
-   * fail good leaders.
+   * When the proposal of the current view is due, if its leader has failed, transactions wait here,
+   * or another member expects it. The last counts only if nothing else does, or a member that times
+   * out at once could shorten the wait that the timing settings give a leader.
    */
-  private OptionalLong busySince() {
+  private OptionalLong dueNanos() {
     long entered = state.pacemaker.enteredNanos();
     long due;
-    if (patience.hasFailed(state.leader())) {
+    if (rule.hasFailed(state.leader())) {
       due = entered;
     } else if (hasUndecidedTransactions()) {
       due = timing.dueNanos(entered, pending, true);
     } else if (hasEnough()) {
       due = Math.max(timing.dueNanos(entered, pending, false), pendingSinceNanos);
-    } else if (hurriedSinceNanos.isPresent()) {
-      due = hurriedSinceNanos.getAsLong() + HURRY_NANOS;
+    } else if (demandedNanos.isPresent()) {
+      due = demandedNanos.getAsLong();
     } else {
       return OptionalLong.empty();
     }
@@ -213,7 +332,7 @@ final class ViewSchedule {
 
   /** Whether a member is there and its last view did not fail. */
   private boolean isReliable(int member) {
-    return presence.isPresent(member) && !patience.hasFailed(member);
+    return presence.isPresent(member) && !rule.hasFailed(member);
   }
 
   /**
@@ -240,10 +359,10 @@ final class ViewSchedule {
   }
 
   /**
-   * Whether timeouts of the current view go to its collector alone. With a leader known to fail
-   * everybody gives up at the same time, so nobody has to be told.
+   * Whether timeouts of the current view go to its collector alone. With a silent leader everybody
+   * gives up at the same time, so nobody has to be told.
    */
   boolean timeoutsGoToCollector() {
-    return !state.votesGoToEveryone() && patience.hasFailed(state.leader());
+    return !state.votesGoToEveryone() && rule.isSilent(state.leader());
   }
 }

@@ -19,6 +19,7 @@ import java.util.Optional;
 final class Voter {
   private final ReplicaState state;
   private final Synchronizer synchronizer;
+  private final ViewSchedule schedule;
   private final DataAvailability availability;
   private final MisbehaviourReporter misbehaviour;
   private Optional<Proposal> candidate = Optional.empty();
@@ -26,10 +27,12 @@ final class Voter {
   Voter(
       ReplicaState state,
       Synchronizer synchronizer,
+      ViewSchedule schedule,
       DataAvailability availability,
       MisbehaviourReporter misbehaviour) {
     this.state = state;
     this.synchronizer = synchronizer;
+    this.schedule = schedule;
     this.availability = availability;
     this.misbehaviour = misbehaviour;
   }
@@ -45,6 +48,20 @@ final class Voter {
 
   /** Votes if it can; called after every change that may allow it. */
   void consider() {
+    tryToVote();
+    schedule.setValidating(candidate.isPresent() && isValidating(candidate.get()));
+  }
+
+  /** Whether the application is validating the proposed block or one of its ancestors. */
+  private boolean isValidating(Proposal proposal) {
+    Optional<Entry> entry = state.tree.find(proposal.block().commitment());
+    while (entry.isPresent() && entry.get().verdict() == Entry.Verdict.UNKNOWN) {
+      entry = state.tree.find(entry.get().block().leaf().parent());
+    }
+    return entry.isPresent() && entry.get().verdict() == Entry.Verdict.PENDING;
+  }
+
+  private void tryToVote() {
     if (candidate.isEmpty() || state.self.isEmpty()) {
       return;
     }
@@ -76,6 +93,7 @@ final class Voter {
           state.votesGoTo(proposal.view()));
     } else if (entry.get().verdict() == Entry.Verdict.REJECTED) {
       candidate = Optional.empty();
+      schedule.onRejected(entry.get().commitment());
       misbehaviour.notVoted(proposal, "V5: the application rejects the block");
     }
   }

@@ -6,9 +6,9 @@ import io.hotshot4j.api.types.View;
 import java.math.BigInteger;
 
 /**
- * Tracks the current view and the upper limit of its adaptive timeout ({@link Patience}). The limit
- * starts at the configured view timeout, grows by the timeout ratio with each failed view up to a
- * cap, and is reset by a decide.
+ * Tracks the current view and the upper limit of its adaptive timeout. The limit starts at the
+ * configured view timeout, grows by the timeout ratio with each failed view up to a cap, and is
+ * reset by a decide.
  */
 public final class Pacemaker {
   private final long baseNanos;

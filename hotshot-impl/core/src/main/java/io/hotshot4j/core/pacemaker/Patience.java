@@ -3,19 +3,13 @@ package io.hotshot4j.core.pacemaker;
 import java.util.Arrays;
 
 /**
- * The adaptive view timeout: how long to wait for a leader once it has something to propose. Timing
- * out early is always safe.
+ * The adaptive view timeout of earlier releases: 3 times the measured view duration, with an
+ * allowance for leaders that have not failed, doubled while nothing is decided.
  *
- * <ul>
- *   <li>Every leader gets 3 times the view duration, measured over the fastest third of recent
- *       views. Those views needed a quorum too, and deliberately slow leaders cannot affect them.
- *   <li>A leader whose last view did not fail gets at least 1 second (0.5 in large committees),
- *       halved for each failed view since the last decide, because failures are correlated.
- *   <li>If more views have failed than members can be faulty, views take longer than measured.
- *       Every leader then gets 2 seconds, 4 after as many failures again, and so on until a block
- *       is decided. The timeout therefore eventually exceeds any view duration.
- * </ul>
+ * @deprecated the replica does not use it, because it lets a faulty minority keep honest leaders'
+ *     views too short. There is no public replacement
  */
+@Deprecated
 public final class Patience {
   /** Nobody gets less. */
   private static final long LEAST_NANOS = 100_000_000L;

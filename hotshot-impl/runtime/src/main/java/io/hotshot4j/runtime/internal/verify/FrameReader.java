@@ -11,10 +11,12 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.ShareRequest;
@@ -140,10 +142,27 @@ public final class FrameReader {
     }
     ReplicaProgress progress = shared.progress().get();
     return switch (Triage.of(message, progress)) {
-      case STALE -> Optional.of(new Arrival(new Input.Stale(from, ((ViewMessage) message).view())));
+      case STALE -> Optional.of(stale(from, (ViewMessage) message));
       case TOO_FAR -> Optional.empty();
-      case VERIFY -> old.leaveOut(message, progress).flatMap(relevant -> verify(from, relevant));
+      case VERIFY -> {
+        Optional<Message> relevant = old.leaveOut(message, progress);
+        yield relevant.isEmpty() && message instanceof Certificates
+            ? Optional.of(new Arrival(heartbeat(from)))
+            : relevant.flatMap(it -> verify(from, it));
+      }
     };
+  }
+
+  /** A proposal shows that its leader is not silent, however late it is. */
+  private Arrival stale(PeerId from, ViewMessage message) {
+    Input stale = new Input.Stale(from, message.view());
+    return message instanceof Proposal && isLeader(from, message.view())
+        ? new Arrival(stale, () -> List.of(heartbeat(from)))
+        : new Arrival(stale);
+  }
+
+  private static Input heartbeat(PeerId from) {
+    return new Input.Stale(from, View.GENESIS);
   }
 
   private Optional<Arrival> verify(PeerId from, Message message) {

@@ -1,0 +1,92 @@
+package io.hotshot4j.core;
+
+import io.hotshot4j.api.types.View;
+import java.util.OptionalLong;
+
+/**
+ * Keeps the leader and the other members in agreement about a proposal that is late. Both
+ * directions use the sender's highest certificates, which also bring the recipient into the view:
+ *
+ * <ul>
+ *   <li>A member that expects a proposal sends the leader <em>reminders</em>, so that the leader
+ *       never idles while others count its time.
+ *   <li>A leader broadcasts <em>heartbeats</em> while its application builds the block. After a
+ *       missed turn, it broadcasts one as soon as it could propose again.
+ * </ul>
+ */
+final class Reminders {
+  private final ReplicaState state;
+  private final ViewSchedule schedule;
+  private final Synchronizer synchronizer;
+  private View view = View.GENESIS;
+  private int remindersSent;
+  private OptionalLong nextHeartbeatNanos = OptionalLong.empty();
+  private boolean missedTurn;
+
+  Reminders(ReplicaState state, ViewSchedule schedule, Synchronizer synchronizer) {
+    this.state = state;
+    this.schedule = schedule;
+    this.synchronizer = synchronizer;
+  }
+
+  /** Looks for a turn of this member among the views that it has left or skipped. */
+  void onViewEntered() {
+    long oldest = Math.max(view.value(), state.view().value() - state.committee.size());
+    int self = state.config.memberIndex().orElse(-1);
+    for (long left = state.view().value() - 1; left >= oldest && view.value() > 0; left--) {
+      View turn = new View(left);
+      if (state.leaders.leader(turn) == self && turn.isAfter(state.record.lastProposedView())) {
+        missedTurn = true;
+        schedule.onMissedTurn();
+      }
+    }
+    view = state.view();
+    remindersSent = 0;
+    nextHeartbeatNanos = OptionalLong.empty();
+  }
+
+  /** Sends what is due. Called at the end of each step. */
+  void consider(boolean building) {
+    if (state.self.isEmpty()) {
+      return;
+    }
+    if (missedTurn && synchronizer.judged(state.record.highQc()).isPresent()) {
+      missedTurn = false;
+      state.send(Recipients.EVERYONE, state.certificates());
+    }
+    if (state.hasGivenUp()) {
+      return;
+    }
+    if (building) {
+      beat();
+    } else if (!state.leads(view)) {
+      schedule.awaitsProposalSince().ifPresent(this::remind);
+    }
+  }
+
+  private void beat() {
+    if (nextHeartbeatNanos.isEmpty() || state.now >= nextHeartbeatNanos.getAsLong()) {
+      if (nextHeartbeatNanos.isPresent()) {
+        state.send(Recipients.EVERYONE, state.certificates());
+        schedule.onHeartbeat(state.leader());
+      }
+      nextHeartbeatNanos = OptionalLong.of(state.now + ViewClock.HEARTBEAT_NANOS);
+      state.setTimer(TimerKind.PROPOSE, nextHeartbeatNanos.getAsLong());
+    }
+  }
+
+  /** Reminds the leader 1, 2, 4 ... heartbeat intervals after its proposal became due. */
+  private void remind(long dueNanos) {
+    if (state.now >= nextReminderNanos(dueNanos)) {
+      state.send(Recipients.only(state.peer(state.leader())), state.certificates());
+      while (state.now >= nextReminderNanos(dueNanos)) {
+        remindersSent++;
+      }
+    }
+    state.setTimer(TimerKind.PROPOSE, nextReminderNanos(dueNanos));
+  }
+
+  private long nextReminderNanos(long dueNanos) {
+    return dueNanos + (ViewClock.HEARTBEAT_NANOS << remindersSent);
+  }
+}

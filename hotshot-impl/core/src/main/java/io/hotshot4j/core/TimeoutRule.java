@@ -1,0 +1,182 @@
+package io.hotshot4j.core;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.rules.LeaderSchedule;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
+/**
+ * Derives view timeouts from the duration of each leader's last view. A failed view counts with the
+ * full timeout.
+ *
+ * <p>The timeout is {@link #FACTOR} times the duration that leaders with more than a third of the
+ * stake reached. Faulty leaders alone therefore cannot raise it, and it grows by that factor
+ * whenever such leaders fail, whether or not other leaders get their blocks decided. {@code
+ * doc/spec/safety.md} has the proof.
+ */
+final class TimeoutRule {
+  /** The ratio of a timeout to the duration that it is derived from. */
+  static final int FACTOR = 4;
+
+  /** No timeout is shorter. */
+  static final long SHORTEST_NANOS = 100_000_000L;
+
+  /** Tolerates a short pause of the leader's process, or a leader that is far away. */
+  private static final long MINIMUM_NANOS = 1_000_000_000L;
+
+  /** Larger committees have half of the minimum, because more leaders in a row can be faulty. */
+  private static final int SMALL_COMMITTEE = 16;
+
+  private static final long UNMEASURED = -1;
+
+  private final Committee committee;
+  private final LeaderSchedule leaders;
+  private final long minimumNanos;
+  private final long maximumNanos;
+
+  // By leader: its last view whose outcome is known, and that outcome.
+  private final long[] lastView;
+  private final long[] duration;
+  private final boolean[] failed;
+  private final boolean[] silent;
+
+  /** The members by descending duration. */
+  private final int[] slowestFirst;
+
+  /** The duration that leaders with more than a third of the stake reached. */
+  private long slowNanos;
+
+  /** The duration that more than two thirds of the measured leaders reached, by stake. */
+  private long typicalNanos = UNMEASURED;
+
+  /** Creates a rule without measurements. No timeout exceeds {@code maximumNanos}. */
+  TimeoutRule(Committee committee, LeaderSchedule leaders, long maximumNanos) {
+    int members = committee.size();
+    this.committee = committee;
+    this.leaders = leaders;
+    this.maximumNanos = maximumNanos;
+    minimumNanos = members <= SMALL_COMMITTEE ? MINIMUM_NANOS : MINIMUM_NANOS / 2;
+    lastView = new long[members];
+    duration = new long[members];
+    Arrays.fill(duration, UNMEASURED);
+    failed = new boolean[members];
+    silent = new boolean[members];
+    slowestFirst = IntStream.range(0, members).toArray();
+  }
+
+  /**
+   * Returns how long to wait for the certificate of a view of this leader.
+   *
+   * @param failedViews the number of views that have failed since the last decision
+   */
+  long timeoutNanos(int leader, int failedViews) {
+    if (silent[leader]) {
+      return limited(2 * typicalNanos);
+    }
+    long halved = minimumNanos >> Math.min(failedViews, Long.SIZE - 1);
+    long minimum = Math.max(halved, Math.min(minimumNanos, FACTOR * duration[leader]));
+    return limited(Math.max(minimum, FACTOR * slowNanos));
+  }
+
+  private long limited(long nanos) {
+    return Math.min(Math.max(nanos, SHORTEST_NANOS), maximumNanos);
+  }
+
+  /** The timeout of a leader that is not silent, while no view has failed. */
+  private long fullNanos() {
+    return limited(Math.max(minimumNanos, FACTOR * slowNanos));
+  }
+
+  /** Returns the timeout that a leader gets however quick views are. */
+  long minimumNanos() {
+    return minimumNanos;
+  }
+
+  /** Returns the time after which a view is unusually long: twice the typical duration. */
+  long overdueNanos() {
+    return typicalNanos == UNMEASURED ? minimumNanos * 4 / 5 : 2 * typicalNanos;
+  }
+
+  /** Returns whether the last view of this leader failed. */
+  boolean hasFailed(int leader) {
+    return failed[leader];
+  }
+
+  /** Returns whether this leader's last view failed without a sign that it can lead. */
+  boolean isSilent(int leader) {
+    return silent[leader];
+  }
+
+  /** Records whether a leader is silent. */
+  void setSilent(int leader, boolean isSilent) {
+    silent[leader] = isSilent;
+  }
+
+  /** Discards a leader's failures before a view, in which it reconnected or was certified. */
+  void forgive(int leader, View view) {
+    lastView[leader] = Math.max(lastView[leader], view.value());
+    silent[leader] = false;
+    if (failed[leader]) {
+      failed[leader] = false;
+      record(leader, UNMEASURED);
+    }
+  }
+
+  /** Records the time from when the proposal of a view was due until it was certified. */
+  void certified(View view, long nanos) {
+    int leader = leaders.leader(view);
+    lastView[leader] = view.value();
+    failed[leader] = false;
+    silent[leader] = false;
+    record(leader, Math.min(nanos, fullNanos()));
+  }
+
+  /** Records that the views between these two failed. Repeating this has no effect. */
+  void failedBetween(View before, View after) {
+    long nanos = fullNanos();
+    long first = Math.max(before.value() + 1, after.value() - committee.size());
+    for (long view = first; view < after.value(); view++) {
+      int leader = leaders.leader(new View(view));
+      if (view > lastView[leader] || view == lastView[leader] && !failed[leader]) {
+        lastView[leader] = view;
+        failed[leader] = true;
+        record(leader, nanos);
+      }
+    }
+  }
+
+  private void record(int leader, long nanos) {
+    duration[leader] = nanos;
+    sort();
+    long measured = 0;
+    for (int member = 0; member < duration.length; member++) {
+      measured += duration[member] == UNMEASURED ? 0 : committee.member(member).stake();
+    }
+    slowNanos = reachedByMoreThan(committee.totalStake() / 3);
+    typicalNanos = reachedByMoreThan(2 * measured / 3);
+  }
+
+  /** An insertion sort, which is linear because only one duration has changed. */
+  private void sort() {
+    for (int i = 1; i < slowestFirst.length; i++) {
+      int member = slowestFirst[i];
+      int place = i;
+      for (; place > 0 && duration[slowestFirst[place - 1]] < duration[member]; place--) {
+        slowestFirst[place] = slowestFirst[place - 1];
+      }
+      slowestFirst[place] = member;
+    }
+  }
+
+  private long reachedByMoreThan(long stake) {
+    long weight = 0;
+    for (int member : slowestFirst) {
+      weight += committee.member(member).stake();
+      if (weight > stake) {
+        return duration[member];
+      }
+    }
+    return UNMEASURED;
+  }
+}
