@@ -7,7 +7,8 @@ import java.time.Duration;
  * with different timings interoperate, although more slowly.
  *
  * <p>The view timeout is adaptive. While work is pending, a node times out after a period derived
- * from measured view durations, at least 100 ms. An idle leader is given the full upper limit.
+ * from measured view durations, at least 100 ms, and extended while the block is built and
+ * validated. An idle leader is given the full upper limit.
  *
  * @param viewTimeout the upper limit of the adaptive view timeout, 1 ms to 1 h
  * @param timeoutRatio the factor by which that limit grows for each failed view since the last

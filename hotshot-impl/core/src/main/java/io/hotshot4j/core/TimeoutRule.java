@@ -28,6 +28,9 @@ final class TimeoutRule {
   /** Larger committees have half of the minimum, because more leaders in a row can be faulty. */
   private static final int SMALL_COMMITTEE = 16;
 
+  /** Turns the minimum into more than the longest timeout that can be configured. */
+  private static final int MOST_DOUBLINGS = 17;
+
   private static final long UNMEASURED = -1;
 
   private final Committee committee;
@@ -71,6 +74,11 @@ final class TimeoutRule {
    * @param failedViews the number of views that have failed since the last decision
    */
   long timeoutNanos(int leader, int failedViews) {
+    int failedRounds = failedViews / committee.size();
+    if (failedRounds > 0) {
+      long backoff = minimumNanos << Math.min(failedRounds, MOST_DOUBLINGS);
+      return limited(Math.max(backoff, FACTOR * slowNanos));
+    }
     if (silent[leader]) {
       return limited(2 * typicalNanos);
     }

@@ -431,7 +431,8 @@ final class Cluster extends Faults {
       Hash vid = dispersed && !payload.encoded().isEmpty() ? Fixture.vid(commitment) : Hash.ZERO;
       holdings.hold(vid);
       BlockHeader built = header.apply(Fixture.header(payload, vid, Math.max(0, now() / MILLI)));
-      later(0, () -> input(new Input.Built(effect.view(), effect.parent().commitment(), built)));
+      Input done = new Input.Built(effect.view(), effect.parent().commitment(), built);
+      later(buildMillis.applyAsLong(payload) * MILLI, () -> input(done));
     }
 
     @Override

@@ -2,11 +2,13 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.Message;
 import java.util.function.BiPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.function.ToLongBiFunction;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /** What goes wrong on the network of a cluster, as a test sets it. */
@@ -36,6 +38,9 @@ abstract class Faults {
 
   /** How many milliseconds the application of a node takes to judge a block. */
   IntToLongFunction judgeMillis = node -> 0;
+
+  /** How many milliseconds the application takes to build a block with this payload. */
+  ToLongFunction<Payload> buildMillis = payload -> 0;
 
   /** What the application of a node says about a block. */
   BiPredicate<Integer, Block> accepted = (node, block) -> true;

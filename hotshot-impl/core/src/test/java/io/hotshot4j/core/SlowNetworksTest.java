@@ -1,5 +1,6 @@
 package io.hotshot4j.core;
 
+import static io.hotshot4j.core.Outcomes.timeouts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,14 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlowNetworksTest {
   private static Cluster cluster(int members) {
     return new Cluster(members, 0, Timing.defaults());
-  }
-
-  /** How often somebody who is up has given a view up. */
-  private static long timeouts(Cluster cluster) {
-    return cluster.nodes.stream()
-        .flatMap(node -> node.traces.stream())
-        .filter(TraceEvent.ViewTimedOut.class::isInstance)
-        .count();
   }
 
   /**

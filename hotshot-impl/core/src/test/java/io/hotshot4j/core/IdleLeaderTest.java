@@ -1,0 +1,84 @@
+package io.hotshot4j.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.Timeout;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The leader of view 1 has nothing to propose, but other members expect a block from it. */
+class IdleLeaderTest {
+  private static final View ONE = new View(1);
+
+  private static Cluster idle(int members) {
+    Cluster cluster = new Cluster(members, 0, Timing.defaults());
+    cluster.byzantine.put(3, (from, message) -> {});
+    cluster.start();
+    cluster.run(5_000);
+    return cluster;
+  }
+
+  private static void assertCertifiedSoon(Cluster cluster) {
+    cluster.runUntil("view 2", () -> cluster.node(0).view().isAfter(ONE), 200);
+    assertEquals(0, Outcomes.timeouts(cluster));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 17})
+  void aTimeoutThatTheLeaderDoesNotReceiveFailsNoView(int members) {
+    Cluster cluster = idle(members);
+    QuorumCertificate root = cluster.genesis.quorumCertificate();
+    Statement statement =
+        Statement.timeout(cluster.genesis.domain(), Epoch.FIRST, ONE, root.view());
+    Timeout timeout =
+        new Timeout(
+            ONE,
+            Epoch.FIRST,
+            3,
+            root,
+            Optional.empty(),
+            Optional.empty(),
+            ToyCrypto.sign(cluster.node(3).key, statement));
+    List.of(0, 2).forEach(member -> cluster.node(3).forge(cluster.node(member), timeout));
+    assertCertifiedSoon(cluster);
+  }
+
+  @Test
+  void aTransactionThatTheLeaderDoesNotHaveFailsNoView() {
+    Cluster cluster = idle(4);
+    cluster.node(0).input(new Input.PoolChanged(1));
+    assertCertifiedSoon(cluster);
+  }
+
+  @Test
+  void remindersCauseAtMostFourEmptyBlocksPerSecond() {
+    Cluster cluster = new Cluster(4, 0, Timing.defaults());
+    cluster.start();
+    for (int millis = 0; millis < 2_000; millis += 10) {
+      for (Cluster.Node node : cluster.nodes) {
+        node.input(new Input.Stale(cluster.node((node.index + 1) % 4).peer(), View.GENESIS));
+      }
+      cluster.run(10);
+    }
+    assertEquals(8, cluster.node(0).view().value());
+  }
+
+  @Test
+  void aMemberThatRejectedACertifiedBlockAsksForTheNextOne() {
+    Cluster cluster = new Cluster(4, 0, Timing.defaults());
+    cluster.accepted = (node, block) -> node != 0 || !block.view().equals(ONE);
+    cluster.start();
+    cluster.run(31_000);
+    assertEquals(1, cluster.node(1).height());
+    assertTrue(cluster.node(1).view().value() <= 3, "the network is idle again");
+  }
+}

@@ -1,0 +1,98 @@
+package io.hotshot4j.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Payload;
+import java.util.function.IntToLongFunction;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One block takes far longer to execute than the adaptive timeout, and all others take no time. */
+class SlowBlockTest {
+  private Cluster cluster;
+  private Client client;
+  private boolean slow;
+  private boolean validatingSlowBlock;
+
+  private void start(int members, long buildMillis, IntToLongFunction validationMillis) {
+    cluster = new Cluster(members, 0, Timing.defaults());
+    client = new Client(cluster);
+    cluster.buildMillis = payload -> slow && !payload.equals(Payload.EMPTY) ? buildMillis : 0;
+    cluster.accepted =
+        (node, block) -> {
+          validatingSlowBlock = slow && block.header().transactionCount() > 0;
+          return true;
+        };
+    cluster.judgeMillis = node -> validatingSlowBlock ? validationMillis.applyAsLong(node) : 0;
+    cluster.start();
+  }
+
+  /** Decides some quick blocks and then a slow one, and returns the milliseconds that it took. */
+  private long slowBlockMillis() {
+    client.decide(2);
+    slow = true;
+    long millis = client.decide(1);
+    slow = false;
+    return millis;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 0, 1500", "4, 0, 55000", "4, 5000, 5000", "17, 14000, 14000", "31, 0, 5000"})
+  void itCostsOnlyItsExecutionEveryTime(int members, long build, long validation) {
+    start(members, build, node -> validation);
+    for (int i = 0; i < 3; i++) {
+      long millis = slowBlockMillis();
+      assertTrue(millis <= build + validation + 50, "the block took " + millis + " ms");
+    }
+    assertEquals(0, Outcomes.timeouts(cluster));
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"0", "1500"})
+  void itCostsOnlyItsExecutionAmongAHundred(long build) {
+    itCostsOnlyItsExecutionEveryTime(100, build, 1_500);
+  }
+
+  /** The slowest member is needed for a quorum, because another one is silent. */
+  @Test
+  void fasterMembersWaitForSlowerOnes() {
+    start(4, 0, node -> node == 1 ? 15_000 : 4_000);
+    client.decide(2);
+    cluster.byzantine.put(3, (from, message) -> {});
+    long millis = slowBlockMillis();
+    assertTrue(millis <= 15_200, "the block took " + millis + " ms");
+  }
+
+  /** Half of the members time out after voting. The others vote before they would join them. */
+  @Test
+  void aMemberThatIsValidatingDoesNotJoinATimeout() {
+    start(4, 0, node -> node < 2 ? 0 : 5_000);
+    long millis = slowBlockMillis();
+    assertTrue(millis <= 5_050, "the block took " + millis + " ms");
+  }
+
+  @Test
+  void aLeaderThatNeverFinishesBuildingStallsOnlyOneView() {
+    start(4, 0, node -> 0);
+    cluster.buildMillis = payload -> cluster.node(0).view().value() % 4 == 2 ? 3_600_000 : 0;
+    long first = client.decide(2);
+    assertTrue(first <= 16_100, "the first turn took " + first + " ms");
+    cluster.run(600_000);
+    long later = client.decide(12);
+    assertTrue(later <= 1_100, "a later turn took " + later + " ms");
+  }
+
+  @Test
+  void aLeaderWhoseApplicationHangsIsSilent() {
+    start(4, 0, node -> 0);
+    cluster.judgeMillis = node -> node == 2 ? 3_600_000 : 0;
+    client.decide(4);
+    long later = client.decide(12);
+    assertTrue(later <= 150, "a later turn took " + later + " ms");
+  }
+}

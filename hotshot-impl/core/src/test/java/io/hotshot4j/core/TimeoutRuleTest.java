@@ -1,0 +1,156 @@
+package io.hotshot4j.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.rules.LeaderSchedule;
+import java.util.function.IntToLongFunction;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TimeoutRuleTest {
+  private static final long MILLI = 1_000_000L;
+  private static final long MAXIMUM_MILLIS = 16 * 3_600_000L;
+  private static final long FAILS = -1;
+
+  private int members;
+  private long view;
+  private TimeoutRule rule;
+
+  /** Creates the rule for a committee whose members lead in turn, whatever their stakes. */
+  private void committee(long... stakes) {
+    Genesis genesis = new Fixture(stakes).genesis;
+    members = stakes.length;
+    LeaderSchedule inTurn = led -> (int) (led.value() % members);
+    rule = new TimeoutRule(genesis.committee(), inTurn, MAXIMUM_MILLIS * MILLI);
+  }
+
+  private void equalStakes(int size) {
+    committee(LongStream.generate(() -> 1).limit(size).toArray());
+  }
+
+  /** Runs one view for each leader, which takes so many milliseconds or fails. */
+  private void round(IntToLongFunction millis) {
+    for (int i = 0; i < members; i++) {
+      long took = millis.applyAsLong((int) (++view % members));
+      if (took == FAILS) {
+        rule.failedBetween(new View(view - 1), new View(view + 1));
+      } else {
+        rule.certified(new View(view), took * MILLI);
+      }
+    }
+  }
+
+  private long timeoutMillis(int leader, int failedViews) {
+    return rule.timeoutNanos(leader, failedViews) / MILLI;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 7, 31, 100})
+  void faultyLeadersCannotRaiseTheTimeout(int size) {
+    equalStakes(size);
+    long minimum = size <= 16 ? 1_000 : 500;
+    for (int i = 0; i < 10; i++) {
+      long faulty = i % 2 == 0 ? FAILS : minimum;
+      round(leader -> leader < (size - 1) / 3 ? faulty : 5);
+      assertEquals(minimum, timeoutMillis(size - 1, 0));
+    }
+  }
+
+  @Test
+  void stakeCountsAndTheNumberOfLeadersDoesNot() {
+    committee(30, 30, 30, 1, 1, 1, 1, 1, 1, 1);
+    round(leader -> leader >= 3 ? FAILS : 5);
+    assertEquals(1_000, timeoutMillis(0, 0));
+    round(leader -> leader >= 2 ? FAILS : 5);
+    assertEquals(4_000, timeoutMillis(0, 0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 7, 31})
+  void itGrowsInEveryRoundInWhichAThirdFailsAndShrinksAfterOneGoodRound(int size) {
+    equalStakes(size);
+    long minimum = timeoutMillis(0, 0);
+    for (int i = 1; i <= 4; i++) {
+      round(leader -> leader >= 1 && leader <= size / 3 + 1 ? FAILS : 5);
+      assertEquals(minimum << 2 * i, timeoutMillis(0, 0));
+    }
+    round(leader -> 5);
+    assertEquals(minimum, timeoutMillis(0, 0));
+  }
+
+  @Test
+  void itIsFourTimesWhatTheSlowerThirdNeeds() {
+    equalStakes(7);
+    round(leader -> 100L * (leader + 1));
+    assertEquals(4 * 500, timeoutMillis(0, 0));
+    assertEquals(2 * 300 * MILLI, rule.overdueNanos());
+  }
+
+  @Test
+  void anOutageCountsAsOneTimeout() {
+    equalStakes(4);
+    round(leader -> leader == 1 || leader == 2 ? 600_000 : 5);
+    assertEquals(4_000, timeoutMillis(0, 0));
+  }
+
+  @Test
+  void oldCertificatesChangeNothing() {
+    equalStakes(4);
+    rule.failedBetween(View.GENESIS, new View(5));
+    rule.failedBetween(View.GENESIS, new View(5));
+    assertEquals(4_000, timeoutMillis(0, 0));
+    view = 4;
+    round(leader -> 5);
+    rule.failedBetween(View.GENESIS, new View(5));
+    assertEquals(1_000, timeoutMillis(0, 0));
+    assertFalse(rule.hasFailed(1));
+  }
+
+  @Test
+  void aCertifiedViewThatTheChainSkipsHasFailed() {
+    equalStakes(4);
+    round(leader -> 5);
+    rule.failedBetween(new View(2), new View(4));
+    assertTrue(rule.hasFailed(3));
+    assertFalse(rule.hasFailed(2));
+  }
+
+  @Test
+  void theMinimumIsHalvedOnlyForLeadersThatWereQuick() {
+    equalStakes(10);
+    round(leader -> leader == 1 ? FAILS : leader == 2 ? 150 : 5);
+    assertEquals(500, timeoutMillis(0, 1));
+    assertEquals(100, timeoutMillis(0, 5));
+    assertEquals(1_000, timeoutMillis(1, 5));
+    assertEquals(600, timeoutMillis(2, 5));
+  }
+
+  @Test
+  void aSilentLeaderGetsTwiceTheTypicalDuration() {
+    equalStakes(4);
+    round(leader -> leader == 1 ? FAILS : 5);
+    rule.setSilent(1, true);
+    assertEquals(100, timeoutMillis(1, 0));
+    round(leader -> leader == 1 ? FAILS : 200);
+    assertEquals(400, timeoutMillis(1, 0));
+  }
+
+  @Test
+  void withoutDecisionsItReachesTheMaximumEvenForSilentLeaders() {
+    equalStakes(4);
+    rule.setSilent(1, true);
+    assertEquals(2_000, timeoutMillis(1, 4));
+    assertEquals(4_000, timeoutMillis(1, 8));
+    assertEquals(MAXIMUM_MILLIS, timeoutMillis(1, Integer.MAX_VALUE));
+    for (int i = 0; i < 40; i++) {
+      round(leader -> FAILS);
+    }
+    assertEquals(MAXIMUM_MILLIS, timeoutMillis(0, 0));
+  }
+}
