@@ -52,7 +52,7 @@ final class Reminders {
     }
     if (missedTurn && synchronizer.judged(state.record.highQc()).isPresent()) {
       missedTurn = false;
-      state.send(Recipients.EVERYONE, state.certificates());
+      sendHeartbeat();
     }
     if (state.hasGivenUp()) {
       return;
@@ -67,12 +67,17 @@ final class Reminders {
   private void beat() {
     if (nextHeartbeatNanos.isEmpty() || state.now >= nextHeartbeatNanos.getAsLong()) {
       if (nextHeartbeatNanos.isPresent()) {
-        state.send(Recipients.EVERYONE, state.certificates());
-        schedule.onHeartbeat(state.leader());
+        sendHeartbeat();
       }
       nextHeartbeatNanos = OptionalLong.of(state.now + ViewClock.HEARTBEAT_NANOS);
       state.setTimer(TimerKind.PROPOSE, nextHeartbeatNanos.getAsLong());
     }
+  }
+
+  /** The sender applies its heartbeat too, so that it does not time out before the others. */
+  private void sendHeartbeat() {
+    state.send(Recipients.EVERYONE, state.certificates());
+    schedule.onHeartbeat(state.self.getAsInt());
   }
 
   /** Reminds the leader 1, 2, 4 ... heartbeat intervals after its proposal became due. */

@@ -104,6 +104,7 @@ public final class Replica implements Input.Visitor {
     }
     schedule.arm();
     reminders.consider(leader.isBuilding());
+    schedule.arm(); // An own heartbeat moves the deadline.
     synchronizer.flush();
     return state.takeEffects();
   }
@@ -351,7 +352,7 @@ public final class Replica implements Input.Visitor {
       pair.highTc().ifPresent(this::learn);
       state.member(from).ifPresent(schedule::onCertificates);
     } else if (message instanceof BlockResponse response) {
-      if (synchronizer.onBlock(response)) {
+      if (synchronizer.onBlock(from, response)) {
         learn(response.justify());
         schedule.onBlock(response.block().commitment());
       }

@@ -48,6 +48,9 @@ final class Synchronizer {
 
   private long gapSinceNanos;
 
+  /** The peer that has supplied a block in this step. It probably has the parent too. */
+  private Optional<PeerId> supplier = Optional.empty();
+
   Synchronizer(ReplicaState state, Presence presence, CatchUp catchUp, ViewSchedule schedule) {
     this.schedule = schedule;
     this.state = state;
@@ -195,6 +198,7 @@ final class Synchronizer {
    */
   private List<PeerId> holders(View view, Optional<QuorumCertificate> qc) {
     Set<PeerId> peers = new LinkedHashSet<>();
+    supplier.ifPresent(peers::add);
     peers.add(state.peer(state.leaders.leader(view)));
     int size = state.committee.size();
     int start = (int) ((view.value() + state.self.orElse(0)) % size);
@@ -220,11 +224,12 @@ final class Synchronizer {
   }
 
   /** A block that was asked for; anything else is not worth keeping. */
-  boolean onBlock(BlockResponse response) {
+  boolean onBlock(PeerId from, BlockResponse response) {
     Block block = response.block();
     if (!fetcher.wants(block.commitment())) {
       return false;
     }
+    supplier = Optional.of(from).filter(peer -> state.member(peer).isPresent());
     state.insert(block, response.justify());
     boolean leftOut = state.dispersed() && response.payload().isEmpty();
     if (block.header().payloadLength() > 0 && !leftOut && !state.keepsShares()) {
@@ -241,6 +246,7 @@ final class Synchronizer {
 
   /** Makes the requests that are due and sees to the next. */
   void flush() {
+    supplier = Optional.empty();
     if (fetcher.isIdle()) {
       state.cancelTimer(TimerKind.FETCH);
       return; // As after almost every step.

@@ -80,7 +80,7 @@ final class TimeoutRule {
       return limited(Math.max(backoff, FACTOR * slowNanos));
     }
     if (silent[leader]) {
-      return limited(2 * typicalNanos);
+      return limited(overdueNanos());
     }
     long halved = minimumNanos >> Math.min(failedViews, Long.SIZE - 1);
     long minimum = Math.max(halved, Math.min(minimumNanos, FACTOR * duration[leader]));
@@ -96,14 +96,16 @@ final class TimeoutRule {
     return limited(Math.max(minimumNanos, FACTOR * slowNanos));
   }
 
-  /** Returns the timeout that a leader gets however quick views are. */
-  long minimumNanos() {
-    return minimumNanos;
+  /** Returns twice the typical duration of a view, or 0 before the first measurement. */
+  long overdueNanos() {
+    return Math.max(0, 2 * typicalNanos);
   }
 
-  /** Returns the time after which a view is unusually long: twice the typical duration. */
-  long overdueNanos() {
-    return typicalNanos == UNMEASURED ? minimumNanos * 4 / 5 : 2 * typicalNanos;
+  /** Returns how long to wait before a statement is first retransmitted. */
+  long retransmitNanos() {
+    return typicalNanos == UNMEASURED
+        ? minimumNanos * 4 / 5
+        : Math.max(overdueNanos(), minimumNanos / 4);
   }
 
   /** Returns whether the last view of this leader failed. */

@@ -27,9 +27,10 @@ final class ViewClock {
   private long timeoutNanos;
   private OptionalLong ignoresHeartbeatsUntilNanos = OptionalLong.empty();
 
-  /** Ends the measurement of a view and prepares that of the next. */
-  void reset(long now) {
+  /** Ends the measurement of a view, and returns the time that it spent on validation. */
+  long reset(long now) {
     setValidating(false, now);
+    long validated = validatedNanos;
     if (dueNanos.isPresent() && heartbeatNanos.isPresent()) {
       long excess = Math.min(now, extendedDeadlineNanos()) - plainDeadlineNanos();
       if (excess > 0) {
@@ -40,6 +41,7 @@ final class ViewClock {
     proposedNanos = OptionalLong.empty();
     heartbeatNanos = OptionalLong.empty();
     validatedNanos = 0;
+    return validated;
   }
 
   /**

@@ -32,6 +32,9 @@ final class ViewSchedule {
   /** When the proposal is due because another member has shown that it expects one. */
   private OptionalLong demandedNanos = OptionalLong.empty();
 
+  /** The time for the block of the previous view, which the leader may still have to validate. */
+  private long parentValidationNanos;
+
   /** Whether the leader of this view has sent a heartbeat, or a block that was not rejected. */
   private boolean leaderIsActive;
 
@@ -67,7 +70,8 @@ final class ViewSchedule {
   // ---------------------------------------------------------------- what happened
 
   void onViewEntered() {
-    clock.reset(state.now);
+    long validated = clock.reset(state.now);
+    parentValidationNanos = state.view().follows(state.record.highQc().view()) ? validated : 0;
     leaderIsActive = false;
     passedOverUntilNanos = OptionalLong.empty();
     demandedNanos = OptionalLong.empty();
@@ -127,7 +131,7 @@ final class ViewSchedule {
       rule.setSilent(state.leaders.leader(view), false);
       changed = true;
     } else if (!clock.hasProposal()) {
-      clock.set(dueNanos(), timeoutNanos());
+      setClock();
       clock.onProposal(state.now);
       setLeaderActive(true);
     }
@@ -251,13 +255,18 @@ final class ViewSchedule {
         .ifPresentOrElse(
             at -> state.setTimer(TimerKind.LEADER_GONE, at),
             () -> state.cancelTimer(TimerKind.LEADER_GONE));
-    clock.set(dueNanos(), timeoutNanos());
+    setClock();
     if (state.self.isPresent() && state.hasGivenUp()) {
       return;
     }
     long limit = state.pacemaker.enteredNanos() + state.pacemaker.timeoutNanos();
     long at = Math.min(limit, clock.deadlineNanos().orElse(limit));
     state.setTimer(TimerKind.VIEW, Math.max(at, passedOverUntilNanos.orElse(at)));
+  }
+
+  private void setClock() {
+    long forParent = rule.isSilent(state.leader()) ? 0 : TimeoutRule.FACTOR * parentValidationNanos;
+    clock.set(dueNanos(), timeoutNanos() + forParent);
   }
 
   /** Whether the current view is to be given up because its leader cannot be reached. */
@@ -279,8 +288,7 @@ final class ViewSchedule {
 
   /** How long to wait before a statement is first retransmitted. */
   long retransmitNanos() {
-    long nanos = Math.max(rule.overdueNanos(), rule.minimumNanos() / 4);
-    return Math.min(nanos, state.pacemaker.timeoutNanos() / 2);
+    return Math.min(rule.retransmitNanos(), state.pacemaker.timeoutNanos() / 2);
   }
 
   /** How long something that a view needs may be in transit. */

@@ -10,7 +10,6 @@ import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeRequest;
-import io.hotshot4j.core.message.Vote;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,6 +42,12 @@ class CensorshipTest {
           sender = from;
           return false;
         };
+    Set<List<Object>> abstained = new HashSet<>(); // They accept it once it is certified.
+    cluster.accepted =
+        (node, block) ->
+            !faulty.test(node)
+                || isFaulty(block.view())
+                || !abstained.add(List.of(node, block.view()));
     Set<View> proposed = new HashSet<>();
     cluster.messageLost =
         (to, message) -> {
@@ -50,12 +55,8 @@ class CensorshipTest {
             cluster.agenda.after(0, () -> cluster.node(0).submit("after " + proposal.view()));
           }
           boolean request = message instanceof BlockRequest || message instanceof RangeRequest;
-          return faulty.test(to) && request || faulty.test(sender) && isWithheld(to, message);
+          return faulty.test(to) && request || faulty.test(sender) && withheld.test(to, message);
         };
-  }
-
-  private boolean isWithheld(int to, Message message) {
-    return message instanceof Vote vote && !isFaulty(vote.view()) || withheld.test(to, message);
   }
 
   private boolean isFaulty(View view) {

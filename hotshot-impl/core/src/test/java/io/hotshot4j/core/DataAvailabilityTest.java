@@ -208,6 +208,8 @@ class DataAvailabilityTest {
                     honest.timestampMillis(),
                     honest.stateCommitment(),
                     honest.application());
+    // The cluster's verifier does not compare a fetched payload with its header.
+    cluster.messageLost = (to, message) -> message instanceof BlockRequest;
     cluster.start();
     cluster.node(0).submit("one");
     cluster.node(0).submit("two");
@@ -216,6 +218,7 @@ class DataAvailabilityTest {
         cluster.nodes.stream().filter(node -> !said(node, DaVote.class).isEmpty()).count() <= 1,
         "but by the leader, who made it");
     cluster.header = honest -> honest;
+    cluster.messageLost = (to, message) -> false;
     cluster.runUntil("the next leader's", () -> transactions(cluster.node(6)) > 0, 60_000);
     new Spoken(cluster).assertSameChain();
   }

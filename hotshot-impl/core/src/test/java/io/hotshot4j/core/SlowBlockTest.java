@@ -68,6 +68,13 @@ class SlowBlockTest {
     assertTrue(millis <= 15_200, "the block took " + millis + " ms");
   }
 
+  @Test
+  void membersWaitForALeaderThatIsStillValidatingTheParent() {
+    start(4, 0, node -> node == (cluster.node(0).view().value() + 1) % 4 ? 12_000 : 4_000);
+    slowBlockMillis();
+    assertEquals(0, Outcomes.timeouts(cluster));
+  }
+
   /** Half of the members time out after voting. The others vote before they would join them. */
   @Test
   void aMemberThatIsValidatingDoesNotJoinATimeout() {
