@@ -1,0 +1,85 @@
+package io.hotshot4j.sim.internal.fairness;
+
+import io.hotshot4j.sim.kit.VirtualTime;
+import java.util.function.LongToIntFunction;
+
+/**
+ * What a timely network guarantees.
+ *
+ * @param round the number of consecutive views in which every member leads
+ * @param settlingViews the views after the network has become timely in which nothing is required
+ * @param shareViews the most views between two rounds in which honest leaders with more than a
+ *     third of the stake have a decided block
+ * @param everyLeader whether each honest leader has a decided block in any three consecutive turns
+ * @param transactionViews the most views from the submission of a transaction to its decision
+ * @param viewNanos the longest that a view makes a transaction wait, apart from validation and
+ *     false heartbeats
+ * @param heartbeatNanos the longest that false heartbeats add to a view
+ */
+record Bounds(
+    int round,
+    long settlingViews,
+    long shareViews,
+    boolean everyLeader,
+    long transactionViews,
+    long viewNanos,
+    long heartbeatNanos) {
+  private static final long MILLI = VirtualTime.MILLI;
+
+  /**
+   * Derives the bounds from the properties of the network and the application, whatever the faulty
+   * members do.
+   */
+  static Bounds of(Plan plan, LongToIntFunction leaders) {
+    int members = plan.seating.size();
+    int round = round(members, leaders);
+    long delay = plan.delays.mostNanos() + plan.diskNanos;
+    long minimum = members <= 16 ? 1_000 * MILLI : 500 * MILLI;
+    long needed = neededNanos(plan, delay, minimum);
+    int rounds = 2;
+    for (long timeout = minimum; timeout < needed; timeout *= 4) {
+      rounds++;
+    }
+    boolean everyLeader =
+        delay <= 10 * MILLI
+            && plan.application.areSimilar()
+            && plan.application.mostBuildNanos() <= minimum / 5;
+    long timeout = Math.max(minimum, 4 * needed);
+    return new Bounds(
+        round,
+        plan.unreliableNanos == 0 ? round : 2L * round,
+        (rounds + 1L) * round,
+        everyLeader,
+        (everyLeader ? 2L : rounds + 2L) * round,
+        2 * timeout + 6 * delay + 250 * MILLI + plan.timing.minProposeTime().toNanos(),
+        plan.timing.viewTimeout().toNanos() / 4);
+  }
+
+  /**
+   * Returns D, the time that an honest leader's view needs apart from the validation of its block.
+   */
+  private static long neededNanos(Plan plan, long delay, long minimum) {
+    long undisturbed =
+        plan.application.mostBuildNanos() + plan.application.unevenNanos() + 4 * delay;
+    int faulty = plan.seating.faulty().size();
+    if (faulty == 0) {
+      return undisturbed;
+    }
+    long retransmission =
+        Math.min(Math.max(2 * undisturbed, minimum / 4), 8_000 * MILLI) + 2 * delay;
+    long request = Math.min(Math.max(2 * undisturbed, 100 * MILLI), 500 * MILLI) + 2 * delay;
+    return undisturbed + retransmission + 2 * request;
+  }
+
+  /** Returns the longest distance between two turns of a member. */
+  private static int round(int members, LongToIntFunction leaders) {
+    long[] last = new long[members];
+    long longest = 0;
+    for (long view = 1; view <= 50L * members; view++) {
+      int leader = leaders.applyAsInt(view);
+      longest = Math.max(longest, view - last[leader]);
+      last[leader] = view;
+    }
+    return (int) longest;
+  }
+}

@@ -1,0 +1,333 @@
+package io.hotshot4j.sim.internal.fairness;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.core.Effect;
+import io.hotshot4j.core.Input;
+import io.hotshot4j.core.Recipients;
+import io.hotshot4j.core.Recovered;
+import io.hotshot4j.core.Replica;
+import io.hotshot4j.core.ReplicaConfig;
+import io.hotshot4j.core.TimerKind;
+import io.hotshot4j.core.TraceEvent;
+import io.hotshot4j.core.message.BlockRequest;
+import io.hotshot4j.core.message.DaProposal;
+import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.core.rules.Ruleset;
+import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.sim.disk.SimDisk;
+import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.world.Library;
+import io.hotshot4j.transport.PeerId;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One member: a real replica, with a pool, a disk and an application that makes one call at a time.
+ */
+final class Node implements Effect.Visitor {
+  final int index;
+  final PeerId peer;
+  final boolean faulty;
+
+  private final FairnessRun run;
+  private final PublicKey key;
+  private final Replica replica;
+  private final SimDisk disk;
+  private final Dice dice;
+  private final List<Timer> timers = new ArrayList<>();
+
+  /**
+   * The undecided transactions that this member knows, and those of them that its clients
+   * submitted.
+   */
+  private final BitSet pool = new BitSet();
+
+  private final BitSet own = new BitSet();
+  private final Map<Hash, Block> accepted = new HashMap<>();
+
+  /** The block that the next one is expected to extend. */
+  private Block tip;
+
+  private int reportedPending;
+  private int nextProposer;
+  private long applicationFreeNanos;
+  private long view;
+
+  Node(FairnessRun run, int index, Dice dice) {
+    this.run = run;
+    this.index = index;
+    this.dice = dice;
+    Genesis genesis = run.genesis;
+    key = genesis.committee().member(index).key();
+    peer = key.toPeerId();
+    faulty = run.plan.seating.isFaulty(index);
+    Recovered fresh = Recovered.fresh(genesis);
+    disk = new SimDisk(run.time, fresh.record());
+    replica =
+        new Replica(
+            new ReplicaConfig(
+                genesis, key, true, run.plan.timing, Ruleset.of(genesis.committee()), run.crypto),
+            fresh);
+    tip = genesis.block();
+    accepted.put(tip.commitment(), tip);
+    nextProposer = index;
+    for (TimerKind kind : TimerKind.values()) {
+      timers.add(new Timer(run.time, () -> step(new Input.TimerFired(kind))));
+    }
+  }
+
+  long view() {
+    return view;
+  }
+
+  SafetyRecord record() {
+    return replica.status().record();
+  }
+
+  Message sign(Unsigned statement) {
+    return statement.signed(run.crypto.sign(key, statement.statement(run.genesis.domain())));
+  }
+
+  void step(Input input) {
+    run.log.onInput(index, input);
+    List<Effect> effects = replica.step(run.time.nowNanos(), input);
+    for (int i = 0; i < effects.size(); i++) {
+      run.log.onEffect(index, effects.get(i));
+      effects.get(i).accept(this);
+    }
+  }
+
+  void receive(Packet sent) {
+    Packet packet = faulty ? run.coalition.admit(sent, this) : sent;
+    if (packet == null) {
+      return;
+    }
+    Message message = packet.message;
+    if (message instanceof BlockRequest request) {
+      Library.block(disk, request.leaf())
+          .ifPresent(block -> send(new Packet(index, block), packet.from));
+    } else if (message instanceof RangeRequest request) {
+      send(new Packet(index, Library.range(disk, request.from())), packet.from);
+    } else if (message instanceof Vote vote
+        && vote.view().value() < view
+        && !vote.view().isAfter(record().highQc().view())) {
+      step(new Input.Stale(run.node(packet.from).peer, vote.view()));
+    } else {
+      step(run.network.input(packet));
+    }
+  }
+
+  private void send(Recipients recipients, Packet packet) {
+    if (recipients instanceof Recipients.Only only) {
+      send(packet, run.index(only.peer()));
+      return;
+    }
+    for (int to = 0; to < run.plan.seating.size(); to++) {
+      if (to != index) {
+        send(packet, to);
+      }
+    }
+  }
+
+  private void send(Packet packet, int to) {
+    if (faulty) {
+      run.coalition.send(packet, to);
+    } else {
+      run.network.send(packet, to);
+    }
+  }
+
+  // ---------------------------------------------------------------- transactions
+
+  /** Takes a client's transaction, and forwards it until it is in a block. */
+  void submit(int transaction) {
+    own.set(transaction);
+    pool.set(transaction);
+    forward();
+    reportPool();
+  }
+
+  /** Takes transactions from another member. They are not forwarded any further. */
+  void onForwarded(BitSet transactions) {
+    pool.or(transactions);
+    reportPool();
+  }
+
+  private BitSet notIn(Block block, BitSet transactions) {
+    BitSet missing = (BitSet) transactions.clone();
+    missing.andNot(run.contents.of(block).chain());
+    return missing;
+  }
+
+  private void forward() {
+    BitSet waiting = notIn(tip, own);
+    if (nextProposer != index && !waiting.isEmpty()) {
+      Node to = run.node(nextProposer);
+      run.time.after(run.network.delayNanos(index, to.index), () -> to.onForwarded(waiting));
+    }
+  }
+
+  /** Makes the replica see a pending transaction until the pool next changes. */
+  void pretendToBeBusy() {
+    report(1);
+  }
+
+  private void reportPool() {
+    report(notIn(tip, pool).cardinality());
+  }
+
+  private void report(int pending) {
+    if (pending != reportedPending) {
+      reportedPending = pending;
+      run.time.after(0, () -> step(new Input.PoolChanged(pending)));
+    }
+  }
+
+  @Override
+  public void onNextProposer(Effect.NextProposer effect) {
+    nextProposer = effect.member();
+    forward();
+  }
+
+  // ---------------------------------------------------------------- application
+
+  private void afterApplication(long nanos, Runnable action) {
+    applicationFreeNanos = Math.max(applicationFreeNanos, run.time.nowNanos()) + nanos;
+    run.time.at(applicationFreeNanos, action);
+  }
+
+  @Override
+  public void onBuild(Effect.Build effect) {
+    ApplicationTimes times = run.plan.application;
+    BitSet included =
+        faulty ? run.coalition.transactionsFor(effect.view()) : notIn(effect.parent(), pool);
+    Contents.Content content =
+        run.contents.create(effect.parent(), included, times.drawValidation(faulty, dice));
+    run.checker.onBuilt(effect.view().value(), content.validationNanos());
+    afterApplication(
+        faulty ? 0 : times.drawBuild(dice),
+        () -> step(new Input.Built(effect.view(), effect.parent().commitment(), content.header())));
+  }
+
+  @Override
+  public void onValidate(Effect.Validate effect) {
+    Block block = effect.block();
+    long nanos =
+        run.plan.application.validationNanos(index, run.contents.of(block).validationNanos());
+    afterApplication(
+        faulty ? 0 : nanos,
+        () -> {
+          accepted.put(block.commitment(), block);
+          step(new Input.Validated(block.commitment(), true));
+          if (block.view().value() == view) {
+            tip = block;
+            reportPool();
+          } else {
+            followCertificate();
+          }
+        });
+  }
+
+  /** Transactions in a block that was not certified are pending again. */
+  private void followCertificate() {
+    tip = accepted.getOrDefault(record().highQc().leaf(), replica.status().decided());
+    reportPool();
+  }
+
+  @Override
+  public void onDecide(Effect.Decide effect) {
+    for (Effect.Decided decided : effect.blocks()) {
+      Block block = decided.block();
+      Contents.Content content = run.contents.of(block);
+      disk.append(block, content.payload(), Optional.empty());
+      disk.append(new SimDisk.Final(block.commitment(), decided.proof()));
+      pool.andNot(content.chain());
+      own.andNot(content.chain());
+      if (!faulty) {
+        run.onDecided(index, block);
+      }
+    }
+    reportPool();
+  }
+
+  // ---------------------------------------------------------------- other effects
+
+  @Override
+  public void onAttest(Effect.Attest effect) {
+    Message message = sign(effect.statement());
+    if (faulty && run.coalition.keepsSecret(message)) {
+      return;
+    }
+    run.time.after(
+        faulty ? 0 : run.plan.diskNanos,
+        () -> {
+          send(effect.to(), new Packet(index, message));
+          step(new Input.Attested(message));
+        });
+  }
+
+  @Override
+  public void onSend(Effect.Send effect) {
+    send(effect.to(), new Packet(index, effect.message()));
+  }
+
+  @Override
+  public void onDisseminate(Effect.Disseminate effect) {
+    Payload payload = run.contents.withPayload(effect.payload()).payload();
+    Packet packet = new Packet(index, new DaProposal(effect.view(), payload.encoded()));
+    packet.input = new Input.PayloadAvailable(effect.view(), effect.payload(), Hash.ZERO);
+    send(Recipients.EVERYONE, packet);
+  }
+
+  @Override
+  public void onStoreBlock(Effect.StoreBlock effect) {
+    disk.append(effect.block(), run.contents.of(effect.block()).payload(), effect.justify());
+  }
+
+  @Override
+  public void onSetTimer(Effect.SetTimer effect) {
+    timers.get(effect.timer().ordinal()).set(effect.atNanos());
+    if (effect.timer() == TimerKind.VIEW && !faulty) {
+      run.coalition.onDeadline(index, effect.atNanos());
+    }
+  }
+
+  @Override
+  public void onCancelTimer(Effect.CancelTimer effect) {
+    timers.get(effect.timer().ordinal()).cancel();
+  }
+
+  @Override
+  public void onRedeliver(Effect.Redeliver effect) {
+    run.time.after(0, () -> step(effect.input()));
+  }
+
+  @Override
+  public void onReturn(Effect.Return effect) {
+    throw new IllegalStateException("member " + index + " rejoins although it has its record");
+  }
+
+  @Override
+  public void onTrace(Effect.Trace effect) {
+    if (effect.event() instanceof TraceEvent.ViewEntered entered) {
+      view = entered.view().value();
+      followCertificate();
+      if (faulty) {
+        run.coalition.onFaultyMemberEntered(this);
+      } else {
+        run.onViewEntered(view);
+      }
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.hotshot4j.sim.internal.fairness;
+
+import io.hotshot4j.api.Ratio;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Everything that a seed determines before its run starts. */
+final class Plan {
+  private static final long MILLI = VirtualTime.MILLI;
+
+  enum Load {
+    /** One transaction at a time, with idle views in between. */
+    IDLE,
+    /** One transaction at a time, with short pauses. */
+    LIGHT,
+    /** Several transactions are always waiting. */
+    BUSY,
+    /** The same, with blocks so full that leaders send their payloads ahead. */
+    LOADED
+  }
+
+  final Seating seating;
+  final Timing timing;
+  final Delays delays;
+  final ApplicationTimes application;
+  final Load load;
+
+  /** The time to make a statement durable. */
+  final long diskNanos;
+
+  /** The longest time for which the network is unreliable at first; 0 if it is always timely. */
+  final long unreliableNanos;
+
+  /** The least number of rounds to check. Rounds of small committees cost less. */
+  final int rounds;
+
+  private final List<Tactics> tactics = new ArrayList<>();
+  private final int viewsPerTactics;
+
+  Plan(Dice dice) {
+    seating = Seating.draw(dice.split());
+    timing = drawTiming(dice.split());
+    delays = new Delays(seating.size(), dice.split());
+    application = new ApplicationTimes(seating.size(), timing, dice.split());
+    load = dice.pick(List.of(Load.values()));
+    diskNanos = dice.chance(0.7) ? 0 : Math.min(delays.mostNanos(), dice.between(1, 5 * MILLI));
+    unreliableNanos = dice.chance(0.6) ? 0 : dice.between(100 * MILLI, 30_000 * MILLI);
+    rounds = 1 + dice.below(seating.size() <= 7 ? 6 : seating.size() <= 10 ? 3 : 1);
+    viewsPerTactics = dice.pick(List.of(1, seating.size(), 2 * seating.size()));
+    for (int i = dice.pick(List.of(1, 1, 1, 2, 5)); i > 0; i--) {
+      tactics.add(Tactics.draw(delays, dice.split()));
+    }
+  }
+
+  private static Timing drawTiming(Dice dice) {
+    if (dice.chance(0.6)) {
+      return Timing.defaults();
+    }
+    Duration timeout = Duration.ofSeconds(dice.pick(List.of(5L, 10L, 30L)));
+    Duration least = Duration.ofMillis(dice.pick(List.of(0L, 0L, 100L)));
+    return Timing.defaults()
+        .withViewTimeout(timeout)
+        .withTimeoutRatio(dice.pick(List.of(new Ratio(11, 10), new Ratio(3, 2))))
+        .withProposeTimes(least, timeout.dividedBy(dice.pick(List.of(2L, 10L))));
+  }
+
+  Tactics tactics(long view) {
+    return tactics.get((int) (view / viewsPerTactics % tactics.size()));
+  }
+
+  @Override
+  public String toString() {
+    return "%s; load %s; %s; disk %d us; unreliable for up to %d ms\n  %s\n  %s\n  every %d views the next of %s"
+        .formatted(
+            seating,
+            load,
+            delays,
+            diskNanos / 1_000,
+            unreliableNanos / MILLI,
+            application,
+            timing,
+            viewsPerTactics,
+            tactics);
+  }
+}

@@ -1,0 +1,68 @@
+package io.hotshot4j.sim.internal.fairness;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.core.Limits;
+import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.FreshSeeds;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Real replicas against members that try to censor honest leaders. */
+class FairnessTest {
+  private static final int FRESH_SEEDS = 60;
+
+  private static FairnessReport runAndCheck(long seed) {
+    FairnessReport report = FairnessRun.run(seed);
+    System.out.println(report.summary());
+    assertTrue(report.violation().isEmpty(), report::summary);
+    return report;
+  }
+
+  /** Seeds that are cheap, and that catch timeout rules with known faults. */
+  @Test
+  void fixedSeedsDecideHonestBlocksAndTransactionsInTime() {
+    for (long seed : new long[] {1}) {
+      assertTrue(runAndCheck(seed).usage().containsKey(FairnessChecker.SHARE));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void freshSeedsDecideHonestBlocksAndTransactionsInTime() {
+    long first = FreshSeeds.first("fairness");
+    LongStream.range(first, first + FRESH_SEEDS).forEach(FairnessTest::runAndCheck);
+  }
+
+  @Test
+  void aSeedGivesTheSameRunWithAndWithoutALog() {
+    long seed = 4;
+    List<String> lines = new ArrayList<>();
+    FairnessReport logged = FairnessRun.run(seed, RunLog.Detail.VIEWS, lines::add);
+    assertEquals(FairnessRun.run(seed), logged);
+    assertTrue(lines.size() > logged.views());
+    assertTrue(logged.summary().endsWith("sim/run --log statements 1 " + seed), logged::summary);
+  }
+
+  @Test
+  void seedsCoverCommitteesOf4To31WithLessThanAThirdFaulty() {
+    Dice dice = Dice.of(1);
+    BitSet sizes = new BitSet();
+    int large = 0;
+    for (int i = 0; i < 2_000; i++) {
+      Seating seating = Seating.draw(dice);
+      sizes.set(seating.size());
+      large += seating.size() > Limits.VOTE_TO_EVERYONE_MEMBERS ? 1 : 0;
+      long faulty = seating.faulty().stream().mapToLong(seating::stake).sum();
+      assertTrue(3 * faulty < seating.totalStake(), seating::toString);
+    }
+    assertEquals(IntStream.rangeClosed(4, 31).boxed().toList(), sizes.stream().boxed().toList());
+    assertTrue(large > 600, large + " committees have a collector");
+  }
+}
