@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * their own blocks and answer no requests, so an honest block needs the vote of every honest
  * member.
  */
+@SuppressWarnings("NullAway.Init") // Each test begins by setting the fields.
 class CensorshipTest {
   private Cluster cluster;
   private int members;

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** One block takes far longer to execute than the adaptive timeout, and all others take no time. */
+@SuppressWarnings("NullAway.Init") // Each test begins by setting the fields.
 class SlowBlockTest {
   private Cluster cluster;
   private Client client;

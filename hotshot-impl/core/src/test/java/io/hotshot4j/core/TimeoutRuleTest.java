@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@SuppressWarnings("NullAway.Init") // Each test begins by setting the fields.
 class TimeoutRuleTest {
   private static final long MILLI = 1_000_000L;
   private static final long MAXIMUM_MILLIS = 16 * 3_600_000L;
