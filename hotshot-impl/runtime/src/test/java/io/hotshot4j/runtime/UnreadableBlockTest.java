@@ -63,6 +63,7 @@ class UnreadableBlockTest {
 
   // What the other members have.
   private volatile int keptFrom = 1;
+  private volatile int answersUpTo = Integer.MAX_VALUE;
   private volatile int snapshotAt;
 
   private static History history(TestNetwork network, int length, List<Tally.State> into) {
@@ -127,7 +128,7 @@ class UnreadableBlockTest {
   }
 
   private Optional<Message> answer(Message message) {
-    if (message instanceof RangeRequest request) {
+    if (message instanceof RangeRequest request && request.from().value() <= answersUpTo) {
       int from = (int) request.from().value();
       boolean has = from >= keptFrom && from <= LENGTH;
       return Optional.of(
@@ -180,8 +181,20 @@ class UnreadableBlockTest {
   }
 
   @Test
+  @Tag("slow")
   void theDuplicateFilterGetsTheBlocksAtAndBelowAnUnreadableOne() throws IOException {
-    HotShotNode node = start(unreadable(filled(MemoryStorage.create()), h -> h == 5), STORED);
+    ConsensusStorage storage =
+        new ForwardingStorage(unreadable(filled(MemoryStorage.create()), h -> h == 5)) {
+          @Override
+          public Optional<Bytes> block(Hash leaf) {
+            if (leaf.equals(history.block(5).commitment())) {
+              answersUpTo = Integer.MAX_VALUE; // The block has arrived, and is being stored.
+            }
+            return super.block(leaf);
+          }
+        };
+    answersUpTo = STORED; // The node catches up only after the fetch in the background.
+    HotShotNode node = start(storage, STORED);
     assertCatchesUp(0);
     for (int height : new int[] {4, 5}) {
       Transaction again = Transaction.ofUtf8("true transaction " + height);
