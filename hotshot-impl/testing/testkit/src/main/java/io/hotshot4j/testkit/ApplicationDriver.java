@@ -26,6 +26,7 @@ import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -274,5 +275,19 @@ final class ApplicationDriver {
         step.block(),
         step.payload(),
         new CommitProof(List.of(step.block().leaf()), child.leaf(), qc));
+  }
+
+  /** Checks a commitment reported at startup as a node does. A4 allows that of the next block. */
+  static void requireStateAt(
+      BlockHeight resumed, Hash reported, Hash initial, List<DecidedBlock> chain) {
+    List<Hash> states = new ArrayList<>(List.of(initial));
+    chain.forEach(block -> states.add(block.block().header().stateCommitment()));
+    int height = (int) resumed.value();
+    boolean undeclared = height == 0 && initial.equals(Hash.ZERO);
+    Rule.A4.require(
+        undeclared
+            || states.subList(height, Math.min(height + 2, states.size())).contains(reported),
+        new Rule.Subject(height, List.of()),
+        "stateCommitment returned " + reported + ", but the chain has " + states.get(height));
   }
 }

@@ -442,6 +442,11 @@ public abstract class ApplicationTck {
           resumed.value() <= crash,
           last,
           "onStart returned " + resumed + ", above the last decided height");
+      Optional<Hash> reported = after.stateCommitment();
+      if (reported.isPresent()) {
+        ApplicationDriver.requireStateAt(
+            resumed, reported.get(), initialState(), chain.subList(0, crash));
+      }
       // Once more the last one it has, then what it has not.
       int from = (int) Math.max(0, resumed.value() - 1);
       chain.subList(from, BLOCKS).forEach(block -> plain.apply(after, block));

@@ -44,6 +44,7 @@ enum AppDefect implements Defect {
   COUNTS_NOTHING_OF_A_LONG_BLOCK("payloadsCountTheSameEverywhere"),
   COUNTS_GARBAGE_BY_CHANCE("payloadsCountTheSameEverywhere"),
   CLAIMS_MORE_THAN_IT_KEPT("restartedApplicationGoesOn"),
+  REPORTS_A_STALE_COMMITMENT("restartedApplicationGoesOn"),
   NEEDS_ITS_REFERENCES("judgesWithoutReferences"),
   STARTS_AHEAD("startsAtGenesis", "restartedApplicationGoesOn");
 

@@ -66,6 +66,12 @@ final class TinyApplication implements DispersedApplication {
   }
 
   @Override
+  public Optional<Hash> stateCommitment() {
+    return Optional.of(
+        defect == AppDefect.REPORTS_A_STALE_COMMITMENT ? INITIAL_STATE : ledger.state);
+  }
+
+  @Override
   public Hash commit(Payload payload) {
     if (defect == AppDefect.COMMIT_THROWS_ON_OTHER_THREADS
         && Thread.currentThread().getName().startsWith("tck")) {
