@@ -101,11 +101,14 @@ final class TimeoutRule {
     return Math.max(0, 2 * typicalNanos);
   }
 
-  /** Returns how long to wait before a statement is first retransmitted. */
+  /**
+   * Returns how long to wait before a statement is first retransmitted. On a wide-area network, the
+   * views of distant leaders take more than twice the typical duration.
+   */
   long retransmitNanos() {
     return typicalNanos == UNMEASURED
         ? minimumNanos * 4 / 5
-        : Math.max(overdueNanos(), minimumNanos / 4);
+        : Math.max(3 * typicalNanos, minimumNanos / 4);
   }
 
   /** Returns whether the last view of this leader failed. */

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -27,11 +26,16 @@ class WanGuardTest {
     assertTrue(actual <= limit, () -> what + " is " + actual + ", above " + limit);
   }
 
-  @Test
-  void fiftyMembersInTenRegionsDecideWithinASecondThroughTheRelay() {
-    WanRun.Result result = measure("--members 50 --network relay --rate 50 --seconds 13");
-    assertAtMost(1_000, result.meanMillis(), "the mean");
-    assertAtMost(1_300, result.p99Millis(), "the 99th percentile");
+  @ParameterizedTest
+  @CsvSource({"relay, 50, 13, 1000, 1300", "mesh, 20, 4, 700, 950"})
+  void tenRegionsDecideQuicklyWithoutRetransmittedVotes(
+      String network, int members, int seconds, int mean, int p99) {
+    WanRun.Result result =
+        measure(
+            "--network " + network + " --members " + members + " --rate 50 --seconds " + seconds);
+    assertAtMost(mean, result.meanMillis(), "the mean");
+    assertAtMost(p99, result.p99Millis(), "the 99th percentile");
+    assertAtMost(1.2, result.votesPerMember(), "the number of vote frames per member and view");
     assertEquals(0, result.failedViews());
     assertAtMost(4, result.forwardsPerTransaction(), "the number of forwards per transaction");
   }
