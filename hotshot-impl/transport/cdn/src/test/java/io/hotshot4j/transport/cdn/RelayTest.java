@@ -80,6 +80,42 @@ class RelayTest extends CdnTestBase {
   }
 
   @Test
+  void aNonMemberThatOverloadsANodeDoesNotPauseItsBulkConnection() {
+    CdnServer server = server(1);
+    Node member = network(server, 1).get(0);
+    Node outsider = node(7, server).start();
+    outsider.awaitPeers(member);
+    String bulk = "x".repeat(20_000);
+    Await.until(
+        "both bulk connections",
+        () -> {
+          outsider.send(member.peer(), bulk);
+          return !member.inbox.frames.isEmpty();
+        });
+    member.inbox.answer = Admission.OVERLOADED;
+
+    // A pause lasts 10 ms, so with pauses no five frames in a row could take less than 40 ms.
+    long limit = 30_000_000;
+    long quickest = Long.MAX_VALUE;
+    for (int round = 0; round < 100 && quickest >= limit; round++) {
+      long began = System.nanoTime();
+      for (int i = 0; i < 5; i++) {
+        deliver(outsider, member, bulk + i);
+      }
+      quickest = Math.min(quickest, System.nanoTime() - began);
+    }
+    assertTrue(quickest < limit, "five frames took at least " + quickest + " ns");
+  }
+
+  private static void deliver(Node from, Node to, String text) {
+    assertEquals(SendResult.SENT, from.send(to.peer(), text));
+    String received;
+    do {
+      received = to.inbox.next().text();
+    } while (!received.equals(text));
+  }
+
+  @Test
   void bannedPeerIsMuted() {
     List<Node> nodes = network(server(3), 3);
     Node judge = nodes.get(2);

@@ -1,9 +1,12 @@
 package io.hotshot4j.transport.cdn.internal.client;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.Lane;
@@ -228,9 +231,17 @@ public final class RelayClient implements AutoCloseable {
   private void deliver(ClientLink link, ByteBuf frame) throws DecodeException {
     RelayHeader header = RelayHeader.of(frame, transport.maxFrameLength());
     Admission admission = transport.deliver(frame, header);
-    if (admission == Admission.OVERLOADED && link.lane() == Lane.BULK) {
+    // A pause delays every sender, so a non-member must not be able to cause one.
+    if (admission == Admission.OVERLOADED
+        && link.lane() == Lane.BULK
+        && isMember(header.sender(frame))) {
       link.pauseReading(OVERLOAD_PAUSE_MILLIS);
     }
+  }
+
+  private boolean isMember(PeerId peer) {
+    PublicKey key = new PublicKey(Bytes.wrap(peer.toByteArray()));
+    return genesis.isPresent() && genesis.get().committee().indexOf(key).isPresent();
   }
 
   private void onControl(ClientLink link, int type, ByteBuf frame) throws DecodeException {
