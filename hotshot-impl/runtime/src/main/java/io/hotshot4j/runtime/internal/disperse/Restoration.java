@@ -10,8 +10,10 @@ import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.Recovery;
 import io.hotshot4j.vid.VidCommon;
 import io.hotshot4j.vid.VidShare;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +27,6 @@ final class Restoration {
 
   /** Whether they have nothing to give, so that shares are gathered. */
   boolean gathering;
-
-  /** Where in the committee the next shares are asked for. */
-  int next;
 
   /** When the last requests were made; negative before the first. */
   long askedNanos = -1;
@@ -46,6 +45,9 @@ final class Restoration {
   private @Nullable VidCommon common;
   private int count;
 
+  /** How many seats this pass through the committee has covered. */
+  private int passed;
+
   Restoration(Block block, Custody custody, PayloadCheck check) {
     this.block = block;
     this.custody = custody;
@@ -60,12 +62,31 @@ final class Restoration {
         : Math.min(Retrieval.MOST_PATIENCE_NANOS, 2 * patience);
   }
 
-  boolean has(int member) {
-    return shares.containsKey(member);
+  /**
+   * Returns the members to ask for half as many shares again as are missing: some have none, and
+   * some are silent. The first seat depends on the block and on this node, so that silent members
+   * in adjacent seats do not delay every payload, and all members share the load.
+   */
+  List<Integer> nextToAsk(int members) {
+    long first = block.height().value() + custody.self();
+    int wanted = missing() + missing() / 2 + 1;
+    List<Integer> next = new ArrayList<>();
+    for (int i = 0; i < members && wanted > 0; i++) {
+      int member = Math.floorMod(first + passed, members);
+      passed = (passed + 1) % members;
+      if (passed == 0) {
+        gathering = false; // Those who keep payloads may be back.
+      }
+      if (member != custody.self() && !shares.containsKey(member)) {
+        next.add(member);
+        wanted -= custody.sharesOf(member);
+      }
+    }
+    return next;
   }
 
   /** Shares that are still missing. */
-  int missing() {
+  private int missing() {
     return custody.sharesNeeded() - count;
   }
 

@@ -21,7 +21,6 @@ import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -317,22 +316,8 @@ public final class Retrieval implements Wanted {
         Recipients.only(members.get(member)), new BlockRequest(each.block.commitment(), true));
   }
 
-  /** Asks for half as many again as are missing: some have none, and some are silent. */
   private void askForShares(Restoration each) {
-    int wanted = each.missing() + each.missing() / 2 + 1;
-    List<Integer> asked = new ArrayList<>();
-    for (int i = 0; i < members.size() && wanted > 0; i++) {
-      int member = each.next;
-      each.next = (each.next + 1) % members.size();
-      if (each.next == 0) {
-        each.gathering = false; // Once round; those who keep payloads may be back.
-      }
-      if (member != custody.self() && !each.has(member)) {
-        asked.add(member);
-        wanted -= custody.sharesOf(member);
-      }
-    }
-    for (int member : asked) {
+    for (int member : each.nextToAsk(members.size())) {
       outbound.send(
           Recipients.only(members.get(member)), new ShareRequest(each.block.commitment(), member));
     }

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.disperse;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.Application;
@@ -26,6 +27,7 @@ import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.VidCommon;
 import io.hotshot4j.vid.VidShare;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -132,6 +134,24 @@ class RestorationTest {
         Optional.of(Payload.EMPTY),
         restored(
             header(dispersal.commitment(), 49), dispersal.common(), shares(dispersal, 0, 1, 2, 3)));
+  }
+
+  @Test
+  void noSeatIsAskedForTheSharesOfEveryBlockFirstAndEachIsAskedInOnePass() {
+    Block block = GENESIS.block();
+    int[] askedFirst = new int[MEMBERS];
+    for (int view = 1; view <= MEMBERS; view++) {
+      block = Block.extending(block.leaf(), new View(view), Epoch.FIRST, header(Hash.ZERO, 50));
+      var restoration = new Restoration(block, CUSTODY, CommitmentCheck.of(ANY, GENESIS, CUSTODY));
+      restoration.gathering = true;
+      List<Integer> asked = new ArrayList<>(restoration.nextToAsk(MEMBERS));
+      asked.forEach(member -> askedFirst[member]++);
+      assertTrue(restoration.gathering);
+      asked.addAll(restoration.nextToAsk(MEMBERS));
+      assertFalse(restoration.gathering);
+      assertEquals(List.of(0, 1, 2, 3, 4, 5, 6, 7, 8), asked.stream().distinct().sorted().toList());
+    }
+    assertTrue(IntStream.of(askedFirst).allMatch(n -> n < MEMBERS), Arrays.toString(askedFirst));
   }
 
   @Test
