@@ -137,9 +137,9 @@ public interface Application {
    * vote. It retries after 1, 2, 4 ... 32 s, unless the block is decided in the meantime.
    *
    * <p>Also called, on members and observers, right before {@link #onDecide} for a decided block
-   * that this node has not accepted; if that call fails, the block is applied unchecked. If the
-   * application rejects a certified block or computes another commitment for it, the node stops
-   * with a {@link io.hotshot4j.api.DivergenceException}.
+   * that this node has not accepted; if that call fails or its stage takes over 10 s, the block is
+   * applied unchecked. If the application rejects a certified block or computes another commitment
+   * for it, the node stops with a {@link io.hotshot4j.api.DivergenceException}.
    *
    * <p>Return the state that results from the block, and leave it to the node to compare its
    * commitment with the header's. A leader may call this method before it proposes a block, to

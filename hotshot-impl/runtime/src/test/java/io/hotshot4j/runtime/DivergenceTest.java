@@ -210,7 +210,7 @@ class DivergenceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"keeps the parent's state", "rejects", "throws"})
+  @ValueSource(strings = {"keeps the parent's state", "rejects", "throws", "asserts"})
   void anObserverWhoseValidateIsAPlaceholderKeepsFollowing(String style) {
     startCorrect(4);
     HotShotNode observer =
@@ -221,6 +221,9 @@ class DivergenceTest {
               public CompletionStage<Verdict> validate(ProposedBlock block) {
                 if (style.equals("throws")) {
                   throw new UnsupportedOperationException("an observer does not validate");
+                }
+                if (style.equals("asserts")) {
+                  throw new AssertionError("an observer does not validate");
                 }
                 return CompletableFuture.completedStage(
                     style.equals("rejects")

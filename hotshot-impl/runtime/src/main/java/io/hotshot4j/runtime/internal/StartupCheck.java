@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.apply.DivergenceCheck;
+import io.hotshot4j.runtime.internal.apply.LateValidations;
 import io.hotshot4j.runtime.internal.apply.Resumption;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
@@ -41,11 +42,14 @@ final class StartupCheck {
         node.await(asked, "The application failed in stateCommitment")
             .flatMap(reported -> verify(applied, reported))
             .orElseGet(this::unverified);
+    LateValidations validations = new LateValidations(node.scheduling, node.onFailure);
+    node.closers.add(validations::close);
     return new DivergenceCheck.Setting(
         components.isMember(),
         components.genesis().initialState(),
         resumption,
         this::block,
+        validations,
         node.reports::trouble,
         node.onFailure);
   }

@@ -52,6 +52,7 @@ public final class DivergenceCheck implements Execution {
    * @param initialState the commitment in the genesis
    * @param resumption what is known about the application's state at startup
    * @param chain returns the decided block at a height, if it can be read
+   * @param validations makes the calls for decided blocks
    * @param trouble takes errors that do not stop the node
    * @param onFailure stops the node
    */
@@ -60,6 +61,7 @@ public final class DivergenceCheck implements Execution {
       Hash initialState,
       Resumption resumption,
       Function<BlockHeight, Optional<Block>> chain,
+      LateValidations validations,
       Consumer<String> trouble,
       Consumer<Throwable> onFailure) {}
 
@@ -104,7 +106,9 @@ public final class DivergenceCheck implements Execution {
     Payload payload = decided.payload().orElse(Payload.EMPTY);
     CompletableFuture<Void> checked = new CompletableFuture<>();
     Stages.then(
-        Stages.called(() -> execution.validate(block, payload, parent.get().reference())),
+        setting
+            .validations()
+            .call(() -> execution.validate(block, payload, parent.get().reference())),
         lane::execute,
         (verdict, failure) ->
             onVerdict(block, parent.get(), verdict, failure)

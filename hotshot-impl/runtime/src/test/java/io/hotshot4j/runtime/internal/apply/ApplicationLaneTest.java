@@ -133,6 +133,7 @@ class ApplicationLaneTest {
                   genesis.initialState(),
                   Resumption.onIntactStorage(BlockHeight.GENESIS),
                   height -> Optional.empty(),
+                  new LateValidations(new SystemScheduling("test"), stops::add),
                   troubles::add,
                   stops::add)),
           genesis,
