@@ -28,6 +28,9 @@ final class ForwardQueue {
    */
   private static final int VIEWS_UNTIL_IDLE = 2;
 
+  /** After so many forwards, a member proposes a transaction even if that may duplicate it. */
+  private static final int MOST_TRUSTED_FORWARDS = 4;
+
   private final int viewsOnTheWay;
   private final @Nullable Proposers proposers;
 
@@ -114,6 +117,16 @@ final class ForwardQueue {
     return pending.givenFor > lastFailed
         && pending.givenFor != pending.missed
         && (pending.givenFor >= next.value() - views || pending.copiedUpTo >= next.value());
+  }
+
+  /**
+   * Whether a member that does not see payloads leaves a transaction out of its own block, because
+   * an earlier leader has probably included it. Leaders that drop it must not delay it for ever.
+   */
+  boolean isLeftToOthers(Pending pending, View own) {
+    return pending.forwarded
+        && isOnItsWay(pending, own)
+        && (proposers != null || pending.forwards < MOST_TRUSTED_FORWARDS);
   }
 
   /**
@@ -225,6 +238,9 @@ final class ForwardQueue {
       if (!each.removed && each.inBlocks == 0) {
         if (each.givenFor > 0) {
           inVain.accept(each);
+        }
+        if (each.givenFor != view.value() && each.forwards < MOST_TRUSTED_FORWARDS) {
+          each.forwards++;
         }
         each.givenFor = view.value();
         each.forwarded = true;

@@ -31,6 +31,9 @@ final class Pending {
   /** How many such views there were. */
   byte misses;
 
+  /** For how many different views it was forwarded, up to a limit. */
+  byte forwards;
+
   /** Who has had it to propose, as far as that matters: see {@link Proposers}. */
   long proposers;
 

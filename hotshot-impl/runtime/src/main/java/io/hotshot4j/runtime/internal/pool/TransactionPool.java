@@ -252,7 +252,7 @@ public final class TransactionPool {
       }
       int length = Payload.encodedLength(each.transaction);
       if (length <= room
-          && (seesPayloads || !each.forwarded || !forwards.isOnItsWay(each, view))
+          && (seesPayloads || !forwards.isLeftToOthers(each, view))
           && !UndecidedChain.isIn(ancestors, each)) {
         each.givenFor = view.value();
         each.forwarded = false;
