@@ -134,7 +134,8 @@ public interface Application {
 
   /**
    * Validates a proposed block (A1). If the stage fails, the node reports the error and does not
-   * vote. It retries after 1, 2, 4 ... 32 s, unless the block is decided in the meantime.
+   * vote. If the block is certified all the same, it retries after 1, 2, 4 ... 32 s, unless the
+   * block is decided in the meantime.
    *
    * <p>Also called, on members and observers, right before {@link #onDecide} for a decided block
    * that this node has not accepted; if that call fails or its stage takes over 10 s, the block is

@@ -18,6 +18,7 @@ import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.attest.AttestLane;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.verify.Arrival;
+import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -197,7 +198,11 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
     }
   }
 
-  /** A block the application fails on is left open: without it nothing above it is voted for. */
+  /**
+   * A certified block that the application fails on is retried, because nothing above it can be
+   * voted for without it. A mere proposal is reported as rejected, so that its view can end; the
+   * replica asks again if it is certified.
+   */
   private void validate(Effect.Validate effect, long againNanos) {
     Runnable again =
         () -> {
@@ -205,15 +210,23 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
             validate(effect, Math.min(2 * againNanos, 32 * VALIDATE_AGAIN_NANOS));
           }
         };
-    Runnable failed =
-        () -> loop.execute(() -> loop.timers().set(node.scheduling.nanoTime() + againNanos, again));
+    Runnable giveUp = () -> loop.step(new Input.Validated(effect.block().commitment(), false));
+    Runnable retry = () -> loop.timers().set(node.scheduling.nanoTime() + againNanos, again);
+    Runnable failed = () -> loop.execute(effect.checkClock() ? giveUp : retry);
     // Looked up now, because a decide may let go of it before the application gets to it.
     decisions
         .payload(effect.block())
         .or(() -> Optional.of(Payload.EMPTY).filter(none -> memory.custody().isDispersed()))
         .ifPresentOrElse(
-            payload -> application.validate(effect, payload, failed),
+            payload -> application.validate(effect, payload, () -> isAbandoned(effect), failed),
             () -> payloadLost(effect.block()));
+  }
+
+  /** Whether the view of a proposal has ended without its certificate, as far as is known. */
+  private boolean isAbandoned(Effect.Validate effect) {
+    ReplicaProgress progress = loop.progress();
+    View view = effect.block().view();
+    return effect.checkClock() && progress.view().isAfter(view) && !progress.highQc().equals(view);
   }
 
   private void payloadLost(Block block) {

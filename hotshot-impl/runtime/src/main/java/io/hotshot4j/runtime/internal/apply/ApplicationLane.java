@@ -17,6 +17,7 @@ import io.hotshot4j.runtime.internal.verify.Arrival;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -110,9 +111,12 @@ public final class ApplicationLane {
    *
    * @param payload its payload; where payloads are dispersed the empty one in place of one that is
    *     not held
-   * @param failed told on the lane if the application has failed
+   * @param abandoned whether the verdict is no longer needed when the application is free. Faulty
+   *     leaders could otherwise fill the lane with expensive blocks that are never certified
+   * @param failed told on the lane if the application has failed or was not asked
    */
-  public void validate(Effect.Validate effect, Payload payload, Runnable failed) {
+  public void validate(
+      Effect.Validate effect, Payload payload, BooleanSupplier abandoned, Runnable failed) {
     long cameMillis = scheduling.wallMillis();
     lane.execute(
         () ->
@@ -122,7 +126,11 @@ public final class ApplicationLane {
                   if (effect.checkClock()) {
                     hear(effect.block(), parent.block(), cameMillis);
                   }
-                  validate(effect, payload, parent, failed);
+                  if (abandoned.getAsBoolean()) {
+                    failed.run();
+                  } else {
+                    validate(effect, payload, parent, failed);
+                  }
                 }));
   }
 

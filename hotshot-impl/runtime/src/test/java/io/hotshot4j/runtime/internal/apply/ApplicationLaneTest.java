@@ -171,7 +171,8 @@ class ApplicationLaneTest {
   void aBlockIsJudgedAlthoughItsPayloadIsLetGoOf() {
     Block block = child(genesis.block(), 1);
     memory.keep(block.view(), new PayloadMemory.Known(PAYLOAD.merkleRoot(), Hash.ZERO, PAYLOAD));
-    lane.validate(new Effect.Validate(block, false), PAYLOAD, failures::incrementAndGet);
+    lane.validate(
+        new Effect.Validate(block, false), PAYLOAD, () -> false, failures::incrementAndGet);
     memory.prune(new View(1));
     tasks.run();
     assertEquals(List.of(new Input.Validated(block.commitment(), true)), answers);
@@ -179,11 +180,21 @@ class ApplicationLaneTest {
   }
 
   @Test
+  void aProposalThatIsAbandonedWhileItWaitsIsNotExecuted() {
+    Block block = child(genesis.block(), 1);
+    lane.validate(new Effect.Validate(block, true), PAYLOAD, () -> true, failures::incrementAndGet);
+    tasks.run();
+    assertEquals(List.of(), asked);
+    assertEquals(1, failures.get());
+  }
+
+  @Test
   void thePoolKeepsWhatDoesNotCount() {
     Block block = child(genesis.block(), 1);
     PAYLOAD.transactions().forEach(pool::submit);
     ignores = true;
-    lane.validate(new Effect.Validate(block, false), PAYLOAD, failures::incrementAndGet);
+    lane.validate(
+        new Effect.Validate(block, false), PAYLOAD, () -> false, failures::incrementAndGet);
     tasks.run();
     assertEquals(1, pool.proposable(), "it is in no block that counts");
     decide(block);
@@ -200,7 +211,11 @@ class ApplicationLaneTest {
     Block first = child(genesis.block(), 1);
     Block other = child(first, 2);
     decide(first, other);
-    lane.validate(new Effect.Validate(child(first, 3), false), PAYLOAD, failures::incrementAndGet);
+    lane.validate(
+        new Effect.Validate(child(first, 3), false),
+        PAYLOAD,
+        () -> false,
+        failures::incrementAndGet);
     tasks.run();
     assertEquals(List.of(), answers);
     assertEquals(List.of(), troubles);
@@ -213,9 +228,11 @@ class ApplicationLaneTest {
     Block second = child(first, 2);
     Block third = child(second, 3);
     lane.decidedAhead(first);
-    lane.validate(new Effect.Validate(second, false), PAYLOAD, failures::incrementAndGet);
+    lane.validate(
+        new Effect.Validate(second, false), PAYLOAD, () -> false, failures::incrementAndGet);
     lane.decidedAhead(second);
-    lane.validate(new Effect.Validate(third, false), PAYLOAD, failures::incrementAndGet);
+    lane.validate(
+        new Effect.Validate(third, false), PAYLOAD, () -> false, failures::incrementAndGet);
     tasks.run();
     decide(first, second);
     tasks.run();
@@ -255,7 +272,8 @@ class ApplicationLaneTest {
     Block first = child(genesis.block(), 1);
     Block second = child(first, 2);
     decide(first);
-    lane.validate(new Effect.Validate(second, false), PAYLOAD, failures::incrementAndGet);
+    lane.validate(
+        new Effect.Validate(second, false), PAYLOAD, () -> false, failures::incrementAndGet);
     tasks.run();
     assertEquals(List.of(), asked, "the state after the first block is not there yet");
     decide(second);
@@ -274,13 +292,15 @@ class ApplicationLaneTest {
   void anApplicationThatFailsHasNotRejectedTheBlock() {
     Block block = child(genesis.block(), 1);
     fails = true;
-    lane.validate(new Effect.Validate(block, false), PAYLOAD, failures::incrementAndGet);
+    lane.validate(
+        new Effect.Validate(block, false), PAYLOAD, () -> false, failures::incrementAndGet);
     tasks.run();
     assertEquals(List.of(), answers);
     assertEquals(1, failures.get());
     assertEquals(1, troubles.size());
     fails = false;
-    lane.validate(new Effect.Validate(block, false), PAYLOAD, failures::incrementAndGet);
+    lane.validate(
+        new Effect.Validate(block, false), PAYLOAD, () -> false, failures::incrementAndGet);
     tasks.run();
     assertEquals(List.of(new Input.Validated(block.commitment(), true)), answers);
   }
@@ -291,11 +311,13 @@ class ApplicationLaneTest {
     Block block = child(genesis.block(), 1);
     rejects = true;
 
-    lane.validate(new Effect.Validate(block, true), PAYLOAD, failures::incrementAndGet);
+    lane.validate(
+        new Effect.Validate(block, true), PAYLOAD, () -> false, failures::incrementAndGet);
     tasks.run();
     assertEquals(List.of(), stops);
 
-    lane.validate(new Effect.Validate(block, false), PAYLOAD, failures::incrementAndGet);
+    lane.validate(
+        new Effect.Validate(block, false), PAYLOAD, () -> false, failures::incrementAndGet);
     tasks.run();
     assertEquals(1, stops.size());
     assertEquals(block.height(), ((DivergenceException) stops.get(0)).height());

@@ -119,7 +119,7 @@ class RestoreTest {
   }
 
   private void validate(Block block) {
-    lane.validate(new Effect.Validate(block, false), Payload.EMPTY, () -> {});
+    lane.validate(new Effect.Validate(block, false), Payload.EMPTY, () -> false, () -> {});
   }
 
   private void build(Block parent) {
