@@ -54,7 +54,12 @@ final class Leader {
     pipeline.onProposal(block);
   }
 
-  /** Whether the proposal of the current view waits for the application. */
+  /** Whether this member has yet to propose, and the application is validating the parent. */
+  boolean isValidating() {
+    return stage == Stage.WAITING && synchronizer.isValidating(state.record.highQc().leaf());
+  }
+
+  /** Whether the application is building the block of the current view. */
   boolean isBuilding() {
     return stage == Stage.BUILDING;
   }

@@ -45,6 +45,11 @@ final class Reminders {
     nextHeartbeatNanos = OptionalLong.empty();
   }
 
+  /** Whether this member has missed its turn and still could not propose. */
+  boolean hasMissedTurn() {
+    return missedTurn;
+  }
+
   /** Sends what is due. Called at the end of each step. */
   void consider(boolean building) {
     if (state.self.isEmpty()) {
@@ -60,7 +65,10 @@ final class Reminders {
     if (building) {
       beat();
     } else if (!state.leads(view)) {
-      schedule.awaitsProposalSince().ifPresent(this::remind);
+      OptionalLong due = schedule.awaitsProposalSince();
+      if (due.isPresent()) {
+        remind(due.getAsLong());
+      }
     }
   }
 
@@ -80,7 +88,7 @@ final class Reminders {
     schedule.onHeartbeat(state.self.getAsInt());
   }
 
-  /** Reminds the leader 1, 2, 4 ... heartbeat intervals after its proposal became due. */
+  /** Reminds the leader 1, 2, 4 ... intervals after its proposal became due. */
   private void remind(long dueNanos) {
     if (state.now >= nextReminderNanos(dueNanos)) {
       state.send(Recipients.only(state.peer(state.leader())), state.certificates());
@@ -92,6 +100,7 @@ final class Reminders {
   }
 
   private long nextReminderNanos(long dueNanos) {
-    return dueNanos + (ViewClock.HEARTBEAT_NANOS << remindersSent);
+    long halfTimeout = Math.max(schedule.timeoutNanos(), TimeoutRule.SHORTEST_NANOS) / 2;
+    return dueNanos + (Math.min(ViewClock.HEARTBEAT_NANOS, halfTimeout) << remindersSent);
   }
 }

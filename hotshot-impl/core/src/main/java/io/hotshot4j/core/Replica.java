@@ -21,8 +21,6 @@ import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.core.rules.Ruleset;
-import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
-import io.hotshot4j.core.votes.TimeoutCollector;
 import io.hotshot4j.core.votes.VoteCollector;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
@@ -44,7 +42,7 @@ public final class Replica implements Input.Visitor {
   private final Leader leader;
   private final Voter voter;
   private final VoteCollector votes;
-  private final TimeoutCollector timeouts;
+  private final Timeouts timeouts;
   private final Presence presence;
   private final ViewSchedule schedule;
   private final Reminders reminders;
@@ -73,12 +71,12 @@ public final class Replica implements Input.Visitor {
     reminders = new Reminders(state, schedule, synchronizer);
     leader = new Leader(state, synchronizer, schedule);
     votes = new VoteCollector(genesis, config.quorums(), rules.thresholds().quorum());
-    timeouts = new TimeoutCollector(genesis, config.quorums(), rules.thresholds());
     misbehaviour = new MisbehaviourReporter(state);
     proposals = new Proposals(state, misbehaviour);
     availability = new DataAvailability(state, synchronizer, misbehaviour);
     voter = new Voter(state, synchronizer, schedule, availability, misbehaviour);
     retransmitter = new Retransmitter(state, availability, schedule, recovered.record());
+    timeouts = new Timeouts(state, schedule, retransmitter, misbehaviour);
     safetyRecovery = new SafetyRecovery(state, recovered.wayBack());
     for (Recovered.Undecided stored : recovered.undecided()) {
       state.restore(stored);
@@ -99,9 +97,14 @@ public final class Replica implements Input.Visitor {
     proposals.of(state.view()).ifPresent(availability::vouch);
     voter.consider();
     leader.consider();
-    if (certified && !state.votesGoToEveryone() && !leader.isProposing()) {
+    // After a missed turn, the others have a second collector and would take this for a heartbeat.
+    if (certified
+        && !state.votesGoToEveryone()
+        && !leader.isProposing()
+        && !reminders.hasMissedTurn()) {
       state.send(Recipients.EVERYONE, state.certificates());
     }
+    schedule.setValidating(voter.isValidating() || leader.isValidating());
     schedule.arm();
     reminders.consider(leader.isBuilding());
     schedule.arm(); // An own heartbeat moves the deadline.
@@ -243,27 +246,6 @@ public final class Replica implements Input.Visitor {
     state.tree.forgetUncertifiedBefore(oldest);
   }
 
-  /** Attests a timeout of the current view, once. */
-  private void giveUp() {
-    presence.waitedInVain(state.leader(), state.view());
-    if (state.self.isEmpty() || state.hasGivenUp()) {
-      return;
-    }
-    state.trace(new TraceEvent.ViewTimedOut(state.view()));
-    state.attest(
-        state.record.withTimeout(state.view()),
-        new UnsignedTimeout(
-            state.view(),
-            state.epoch(),
-            state.self.getAsInt(),
-            state.record.highQc(),
-            state.openingTc(),
-            retransmitter.vote()),
-        schedule.timeoutsGoToCollector()
-            ? Recipients.only(state.peer(schedule.collector(state.view())))
-            : Recipients.EVERYONE);
-  }
-
   private void onTimeout(PeerId from, Timeout timeout) {
     state.own.check(timeout);
     learn(timeout.highQc());
@@ -276,13 +258,7 @@ public final class Replica implements Input.Visitor {
     if (state.isBeyondWindow(timeout.view())) {
       return;
     }
-    timeouts
-        .add(timeout)
-        .ifPresent(
-            first ->
-                misbehaviour.equivocation(
-                    Kind.TIMEOUT, timeout.signer(), timeout.view(), first, timeout));
-    Optional<TimeoutCertificate> tc = timeouts.certificate(timeout.view());
+    Optional<TimeoutCertificate> tc = timeouts.add(timeout);
     if (tc.isPresent()) {
       boolean told = schedule.timeoutsGoToCollector(); // And to nobody else.
       state.trace(new TraceEvent.TcFormed(tc.get()));
@@ -309,7 +285,7 @@ public final class Replica implements Input.Visitor {
       enter(view, EntryReason.JOIN);
     }
     if (view.equals(state.view()) && !schedule.isValidating()) {
-      giveUp();
+      timeouts.giveUp();
     }
   }
 
@@ -348,9 +324,7 @@ public final class Replica implements Input.Visitor {
     } else if (message instanceof DaCertified news) {
       availability.learn(news.certificate(), proposals.of(news.certificate().view()).orElse(null));
     } else if (message instanceof Certificates pair) {
-      learn(pair.highQc());
-      pair.highTc().ifPresent(this::learn);
-      state.member(from).ifPresent(schedule::onCertificates);
+      onCertificates(from, pair);
     } else if (message instanceof BlockResponse response) {
       if (synchronizer.onBlock(from, response)) {
         learn(response.justify());
@@ -362,6 +336,16 @@ public final class Replica implements Input.Visitor {
       learn(report.highQc());
       report.highTc().ifPresent(this::learn);
       safetyRecovery.onReport(report);
+    }
+  }
+
+  /** Certificates with which a leader opens its own view do not show that it can propose. */
+  private void onCertificates(PeerId from, Certificates pair) {
+    View before = state.view();
+    learn(pair.highQc());
+    pair.highTc().ifPresent(this::learn);
+    if (state.view().equals(before) || !from.equals(state.peer(state.leader()))) {
+      state.member(from).ifPresent(schedule::onCertificates);
     }
   }
 
@@ -419,7 +403,7 @@ public final class Replica implements Input.Visitor {
     }
     switch (input.timer()) {
       case VIEW -> {
-        giveUp();
+        timeouts.giveUp();
         if (state.self.isEmpty() && schedule.pending() > 0) {
           leader.passOver();
           schedule.onPassedOver();
@@ -433,7 +417,7 @@ public final class Replica implements Input.Visitor {
       }
       case LEADER_GONE -> {
         if (schedule.isLeaderGone() && !schedule.isValidating()) {
-          giveUp();
+          timeouts.giveUp();
         }
       }
       case REPORTS -> safetyRecovery.ask();

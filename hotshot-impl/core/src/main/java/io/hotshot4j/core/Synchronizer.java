@@ -102,6 +102,15 @@ final class Synchronizer {
     return false;
   }
 
+  /** Whether the application is validating this block or one of its ancestors. */
+  boolean isValidating(Hash leaf) {
+    Optional<Entry> entry = state.tree.find(leaf);
+    while (entry.isPresent() && entry.get().verdict() == Entry.Verdict.UNKNOWN) {
+      entry = state.tree.find(entry.get().block().leaf().parent());
+    }
+    return entry.isPresent() && entry.get().verdict() == Entry.Verdict.PENDING;
+  }
+
   /** Whether every payload of a path is held, or not needed; asks for those that are missing. */
   boolean holdsPayloads(List<Entry> path) {
     boolean all = true;

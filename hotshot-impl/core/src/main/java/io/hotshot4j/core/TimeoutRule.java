@@ -44,6 +44,9 @@ final class TimeoutRule {
   private final boolean[] failed;
   private final boolean[] silent;
 
+  /** Keeps a repeated certificate from counting again after its leader has reconnected. */
+  private final long[] lastFailedView;
+
   /** The members by descending duration. */
   private final int[] slowestFirst;
 
@@ -61,6 +64,7 @@ final class TimeoutRule {
     this.maximumNanos = maximumNanos;
     minimumNanos = members <= SMALL_COMMITTEE ? MINIMUM_NANOS : MINIMUM_NANOS / 2;
     lastView = new long[members];
+    lastFailedView = new long[members];
     duration = new long[members];
     Arrays.fill(duration, UNMEASURED);
     failed = new boolean[members];
@@ -82,7 +86,7 @@ final class TimeoutRule {
     if (silent[leader]) {
       return limited(overdueNanos());
     }
-    long halved = minimumNanos >> Math.min(failedViews, Long.SIZE - 1);
+    long halved = halvedMinimumNanos(failedViews);
     long minimum = Math.max(halved, Math.min(minimumNanos, FACTOR * duration[leader]));
     return limited(Math.max(minimum, FACTOR * slowNanos));
   }
@@ -105,10 +109,14 @@ final class TimeoutRule {
    * Returns how long to wait before a statement is first retransmitted. On a wide-area network, the
    * views of distant leaders take more than twice the typical duration.
    */
-  long retransmitNanos() {
+  long retransmitNanos(int failedViews) {
     return typicalNanos == UNMEASURED
-        ? minimumNanos * 4 / 5
-        : Math.max(3 * typicalNanos, minimumNanos / 4);
+        ? halvedMinimumNanos(failedViews) * 4 / 5
+        : Math.max(3 * typicalNanos, halvedMinimumNanos(failedViews) / 4);
+  }
+
+  private long halvedMinimumNanos(int failedViews) {
+    return minimumNanos >> Math.min(failedViews, Long.SIZE - 1);
   }
 
   /** Returns whether the last view of this leader failed. */
@@ -126,13 +134,20 @@ final class TimeoutRule {
     silent[leader] = isSilent;
   }
 
-  /** Discards a leader's failures before a view, in which it reconnected or was certified. */
-  void forgive(int leader, View view) {
-    lastView[leader] = Math.max(lastView[leader], view.value());
+  /** Gives a leader that has reconnected the normal timeout. Its recorded duration stays. */
+  void reconnected(int leader) {
     silent[leader] = false;
-    if (failed[leader]) {
-      failed[leader] = false;
-      record(leader, UNMEASURED);
+    failed[leader] = false;
+  }
+
+  /** Records that a view was certified whose duration this replica has not measured. */
+  void certified(View view) {
+    int leader = leaders.leader(view);
+    lastView[leader] = view.value();
+    silent[leader] = false;
+    failed[leader] = false;
+    if (duration[leader] >= minimumNanos) {
+      record(leader, UNMEASURED); // It may stand for a failure.
     }
   }
 
@@ -145,18 +160,22 @@ final class TimeoutRule {
     record(leader, Math.min(nanos, fullNanos()));
   }
 
-  /** Records that the views between these two failed. Repeating this has no effect. */
-  void failedBetween(View before, View after) {
+  /** Records that the views between these two failed, and returns whether that is new. */
+  boolean failedBetween(View before, View after) {
+    boolean isNew = false;
     long nanos = fullNanos();
     long first = Math.max(before.value() + 1, after.value() - committee.size());
     for (long view = first; view < after.value(); view++) {
       int leader = leaders.leader(new View(view));
-      if (view > lastView[leader] || view == lastView[leader] && !failed[leader]) {
+      if (view > lastView[leader] || view == lastView[leader] && view > lastFailedView[leader]) {
         lastView[leader] = view;
+        lastFailedView[leader] = view;
         failed[leader] = true;
         record(leader, nanos);
+        isNew = true;
       }
     }
+    return isNew;
   }
 
   private void record(int leader, long nanos) {

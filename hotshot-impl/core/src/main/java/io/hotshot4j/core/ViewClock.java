@@ -45,14 +45,16 @@ final class ViewClock {
   }
 
   /**
-   * Sets the timeout, and the time at which it starts. After the proposal has arrived, the start no
-   * longer changes.
+   * Sets the timeout, and the time at which it starts. A running clock is never set back, and stops
+   * only if nothing is due after all.
    *
    * @param due when the proposal is due, or empty while the leader may be idle
    */
-  void set(OptionalLong due, long timeout) {
+  void set(long now, OptionalLong due, long timeout) {
     timeoutNanos = timeout;
-    if (proposedNanos.isEmpty()) {
+    boolean running = dueNanos.isPresent() && dueNanos.getAsLong() <= now;
+    if (proposedNanos.isEmpty()
+        && !(running && due.orElse(Long.MIN_VALUE) > dueNanos.getAsLong())) {
       dueNanos = due;
     }
   }
@@ -74,7 +76,7 @@ final class ViewClock {
     }
   }
 
-  /** Records whether the vote waits for the application, and returns whether that has changed. */
+  /** Records whether the replica waits for a validation, and returns whether that has changed. */
   boolean setValidating(boolean validating, long now) {
     if (validating == isValidating()) {
       return false;
@@ -101,7 +103,7 @@ final class ViewClock {
   OptionalLong elapsedNanos(long now) {
     long until = validatingSinceNanos.orElse(now);
     return dueNanos.isPresent() && now > dueNanos.getAsLong()
-        ? OptionalLong.of(until - dueNanos.getAsLong() - validatedNanos)
+        ? OptionalLong.of(Math.max(0, until - dueNanos.getAsLong() - validatedNanos))
         : OptionalLong.empty();
   }
 

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.core.pacemaker.ProposeTiming;
+import io.hotshot4j.core.tree.Entry;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -15,7 +16,10 @@ import java.util.OptionalLong;
  * TimeoutRule} applies.
  */
 final class ViewSchedule {
-  /** An idle view lasts this long even if a member asks for a block, which limits empty blocks. */
+  /**
+   * An idle view lasts this long even if a member asks for a block, which limits empty blocks. It
+   * does not apply after a failed view, when the timeout may be shorter.
+   */
   private static final long SHORTEST_IDLE_NANOS = 250_000_000L;
 
   private final ReplicaState state;
@@ -76,7 +80,7 @@ final class ViewSchedule {
     passedOverUntilNanos = OptionalLong.empty();
     demandedNanos = OptionalLong.empty();
     changed = true;
-    if (rejected.equals(Optional.of(state.record.highQc().leaf()))) {
+    if (rejected.isPresent() && rejected.get().equals(state.record.highQc().leaf())) {
       // A quorum disagrees with this member. If its clock is wrong, it learns the time from further
       // proposals. If its state is wrong, it finds out when the block is decided.
       onDemand();
@@ -95,7 +99,8 @@ final class ViewSchedule {
   /** A member has timed out in the current view, or has reminded this leader. */
   void onDemand() {
     if (demandedNanos.isEmpty()) {
-      long earliest = state.pacemaker.enteredNanos() + SHORTEST_IDLE_NANOS;
+      long idle = state.pacemaker.failedViews() > 0 ? 0 : SHORTEST_IDLE_NANOS;
+      long earliest = state.pacemaker.enteredNanos() + idle;
       demandedNanos = OptionalLong.of(Math.max(state.now, earliest));
       changed = true;
     }
@@ -108,7 +113,7 @@ final class ViewSchedule {
   void onCertificates(int sender) {
     onHeartbeat(sender);
     if (state.leads(state.view())
-        && state.now - state.pacemaker.enteredNanos() >= ViewClock.HEARTBEAT_NANOS / 2) {
+        && state.now - state.pacemaker.enteredNanos() >= ViewClock.HEARTBEAT_NANOS / 4) {
       onDemand();
     }
   }
@@ -149,9 +154,14 @@ final class ViewSchedule {
     changed = true;
   }
 
-  /** Records whether the vote in this view waits for the application. */
+  /** Records whether this member's vote or proposal waits for a validation. */
   void setValidating(boolean validating) {
     changed |= clock.setValidating(validating, state.now);
+  }
+
+  /** This replica stops waiting for the current view. */
+  void onGivenUp() {
+    presence.waitedInVain(state.leader(), state.view());
   }
 
   /** A view of this member has ended without its proposal. */
@@ -173,7 +183,7 @@ final class ViewSchedule {
     if (view.equals(state.view()) && elapsed.isPresent()) {
       rule.certified(view, elapsed.getAsLong());
     } else {
-      rule.forgive(state.leaders.leader(view), view);
+      rule.certified(view);
     }
   }
 
@@ -186,26 +196,22 @@ final class ViewSchedule {
 
   /** A block or its certificate has arrived. The views that a certified block skips have failed. */
   void onBlock(Hash leaf) {
-    state
-        .tree
-        .find(leaf)
-        .filter(entry -> entry.certificate().isPresent())
-        .ifPresent(entry -> onSkipped(entry.justify().view(), entry.block().view()));
+    Entry entry = state.tree.find(leaf).orElse(null);
+    if (entry != null && entry.certificate().isPresent()) {
+      onSkipped(entry.justify().view(), entry.block().view());
+    }
   }
 
   /** A certificate proves that every view between these two has a timeout certificate. */
   void onSkipped(View before, View after) {
-    if (!after.follows(before)) {
-      rule.failedBetween(before, after);
-      changed = true;
-    }
+    changed |= rule.failedBetween(before, after);
   }
 
   /** The transport reports a member as there or gone. One that has come back leads anew. */
   void onPresence(int member, boolean present) {
     presence.report(member, present, state.now);
     if (present) {
-      rule.forgive(member, state.view());
+      rule.reconnected(member);
     }
     changed = true;
   }
@@ -266,7 +272,7 @@ final class ViewSchedule {
 
   private void setClock() {
     long forParent = rule.isSilent(state.leader()) ? 0 : TimeoutRule.FACTOR * parentValidationNanos;
-    clock.set(dueNanos(), timeoutNanos() + forParent);
+    clock.set(state.now, dueNanos(), timeoutNanos() + forParent);
   }
 
   /** Whether the current view is to be given up because its leader cannot be reached. */
@@ -275,7 +281,7 @@ final class ViewSchedule {
     return gone.isPresent() && gone.getAsLong() <= state.now;
   }
 
-  /** Whether the vote in this view waits for the application. */
+  /** Whether this member's vote or proposal waits for a validation. */
   boolean isValidating() {
     return clock.isValidating();
   }
@@ -288,7 +294,8 @@ final class ViewSchedule {
 
   /** How long to wait before a statement is first retransmitted. */
   long retransmitNanos() {
-    return Math.min(rule.retransmitNanos(), state.pacemaker.timeoutNanos() / 2);
+    return Math.min(
+        rule.retransmitNanos(state.pacemaker.failedViews()), state.pacemaker.timeoutNanos() / 2);
   }
 
   /** How long something that a view needs may be in transit. */

@@ -46,22 +46,13 @@ final class Voter {
     candidate = Optional.of(proposal);
   }
 
+  /** Whether the vote in the current view waits for the application. */
+  boolean isValidating() {
+    return candidate.isPresent() && synchronizer.isValidating(candidate.get().block().commitment());
+  }
+
   /** Votes if it can; called after every change that may allow it. */
   void consider() {
-    tryToVote();
-    schedule.setValidating(candidate.isPresent() && isValidating(candidate.get()));
-  }
-
-  /** Whether the application is validating the proposed block or one of its ancestors. */
-  private boolean isValidating(Proposal proposal) {
-    Optional<Entry> entry = state.tree.find(proposal.block().commitment());
-    while (entry.isPresent() && entry.get().verdict() == Entry.Verdict.UNKNOWN) {
-      entry = state.tree.find(entry.get().block().leaf().parent());
-    }
-    return entry.isPresent() && entry.get().verdict() == Entry.Verdict.PENDING;
-  }
-
-  private void tryToVote() {
     if (candidate.isEmpty() || state.self.isEmpty()) {
       return;
     }

@@ -59,6 +59,19 @@ class IdleLeaderTest {
     assertCertifiedSoon(cluster);
   }
 
+  /** Four failed views have halved the minimum timeout down to 100 ms. */
+  @Test
+  void aLeaderIsRemindedInTimeAfterFailedViews() {
+    Cluster cluster = new Cluster(13, 0, Timing.defaults());
+    List.of(1, 2, 3, 4).forEach(member -> cluster.byzantine.put(member, (from, message) -> {}));
+    cluster.start();
+    cluster.runUntil("view 5", () -> cluster.node(0).view().value() == 5, 600_000);
+    cluster.run(1);
+    cluster.node(0).input(new Input.PoolChanged(1));
+    cluster.runUntil("view 6", () -> cluster.node(0).view().value() == 6, 99);
+    assertEquals(5, cluster.node(0).replica.status().record().highQc().view().value());
+  }
+
   @Test
   void remindersCauseAtMostFourEmptyBlocksPerSecond() {
     Cluster cluster = new Cluster(4, 0, Timing.defaults());

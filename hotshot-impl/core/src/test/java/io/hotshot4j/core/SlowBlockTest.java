@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.core.message.Proposal;
+import java.util.List;
 import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,16 @@ class SlowBlockTest {
     assertEquals(0, Outcomes.timeouts(cluster));
   }
 
+  @Test
+  void aLeaderThatGetsTheParentLateDoesNotTimeOutWhileItValidates() {
+    start(4, 0, node -> 3_000);
+    cluster.payloadLost = (from, to) -> to == (from + 1) % 4;
+    cluster.messageLost =
+        (to, message) -> message instanceof Proposal it && to == it.view().next().value() % 4;
+    slowBlockMillis();
+    assertEquals(List.of(), Outcomes.lostViews(cluster.node(0), 4, leader -> true));
+  }
+
   /** Half of the members time out after voting. The others vote before they would join them. */
   @Test
   void aMemberThatIsValidatingDoesNotJoinATimeout() {
@@ -95,12 +107,13 @@ class SlowBlockTest {
     assertTrue(later <= 1_100, "a later turn took " + later + " ms");
   }
 
-  @Test
-  void aLeaderWhoseApplicationHangsIsSilent() {
-    start(4, 0, node -> 0);
+  @ParameterizedTest
+  @CsvSource({"4", "17"})
+  void aLeaderWhoseApplicationHangsIsSilent(int members) {
+    start(members, 0, node -> 0);
     cluster.judgeMillis = node -> node == 2 ? 3_600_000 : 0;
     client.decide(4);
-    long later = client.decide(12);
+    long later = client.decide(members + 8);
     assertTrue(later <= 150, "a later turn took " + later + " ms");
   }
 }

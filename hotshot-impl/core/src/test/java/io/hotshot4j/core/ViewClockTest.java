@@ -14,7 +14,7 @@ class ViewClockTest {
   /** Starts a view with a timeout of 1 s, whose proposal is due at once. */
   private void start(long second) {
     clock.reset(second * SECOND);
-    clock.set(OptionalLong.of(second * SECOND), SECOND);
+    clock.set(second * SECOND, OptionalLong.of(second * SECOND), SECOND);
   }
 
   private void heartbeat(long second) {
@@ -34,11 +34,18 @@ class ViewClockTest {
 
   @Test
   void aProposalStartsTheClockOfAnIdleViewForGood() {
-    clock.set(OptionalLong.empty(), SECOND);
+    clock.set(30 * SECOND, OptionalLong.empty(), SECOND);
     assertEquals(OptionalLong.empty(), clock.deadlineNanos());
     clock.onProposal(30 * SECOND);
-    clock.set(OptionalLong.empty(), SECOND);
+    clock.set(30 * SECOND, OptionalLong.empty(), SECOND);
     assertDeadline(31);
+  }
+
+  @Test
+  void aRunningClockIsNotSetBack() {
+    start(0);
+    clock.set(SECOND / 2, OptionalLong.of(SECOND / 2), SECOND);
+    assertDeadline(1);
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TraceEvent;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.verify.CertificateVerifier;
@@ -79,7 +80,7 @@ class SparedReplicaTest {
           old.map(o -> o.leaveOut(message, progress())).orElse(Optional.of(message));
       spared += left.equals(Optional.of(message)) ? 0 : 1;
       try {
-        return replica.step(now, left.map(this::verified).orElse(nothing())).stream()
+        return replica.step(now, left.map(this::verified).orElse(instead(message))).stream()
             .filter(effect -> !isAboutEquivocation(effect))
             .toList();
       } catch (ForkException fork) {
@@ -93,9 +94,10 @@ class SparedReplicaTest {
       return new Input.Received(passed.message());
     }
 
-    /** Time passes all the same. */
-    private static Input nothing() {
-      return new Input.Stale(PEER, new View(View.MAX_VALUE));
+    /** Time passes all the same, and certificates still count as a heartbeat. */
+    private static Input instead(Message message) {
+      return new Input.Stale(
+          PEER, message instanceof Certificates ? View.GENESIS : new View(View.MAX_VALUE));
     }
 
     private ReplicaProgress progress() {
