@@ -18,7 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A snapshot arrives over long and slow links, and faulty members do not delay it for long. */
+/**
+ * C-20: A snapshot arrives over long and slow links, and faulty members do not delay it for long.
+ */
 class SnapshotTransferTest {
   private static final int LENGTH = 6 * MIB + 7;
 

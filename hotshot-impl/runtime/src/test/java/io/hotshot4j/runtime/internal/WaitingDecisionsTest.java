@@ -22,6 +22,7 @@ import io.hotshot4j.runtime.internal.apply.ApplicationContext;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.apply.States;
+import io.hotshot4j.runtime.internal.apply.WholeBlocks;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.lane.Lane;
@@ -82,7 +83,7 @@ class WaitingDecisionsTest {
                 new Receipts(),
                 trouble -> {},
                 () -> {}),
-            null,
+            new WholeBlocks(none, null, null, null),
             GENESIS,
             node.scheduling,
             memory,

@@ -64,7 +64,9 @@ class VerifyProgramTest {
     notProven(
         text.replaceFirst("\"payload\":\"Yg==\"", "\"payload\":\"Yw==\""), "wrong or incomplete");
     notProven(
-        text("availability/block/2/namespace/8").replace("\"index\":2", "\"index\":1"), "absent");
+        text("availability/block/2/namespace/8")
+            .replaceAll("(?<!proposer\":\\{)\"index\":2", "\"index\":1"),
+        "absent");
     String leaf = text("availability/leaf/2");
     notProven(leaf.replaceFirst("\"signers\":\\[0,1,3\\]", "\"signers\":[0,1]"), "quorum");
     notProven(leaf.replaceFirst("\"payload_length\":", "\"payload_length\":1"), "header");

@@ -144,7 +144,7 @@ class StreamApiTest {
     List<RawClient> idle = new ArrayList<>();
     try {
       for (int i = 0; i < Streams.STREAMS_PER_CLIENT; i++) {
-        waiting.add(new StreamClient(api, "leaves/1000"));
+        waiting.add(new StreamClient(api, "leaves/1000").admitted());
       }
       try (StreamClient oneMore = new StreamClient(api, "leaves/0")) {
         assertTrue(oneMore.end(4429).startsWith("too_many_streams: "));

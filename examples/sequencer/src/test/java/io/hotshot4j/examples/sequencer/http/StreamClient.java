@@ -11,6 +11,7 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ final class StreamClient implements AutoCloseable {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
   private final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
+  private final CompletableFuture<Void> pong = new CompletableFuture<>();
   private final WebSocket socket;
 
   /** The end of a stream. */
@@ -67,6 +69,13 @@ final class StreamClient implements AutoCloseable {
     }
 
     @Override
+    public @Nullable CompletionStage<?> onPong(WebSocket from, ByteBuffer message) {
+      pong.complete(null);
+      from.request(1);
+      return null;
+    }
+
+    @Override
     public @Nullable CompletionStage<?> onClose(WebSocket from, int code, String reason) {
       events.add(new End(code, reason));
       return null;
@@ -76,6 +85,13 @@ final class StreamClient implements AutoCloseable {
     public void onError(WebSocket from, Throwable error) {
       events.add(error);
     }
+  }
+
+  /** Waits until the server has counted the stream, which it does after the handshake. */
+  StreamClient admitted() throws Exception {
+    socket.sendPing(ByteBuffer.allocate(0)).join();
+    pong.get(20, TimeUnit.SECONDS);
+    return this;
   }
 
   /** The next thing that happens. */
