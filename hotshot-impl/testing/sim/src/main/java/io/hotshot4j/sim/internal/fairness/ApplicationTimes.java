@@ -93,9 +93,9 @@ final class ApplicationTimes {
     return mostBuildNanos;
   }
 
-  /** Returns whether the members' times for one block are within a factor of 3. */
-  boolean areSimilar() {
-    return spread <= 3 || validation == Slow.NONE;
+  /** Returns whether all members take equally long for a block. */
+  boolean areEqual() {
+    return spread == 1;
   }
 
   @Override

@@ -40,10 +40,13 @@ record Bounds(
     for (long timeout = minimum; timeout < needed; timeout *= 4) {
       rounds++;
     }
+    long validation = plan.application.mostValidationNanos();
     boolean everyLeader =
         delay <= 10 * MILLI
-            && plan.application.areSimilar()
-            && plan.application.mostBuildNanos() <= minimum / 5;
+            && plan.application.mostBuildNanos() <= minimum / 5
+            && (validation <= minimum / 5
+                || plan.application.areEqual()
+                    && validation <= plan.timing.viewTimeout().toNanos() / 4);
     long timeout = Math.max(minimum, 4 * needed);
     return new Bounds(
         round,
@@ -68,7 +71,7 @@ record Bounds(
     long retransmission =
         Math.min(Math.max(2 * undisturbed, minimum / 4), 8_000 * MILLI) + 2 * delay;
     long request = Math.min(Math.max(2 * undisturbed, 100 * MILLI), 500 * MILLI) + 2 * delay;
-    return undisturbed + retransmission + 2 * request;
+    return undisturbed + retransmission + 2 * request + plan.application.mostValidationNanos();
   }
 
   /** Returns the longest distance between two turns of a member. */

@@ -166,6 +166,7 @@ final class Coalition {
     boolean withheld =
         switch (leading) {
           case SILENT -> true;
+          case ONLY_FOR_VICTIMS -> !isVictim(to, view);
           case NO_PAYLOAD -> payload;
           case NO_PAYLOAD_FOR_VICTIMS -> payload && isVictim(to, view);
           case NO_PROPOSAL_FOR_VICTIMS -> isVictim(to, view);

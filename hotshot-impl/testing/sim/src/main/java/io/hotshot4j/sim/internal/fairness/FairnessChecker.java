@@ -121,8 +121,8 @@ final class FairnessChecker {
 
   private void checkDuration(long nanos, long views, long nowNanos) {
     long validation = 0;
-    for (long each : validationNanos.subMap(view - 2, view + views).values()) {
-      validation = Math.max(validation, each);
+    for (long each : validationNanos.subMap(view - 1, view + views).values()) {
+      validation += each;
     }
     long usual = views * (bounds.viewNanos() + VALIDATIONS_PER_VIEW * validation);
     boolean heartbeats =

@@ -49,6 +49,8 @@ record Tactics(
     SILENT,
     NO_PAYLOAD_FOR_VICTIMS,
     NO_PROPOSAL_FOR_VICTIMS,
+    /** Only the victims spend time on a block that is never certified. */
+    ONLY_FOR_VICTIMS,
     NO_PAYLOAD,
     LATE_PAYLOAD,
     LATE_PROPOSAL,
