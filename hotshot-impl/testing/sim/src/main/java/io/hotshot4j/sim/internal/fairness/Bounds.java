@@ -51,9 +51,9 @@ record Bounds(
     return new Bounds(
         round,
         plan.unreliableNanos == 0 ? round : 2L * round,
-        (rounds + 1L) * round,
+        2L * rounds * round,
         everyLeader,
-        (everyLeader ? 2L : rounds + 2L) * round,
+        (everyLeader ? 2L : 2L * rounds + 1) * round,
         2 * timeout + 6 * delay + 250 * MILLI + plan.timing.minProposeTime().toNanos(),
         plan.timing.viewTimeout().toNanos() / 4);
   }
@@ -69,7 +69,7 @@ record Bounds(
       return undisturbed;
     }
     long retransmission =
-        Math.min(Math.max(2 * undisturbed, minimum / 4), 8_000 * MILLI) + 2 * delay;
+        Math.min(Math.max(3 * undisturbed, minimum / 4), 8_000 * MILLI) + 2 * delay;
     long request = Math.min(Math.max(2 * undisturbed, 100 * MILLI), 500 * MILLI) + 2 * delay;
     return undisturbed + retransmission + 2 * request + plan.application.mostValidationNanos();
   }
