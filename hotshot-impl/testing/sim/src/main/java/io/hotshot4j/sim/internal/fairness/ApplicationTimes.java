@@ -93,6 +93,10 @@ final class ApplicationTimes {
     return mostBuildNanos;
   }
 
+  boolean slowsFaultyBlocks() {
+    return validation != Slow.NONE && validation != Slow.HONEST;
+  }
+
   /** Returns whether all members take equally long for a block. */
   boolean areEqual() {
     return spread == 1;

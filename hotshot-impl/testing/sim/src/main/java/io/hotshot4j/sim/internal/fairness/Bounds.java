@@ -40,13 +40,7 @@ record Bounds(
     for (long timeout = minimum; timeout < needed; timeout *= 4) {
       rounds++;
     }
-    long validation = plan.application.mostValidationNanos();
-    boolean everyLeader =
-        delay <= 10 * MILLI
-            && plan.application.mostBuildNanos() <= minimum / 5
-            && (validation <= minimum / 5
-                || plan.application.areEqual()
-                    && validation <= plan.timing.viewTimeout().toNanos() / 4);
+    boolean everyLeader = delay <= 10 * MILLI && isQuickEnough(plan, minimum);
     long timeout = Math.max(minimum, 4 * needed);
     return new Bounds(
         round,
@@ -55,7 +49,18 @@ record Bounds(
         everyLeader,
         (everyLeader ? 2L : 2L * rounds + 1) * round,
         2 * timeout + 6 * delay + 250 * MILLI + plan.timing.minProposeTime().toNanos(),
-        plan.timing.viewTimeout().toNanos() / 4);
+        plan.timing.viewTimeout().toNanos() / 2);
+  }
+
+  /**
+   * Returns whether the application leaves D below the minimum timeout. Slow blocks do if all
+   * members validate them at the same time, and a block and its parent fit in one view.
+   */
+  private static boolean isQuickEnough(Plan plan, long minimum) {
+    ApplicationTimes times = plan.application;
+    boolean together = times.areEqual() && !(times.slowsFaultyBlocks() && plan.hidesBlocks());
+    long slowest = together ? plan.timing.viewTimeout().toNanos() / 4 : minimum / 5;
+    return times.mostBuildNanos() <= minimum / 5 && times.mostValidationNanos() <= slowest;
   }
 
   /**
@@ -64,14 +69,15 @@ record Bounds(
   private static long neededNanos(Plan plan, long delay, long minimum) {
     long undisturbed =
         plan.application.mostBuildNanos() + plan.application.unevenNanos() + 4 * delay;
-    int faulty = plan.seating.faulty().size();
-    if (faulty == 0) {
+    if (plan.seating.faulty().isEmpty()) {
       return undisturbed;
     }
-    long retransmission =
-        Math.min(Math.max(3 * undisturbed, minimum / 4), 8_000 * MILLI) + 2 * delay;
+    // A member may have to fetch and validate the parent first. The typical duration can include
+    // that.
     long request = Math.min(Math.max(2 * undisturbed, 100 * MILLI), 500 * MILLI) + 2 * delay;
-    return undisturbed + retransmission + 2 * request + plan.application.mostValidationNanos();
+    long typical = undisturbed + plan.application.mostValidationNanos();
+    long retransmission = Math.min(Math.max(3 * typical, minimum / 4), 8_000 * MILLI) + 2 * delay;
+    return typical + 2 * request + retransmission;
   }
 
   /** Returns the longest distance between two turns of a member. */

@@ -24,7 +24,11 @@ final class FairnessChecker {
   private static final long MILLI = VirtualTime.MILLI;
   private static final int TURNS_FOR_A_BLOCK = 3;
   private static final int VALIDATIONS_PER_VIEW = 4;
-  private static final int HEARTBEAT_PAUSE = 10;
+
+  /**
+   * Heartbeats take a tenth of each member's time, and may delay two members one after the other.
+   */
+  private static final int HEARTBEAT_PAUSE = 5;
 
   private record Submission(long view, long nanos) {}
 

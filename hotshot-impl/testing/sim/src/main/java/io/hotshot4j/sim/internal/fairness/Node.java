@@ -25,8 +25,10 @@ import io.hotshot4j.sim.disk.SimDisk;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.world.Library;
 import io.hotshot4j.transport.PeerId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,9 @@ final class Node implements Effect.Visitor {
   private final Dice dice;
   private final List<Timer> timers = new ArrayList<>();
 
+  /** The running call of the application, and those that wait for it. */
+  private final Deque<Runnable> calls = new ArrayDeque<>();
+
   /**
    * The undecided transactions that this member knows, and those of them that its clients
    * submitted.
@@ -61,7 +66,6 @@ final class Node implements Effect.Visitor {
 
   private int reportedPending;
   private int nextProposer;
-  private long applicationFreeNanos;
   private long view;
 
   Node(FairnessRun run, int index, Dice dice) {
@@ -202,9 +206,24 @@ final class Node implements Effect.Visitor {
 
   // ---------------------------------------------------------------- application
 
-  private void afterApplication(long nanos, Runnable action) {
-    applicationFreeNanos = Math.max(applicationFreeNanos, run.time.nowNanos()) + nanos;
-    run.time.at(applicationFreeNanos, action);
+  /** Starts a call once the earlier ones have finished. It must end with {@link #finishAfter}. */
+  private void callApplication(Runnable call) {
+    calls.add(call);
+    if (calls.size() == 1) {
+      call.run();
+    }
+  }
+
+  private void finishAfter(long nanos, Runnable answer) {
+    run.time.after(
+        nanos,
+        () -> {
+          answer.run();
+          calls.remove();
+          if (!calls.isEmpty()) {
+            calls.element().run();
+          }
+        });
   }
 
   @Override
@@ -215,9 +234,9 @@ final class Node implements Effect.Visitor {
     Contents.Content content =
         run.contents.create(effect.parent(), included, times.drawValidation(faulty, dice));
     run.checker.onBuilt(effect.view().value(), content.validationNanos());
-    afterApplication(
-        faulty ? 0 : times.drawBuild(dice),
-        () -> step(new Input.Built(effect.view(), effect.parent().commitment(), content.header())));
+    long nanos = faulty ? 0 : times.drawBuild(dice);
+    Input built = new Input.Built(effect.view(), effect.parent().commitment(), content.header());
+    callApplication(() -> finishAfter(nanos, () -> step(built)));
   }
 
   @Override
@@ -225,18 +244,28 @@ final class Node implements Effect.Visitor {
     Block block = effect.block();
     long nanos =
         run.plan.application.validationNanos(index, run.contents.of(block).validationNanos());
-    afterApplication(
-        faulty ? 0 : nanos,
+    callApplication(
         () -> {
-          accepted.put(block.commitment(), block);
-          step(new Input.Validated(block.commitment(), true));
-          if (block.view().value() == view) {
-            tip = block;
-            reportPool();
+          // Like the runtime, it skips a proposal whose view has ended without a certificate.
+          if (effect.checkClock()
+              && block.view().value() < view
+              && !record().highQc().view().equals(block.view())) {
+            finishAfter(0, () -> step(new Input.Validated(block.commitment(), false)));
           } else {
-            followCertificate();
+            finishAfter(faulty ? 0 : nanos, () -> onAccepted(block));
           }
         });
+  }
+
+  private void onAccepted(Block block) {
+    accepted.put(block.commitment(), block);
+    step(new Input.Validated(block.commitment(), true));
+    if (block.view().value() == view) {
+      tip = block;
+      reportPool();
+    } else {
+      followCertificate();
+    }
   }
 
   /** Transactions in a block that was not certified are pending again. */

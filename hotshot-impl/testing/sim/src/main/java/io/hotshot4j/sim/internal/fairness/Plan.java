@@ -72,6 +72,17 @@ final class Plan {
     return tactics.get((int) (view / viewsPerTactics % tactics.size()));
   }
 
+  /**
+   * Returns whether a faulty leader's block may reach honest members late, or only some of them.
+   */
+  boolean hidesBlocks() {
+    return !seating.faulty().isEmpty()
+        && tactics.stream()
+            .map(Tactics::leading)
+            .anyMatch(
+                leading -> leading != Tactics.Leading.PROMPT && leading != Tactics.Leading.SILENT);
+  }
+
   @Override
   public String toString() {
     return "%s; load %s; %s; disk %d us; unreliable for up to %d ms\n  %s\n  %s\n  every %d views the next of %s"

@@ -135,12 +135,12 @@ class FairnessCheckerTest {
   }
 
   @Test
-  void allowsFourTimesTheValidationOfARecentBlock() {
+  void allowsFourTimesTheValidationOfTheBlockAndItsParent() {
     runTo(ROUND, leader -> true);
     checker.onSubmitted(0, now);
     checker.onBuilt(view, 5 * SECOND);
     endViewAfter(22 * SECOND);
-    runTo(ROUND + 3, leader -> true);
+    endViewAfter(22 * SECOND);
     assertViolates(FairnessChecker.VIEW, () -> endViewAfter(3 * SECOND));
   }
 

@@ -25,10 +25,13 @@ class FairnessTest {
     return report;
   }
 
-  /** Seeds that are cheap, and that catch timeout rules with known faults. */
+  /**
+   * Cheap seeds. The first three starve an honest leader under the timeout rule of release
+   * c486f2dc.
+   */
   @Test
   void fixedSeedsDecideHonestBlocksAndTransactionsInTime() {
-    for (long seed : new long[] {1}) {
+    for (long seed : new long[] {50, 116, 129, 344, 1731, 4782}) {
       assertTrue(runAndCheck(seed).usage().containsKey(FairnessChecker.SHARE));
     }
   }
