@@ -137,6 +137,21 @@ class SnapshotTransferTest {
     assertArrives(links, 5, 75);
   }
 
+  /** The faulty members send just enough not to count as silent. */
+  @Test
+  void aTrialBetweenTwoTricklingMembersCostsAboutTwoMinutes() {
+    SnapshotLinks links = new SnapshotLinks(100, 2 * MIB);
+    for (int height : List.of(9, 7)) {
+      Member faulty = links.member(links.snapshot(height, LENGTH));
+      faulty.rate = chunk -> 7_000;
+      faulty.maxQueued = 1;
+    }
+    for (int i = 0; i < 4; i++) {
+      links.member(links.snapshot(7, LENGTH)).loses = request -> request < 8;
+    }
+    assertArrives(links, 7, 140);
+  }
+
   /** The only honest member is slow. The others are quick, but withhold their last chunks. */
   @Test
   void membersThatAreQuickOnlyAtFirstUndoProgressOnlyOnce() {

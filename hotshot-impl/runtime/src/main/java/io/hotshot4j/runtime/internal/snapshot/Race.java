@@ -32,8 +32,14 @@ final class Race {
   /** A trial continues until both members together have sent this many chunks. */
   private static final int TRIAL_CHUNKS = 4;
 
+  /** A trial ends after this time at the latest, because both members may be faulty. */
+  private static final long MAX_TRIAL_NANOS = 60_000_000_000L;
+
   /** Lost trials take at most one part in this many of the bandwidth. */
   private static final int TRIAL_SHARE = 5;
+
+  /** The link is assumed to be at least this fast, so slow members cannot delay the next trial. */
+  private static final double SLOWEST_BYTES_PER_SECOND = 32 << 10;
 
   private static final Comparator<Candidate> HIGHEST_FIRST =
       Comparator.comparing(Candidate::height).reversed();
@@ -167,8 +173,9 @@ final class Race {
     long ofMain = first.delivered() - mainBefore;
     long ofTrial = second.delivered() - trialBefore;
     long roundTrip = Math.min(MAX_ROUND_TRIP_NANOS, second.candidate.roundTripNanos);
-    if (now - sinceNanos < TRIAL_NANOS + TRIAL_ROUND_TRIPS * roundTrip
-        || ofMain + ofTrial < (long) TRIAL_CHUNKS * chunkBytes) {
+    long elapsed = now - sinceNanos;
+    if (elapsed < TRIAL_NANOS + TRIAL_ROUND_TRIPS * roundTrip
+        || elapsed < MAX_TRIAL_NANOS && ofMain + ofTrial < (long) TRIAL_CHUNKS * chunkBytes) {
       return;
     }
     // Each one's time to finish is its remaining bytes divided by its bytes in the same interval.
@@ -176,7 +183,9 @@ final class Race {
       second.candidate.lostTrials++;
       trial = null;
       long wasted = ofTrial + Math.min(ofTrial, second.outstanding());
-      double costNanos = (double) (now - sinceNanos) * wasted / (ofMain + ofTrial);
+      double bytesPerSecond =
+          Math.max(SLOWEST_BYTES_PER_SECOND, (ofMain + ofTrial) * 1e9 / elapsed);
+      double costNanos = wasted * 1e9 / bytesPerSecond;
       nextTrialNanos = now + (long) ((TRIAL_SHARE - 1) * costNanos);
     } else if (second.candidate.hasDisplaced) {
       // Both continue. A member that is quick only at first must not undo progress repeatedly.
