@@ -41,7 +41,7 @@ public interface Application {
    * equals the state commitment of the block at which the application resumes, or of the next block
    * (A4). At height 0 that is the genesis's initial state, if the genesis declares one.
    */
-  default Optional<Hash> stateCommitment() {
+  default Optional<Hash> stateCommitmentAtStart() {
     return Optional.empty();
   }
 

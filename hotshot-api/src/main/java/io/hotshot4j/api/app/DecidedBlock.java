@@ -19,9 +19,9 @@ import java.util.Optional;
  *     CommitProof#MAX_PATH} below its directly decided descendant carries that descendant's proof
  * @param state in {@link Application#onDecide}, the state that {@link Application#validate}
  *     returned, which avoids executing the block twice. Empty if validation failed, if the block is
- *     replayed at startup and the application reports no {@linkplain Application#stateCommitment
- *     commitment}, or if the host read the block from storage. It is local to the node and ignored
- *     by {@code equals}
+ *     replayed at startup and the application reports no {@linkplain
+ *     Application#stateCommitmentAtStart commitment}, or if the host read the block from storage.
+ *     It is local to the node and ignored by {@code equals}
  */
 public record DecidedBlock(
     Block block, Payload payload, CommitProof proof, Optional<StateRef> state) {

@@ -42,7 +42,7 @@ class DivergenceAtStartTest {
 
   private static class Reporting extends Tally {
     @Override
-    public Optional<Hash> stateCommitment() {
+    public Optional<Hash> stateCommitmentAtStart() {
       return Optional.of(state.commitment());
     }
   }
@@ -97,13 +97,13 @@ class DivergenceAtStartTest {
     Tally failing =
         new Tally() {
           @Override
-          public Optional<Hash> stateCommitment() {
+          public Optional<Hash> stateCommitmentAtStart() {
             throw new IllegalStateException("the database is locked");
           }
         };
     String message =
         String.valueOf(assertThrows(HotShotException.class, () -> start(failing)).getMessage());
-    assertTrue(message.contains("stateCommitment") && message.contains("locked"), message);
+    assertTrue(message.contains("stateCommitmentAtStart") && message.contains("locked"), message);
   }
 
   @Test
@@ -146,7 +146,7 @@ class DivergenceAtStartTest {
     Tally tally =
         new Miscounting(1) {
           @Override
-          public Optional<Hash> stateCommitment() {
+          public Optional<Hash> stateCommitmentAtStart() {
             return Optional.of(state.commitment());
           }
         };

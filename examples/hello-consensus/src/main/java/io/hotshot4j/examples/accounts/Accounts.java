@@ -54,7 +54,7 @@ public final class Accounts implements SnapshotApplication {
   // snippet:commitment
   /** Lets the node refuse a state that does not belong to its chain. */
   @Override
-  public Optional<Hash> stateCommitment() {
+  public Optional<Hash> stateCommitmentAtStart() {
     return Optional.of(decided.commitment());
   }
 

@@ -36,10 +36,10 @@ final class StartupCheck {
   DivergenceCheck.Setting run(BlockHeight applied, Lane applicationLane) {
     CompletableFuture<Optional<Hash>> asked =
         CompletableFuture.supplyAsync(
-            () -> Objects.requireNonNull(components.application().stateCommitment()),
+            () -> Objects.requireNonNull(components.application().stateCommitmentAtStart()),
             applicationLane::execute);
     Resumption resumption =
-        node.await(asked, "The application failed in stateCommitment")
+        node.await(asked, "The application failed in stateCommitmentAtStart")
             .flatMap(reported -> verify(applied, reported))
             .orElseGet(this::unverified);
     LateValidations validations = new LateValidations(node.scheduling, node.onFailure);

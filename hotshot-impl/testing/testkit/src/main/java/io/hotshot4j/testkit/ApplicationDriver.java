@@ -288,6 +288,9 @@ final class ApplicationDriver {
         undeclared
             || states.subList(height, Math.min(height + 2, states.size())).contains(reported),
         new Rule.Subject(height, List.of()),
-        "stateCommitment returned " + reported + ", but the chain has " + states.get(height));
+        "stateCommitmentAtStart returned "
+            + reported
+            + ", but the chain has "
+            + states.get(height));
   }
 }

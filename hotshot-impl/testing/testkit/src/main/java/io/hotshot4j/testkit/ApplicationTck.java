@@ -442,7 +442,7 @@ public abstract class ApplicationTck {
           resumed.value() <= crash,
           last,
           "onStart returned " + resumed + ", above the last decided height");
-      Optional<Hash> reported = after.stateCommitment();
+      Optional<Hash> reported = after.stateCommitmentAtStart();
       if (reported.isPresent()) {
         ApplicationDriver.requireStateAt(
             resumed, reported.get(), initialState(), chain.subList(0, crash));

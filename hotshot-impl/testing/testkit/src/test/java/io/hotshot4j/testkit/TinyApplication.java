@@ -66,7 +66,7 @@ final class TinyApplication implements DispersedApplication {
   }
 
   @Override
-  public Optional<Hash> stateCommitment() {
+  public Optional<Hash> stateCommitmentAtStart() {
     return Optional.of(
         defect == AppDefect.REPORTS_A_STALE_COMMITMENT ? INITIAL_STATE : ledger.state);
   }

@@ -81,8 +81,8 @@ class CheckedApplication implements Application {
   }
 
   @Override
-  public Optional<Hash> stateCommitment() {
-    return call("stateCommitment", member.height(), application::stateCommitment);
+  public Optional<Hash> stateCommitmentAtStart() {
+    return call("stateCommitmentAtStart", member.height(), application::stateCommitmentAtStart);
   }
 
   @Override
