@@ -70,7 +70,9 @@ record Bounds(
     long undisturbed =
         plan.application.mostBuildNanos() + plan.application.unevenNanos() + 4 * delay;
     if (plan.seating.faulty().isEmpty()) {
-      return undisturbed;
+      // A slower member may still be validating an earlier block.
+      return undisturbed
+          + (plan.application.areEqual() ? 0 : plan.application.mostValidationNanos());
     }
     // A member may have to fetch and validate the parent first. The typical duration can include
     // that.

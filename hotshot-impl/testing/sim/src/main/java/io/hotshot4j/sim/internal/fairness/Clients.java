@@ -45,7 +45,8 @@ final class Clients {
     run.time.after(dice.between(0, longestPause), this::submit);
   }
 
-  private void submit() {
+  /** Submits a transaction, and another one some time after it is decided. */
+  void submit() {
     int member = dice.pick(members);
     int transaction = run.contents.newTransaction();
     waiting.get(member).set(transaction);

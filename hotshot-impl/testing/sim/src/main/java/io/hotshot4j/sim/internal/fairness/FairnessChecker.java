@@ -84,6 +84,11 @@ final class FairnessChecker {
     return fairRoundEnd >= end && (waiting.isEmpty() || oldest().view() > end);
   }
 
+  /** Returns whether the bounds apply to the current view. */
+  boolean hasSettled() {
+    return view >= settledView;
+  }
+
   /** A leader has built a block that takes the slowest member this long to validate. */
   void onBuilt(long ofView, long nanos) {
     validationNanos.merge(ofView, nanos, Math::max);

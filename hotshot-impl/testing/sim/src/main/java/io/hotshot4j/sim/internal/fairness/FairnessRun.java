@@ -180,7 +180,12 @@ final class FairnessRun {
     if (view > 2L * nodes.size()) {
       heal();
     }
+    boolean settled = checker.hasSettled();
     checker.onViewEntered(view, time.nowNanos());
+    if (!settled && checker.hasSettled()) {
+      // Otherwise a run may end within one pause of an idle client.
+      time.after(0, clients::submit);
+    }
     coalition.onViewEntered(view);
     finished = checker.hasChecked((long) plan.rounds * bounds.round());
   }

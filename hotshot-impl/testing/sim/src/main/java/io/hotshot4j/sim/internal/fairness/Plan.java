@@ -13,9 +13,9 @@ final class Plan {
   private static final long MILLI = VirtualTime.MILLI;
 
   enum Load {
-    /** One transaction at a time, with idle views in between. */
+    /** Single transactions, with idle views in between. */
     IDLE,
-    /** One transaction at a time, with short pauses. */
+    /** Single transactions, with short pauses. */
     LIGHT,
     /** Several transactions are always waiting. */
     BUSY,
