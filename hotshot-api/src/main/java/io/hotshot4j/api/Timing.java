@@ -8,7 +8,8 @@ import java.time.Duration;
  *
  * <p>The view timeout is adaptive. While work is pending, a node times out after a period derived
  * from measured view durations, at least 100 ms, and extended while the block is built and
- * validated. An idle leader is given the full upper limit.
+ * validated. An idle leader is given the full upper limit. Validation can extend a view by up to
+ * twice the configured view timeout.
  *
  * @param viewTimeout the upper limit of the adaptive view timeout, 1 ms to 1 h
  * @param timeoutRatio the factor by which that limit grows for each failed view since the last

@@ -90,6 +90,11 @@ final class ViewClock {
     return validatingSinceNanos.isPresent();
   }
 
+  /** Returns the time that finished validations have taken in this view. */
+  long validatedNanos() {
+    return validatedNanos;
+  }
+
   boolean hasProposal() {
     return proposedNanos.isPresent();
   }

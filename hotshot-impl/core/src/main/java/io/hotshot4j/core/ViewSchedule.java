@@ -22,6 +22,9 @@ final class ViewSchedule {
    */
   private static final long SHORTEST_IDLE_NANOS = 250_000_000L;
 
+  /** The most that validation adds to the maximum view duration: one each for block and parent. */
+  private static final int VIEW_TIMEOUTS_FOR_VALIDATION = 2;
+
   private final ReplicaState state;
   private final Presence presence;
   private final ProposeTiming timing;
@@ -265,9 +268,21 @@ final class ViewSchedule {
     if (state.self.isPresent() && state.hasGivenUp()) {
       return;
     }
-    long limit = state.pacemaker.enteredNanos() + state.pacemaker.timeoutNanos();
+    long limit = state.pacemaker.enteredNanos() + longestViewNanos();
     long at = Math.min(limit, clock.deadlineNanos().orElse(limit));
     state.setTimer(TimerKind.VIEW, Math.max(at, passedOverUntilNanos.orElse(at)));
+  }
+
+  /**
+   * The maximum duration of the current view. Validation extends it, because a member may have to
+   * validate the parent first, and decided blocks of faulty leaders would keep resetting a backoff.
+   */
+  private long longestViewNanos() {
+    long configured = state.config.timing().viewTimeout().toNanos();
+    long most = VIEW_TIMEOUTS_FOR_VALIDATION * configured;
+    long validated = clock.validatedNanos() + parentValidationNanos;
+    long extension = clock.isValidating() ? most : Math.min(most, TimeoutRule.FACTOR * validated);
+    return Math.min(state.pacemaker.timeoutNanos() + extension, Timing.MAX_BACKOFF * configured);
   }
 
   private void setClock() {

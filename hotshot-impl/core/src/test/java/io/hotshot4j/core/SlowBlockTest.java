@@ -78,14 +78,35 @@ class SlowBlockTest {
     assertEquals(0, Outcomes.timeouts(cluster));
   }
 
-  @Test
-  void aLeaderThatGetsTheParentLateDoesNotTimeOutWhileItValidates() {
-    start(4, 0, node -> 3_000);
+  /** At 40 s each, a block and its parent together take longer than the view timeout. */
+  @ParameterizedTest
+  @CsvSource({"3000", "40000"})
+  void aLeaderThatGetsTheParentLateDoesNotTimeOutWhileItValidates(long validation) {
+    start(4, 0, node -> validation);
     cluster.payloadLost = (from, to) -> to == (from + 1) % 4;
     cluster.messageLost =
         (to, message) -> message instanceof Proposal it && to == it.view().next().value() % 4;
     slowBlockMillis();
     assertEquals(List.of(), Outcomes.lostViews(cluster.node(0), 4, leader -> true));
+  }
+
+  @Test
+  void membersWaitBeyondTheViewTimeoutForALeaderThatValidatesTheParentSlowly() {
+    start(4, 0, node -> node == (cluster.node(0).view().value() + 1) % 4 ? 100_000 : 30_000);
+    slowBlockMillis();
+    assertEquals(0, Outcomes.timeouts(cluster));
+  }
+
+  @Test
+  void aValidationThatNeverFinishesEndsTheViewAfterThreeViewTimeouts() {
+    start(4, 0, node -> 3_600_000);
+    client.decide(2);
+    slow = true;
+    cluster.node(0).submit("endless");
+    cluster.run(179_000);
+    assertEquals(0, Outcomes.timeouts(cluster));
+    cluster.run(2_000);
+    assertTrue(Outcomes.timeouts(cluster) > 0);
   }
 
   /** Half of the members time out after voting. The others vote before they would join them. */

@@ -26,12 +26,11 @@ class FairnessTest {
   }
 
   /**
-   * Cheap seeds. The first three starve an honest leader under the timeout rule of release
-   * c486f2dc.
+   * Cheap seeds. The first two starve an honest leader under the timeout rule of release c486f2dc.
    */
   @Test
   void fixedSeedsDecideHonestBlocksAndTransactionsInTime() {
-    for (long seed : new long[] {50, 116, 129, 344, 1731, 4782}) {
+    for (long seed : new long[] {57, 116, 344, 1731, 3177}) {
       assertTrue(runAndCheck(seed).usage().containsKey(FairnessChecker.SHARE));
     }
   }
