@@ -26,6 +26,9 @@ record Bounds(
     long heartbeatNanos) {
   private static final long MILLI = VirtualTime.MILLI;
 
+  /** An idle leader may wait this long although another member expects its block. */
+  private static final long IDLE_NANOS = 250 * MILLI;
+
   /**
    * Derives the bounds from the properties of the network and the application, whatever the faulty
    * members do.
@@ -35,7 +38,7 @@ record Bounds(
     int round = round(members, leaders);
     long delay = plan.delays.mostNanos() + plan.diskNanos;
     long minimum = members <= 16 ? 1_000 * MILLI : 500 * MILLI;
-    long needed = neededNanos(plan, delay, minimum);
+    long needed = IDLE_NANOS + neededNanos(plan, delay, minimum);
     int rounds = 2;
     for (long timeout = minimum; timeout < needed; timeout *= 4) {
       rounds++;
@@ -48,7 +51,7 @@ record Bounds(
         2L * rounds * round,
         everyLeader,
         (everyLeader ? 2L : 2L * rounds + 1) * round,
-        2 * timeout + 6 * delay + 250 * MILLI + plan.timing.minProposeTime().toNanos(),
+        2 * timeout + 6 * delay + IDLE_NANOS + plan.timing.minProposeTime().toNanos(),
         plan.timing.viewTimeout().toNanos() / 2);
   }
 
@@ -63,9 +66,7 @@ record Bounds(
     return times.mostBuildNanos() <= minimum / 5 && times.mostValidationNanos() <= slowest;
   }
 
-  /**
-   * Returns D, the time that an honest leader's view needs apart from the validation of its block.
-   */
+  /** Returns the time that a busy honest leader's view needs, apart from validating its block. */
   private static long neededNanos(Plan plan, long delay, long minimum) {
     long undisturbed =
         plan.application.mostBuildNanos() + plan.application.unevenNanos() + 4 * delay;
