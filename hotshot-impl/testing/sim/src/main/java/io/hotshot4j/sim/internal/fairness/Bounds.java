@@ -50,7 +50,8 @@ record Bounds(
         plan.unreliableNanos == 0 ? round : 2L * round,
         2L * rounds * round,
         everyLeader,
-        (everyLeader ? 2L : 2L * rounds + 1) * round,
+        // Three turns of the member that has the transaction, and a round for the decision.
+        (everyLeader ? 4L : 2L * rounds + 1) * round,
         2 * timeout + 6 * delay + IDLE_NANOS + plan.timing.minProposeTime().toNanos(),
         plan.timing.viewTimeout().toNanos() / 2);
   }
