@@ -1,6 +1,10 @@
 package io.hotshot4j.runtime.internal;
 
-import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -8,22 +12,39 @@ import org.slf4j.LoggerFactory;
 final class Closers {
   private static final Logger LOG = LoggerFactory.getLogger(Closers.class);
 
-  // Guarded by this.
-  private final ArrayDeque<Runnable> closers = new ArrayDeque<>();
+  private final Consumer<CompletableFuture<Void>> await;
+  private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
+  private final AtomicReference<CompletableFuture<Void>> lastCall =
+      new AtomicReference<>(CompletableFuture.completedFuture(null));
 
-  synchronized void add(Runnable closer) {
+  /** Waits with {@code await} instead of a lock, which a simulated scheduler could not release. */
+  Closers(Consumer<CompletableFuture<Void>> await) {
+    this.await = await;
+  }
+
+  void add(Runnable closer) {
     closers.push(closer);
   }
 
   /** Closes everything once; whoever comes second waits for the first. */
-  synchronized void closeAll() {
-    while (!closers.isEmpty()) {
-      try {
-        closers.pop().run();
-      } catch (RuntimeException | Error e) {
-        // Failure policy: the rest has to be closed all the same, or threads and locks stay behind.
-        LOG.warn("Failed to close a component of the node", e);
+  void closeAll() {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    try {
+      await.accept(lastCall.getAndSet(done));
+      for (Runnable next = closers.poll(); next != null; next = closers.poll()) {
+        close(next);
       }
+    } finally {
+      done.complete(null);
+    }
+  }
+
+  private static void close(Runnable closer) {
+    try {
+      closer.run();
+    } catch (RuntimeException | Error e) {
+      // Failure policy: the rest has to be closed all the same, or threads and locks stay behind.
+      LOG.warn("Failed to close a component of the node", e);
     }
   }
 }

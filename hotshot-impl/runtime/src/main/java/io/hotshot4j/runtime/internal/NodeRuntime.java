@@ -51,7 +51,7 @@ public final class NodeRuntime implements HotShotNode {
    */
   public static NodeRuntime start(NodeComponents components, Scheduling scheduling) {
     Lifecycle lifecycle = new Lifecycle();
-    Closers closers = new Closers();
+    Closers closers = new Closers(scheduling::await);
     try {
       Engine engine = new Engine(components, scheduling, lifecycle, closers);
 

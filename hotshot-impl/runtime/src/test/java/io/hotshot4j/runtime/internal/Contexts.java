@@ -8,6 +8,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The surroundings of a part that is tested alone. */
@@ -25,6 +26,7 @@ final class Contexts {
             storage,
             new NoApplication(),
             NodeOptions.defaults());
-    return new NodeContext(components, new SystemScheduling("test"), new Closers(), onFailure);
+    return new NodeContext(
+        components, new SystemScheduling("test"), new Closers(CompletableFuture::join), onFailure);
   }
 }
