@@ -17,6 +17,7 @@ import io.hotshot4j.runtime.internal.apply.BlockRepair;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.lane.InOrder;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
@@ -29,7 +30,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -55,6 +55,7 @@ final class Decisions {
   private final BlockRepair repair;
   private final Executor replicaThread;
   private final LongSupplier keptFrom;
+  private final InOrder writes;
   private final WriteBacklog backlog = new WriteBacklog();
 
   /** Payloads of blocks that the storage has not written yet, which it holds in memory anyway. */
@@ -91,6 +92,7 @@ final class Decisions {
     this.repair = repair;
     this.replicaThread = replicaThread;
     this.keptFrom = keptFrom;
+    this.writes = new InOrder(replicaThread, node.onFailure);
   }
 
   /** Hands a block to the log, with what this node keeps of its payload if that is held. */
@@ -255,7 +257,7 @@ final class Decisions {
     boolean othersWait = !waiting.isEmpty();
     application.decided(List.of(new FinalBlock(block, record.proof(), Optional.empty())));
     memory.prune(block.view());
-    onceDone(
+    writes.then(
         storage.beginAnew(first),
         () -> {
           log.onDurable(block);
@@ -346,20 +348,7 @@ final class Decisions {
   }
 
   private void append(WriteBatch batch, Durability durability, Runnable then) {
-    onceDone(storage.append(batch, durability), then);
-  }
-
-  private void onceDone(CompletionStage<Void> written, Runnable then) {
-    Stages.then(
-        written,
-        replicaThread,
-        (done, failure) -> {
-          if (failure != null) {
-            node.onFailure.accept(failure);
-          } else {
-            then.run();
-          }
-        });
+    writes.then(storage.append(batch, durability), then);
   }
 
   private void prune(Block decided, long length) {
