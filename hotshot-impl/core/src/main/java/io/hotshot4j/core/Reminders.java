@@ -18,6 +18,7 @@ final class Reminders {
   private final ReplicaState state;
   private final ViewSchedule schedule;
   private final Synchronizer synchronizer;
+  private final int self;
   private View view = View.GENESIS;
   private int remindersSent;
   private OptionalLong nextHeartbeatNanos = OptionalLong.empty();
@@ -27,12 +28,12 @@ final class Reminders {
     this.state = state;
     this.schedule = schedule;
     this.synchronizer = synchronizer;
+    this.self = state.config.memberIndex().orElse(-1);
   }
 
   /** Looks for a turn of this member among the views that it has left or skipped. */
   void onViewEntered() {
     long oldest = Math.max(view.value(), state.view().value() - state.committee.size());
-    int self = state.config.memberIndex().orElse(-1);
     for (long left = state.view().value() - 1; left >= oldest && view.value() > 0; left--) {
       View turn = new View(left);
       if (state.leaders.leader(turn) == self && turn.isAfter(state.record.lastProposedView())) {
@@ -85,7 +86,8 @@ final class Reminders {
   /** The sender applies its heartbeat too, so that it does not time out before the others. */
   private void sendHeartbeat() {
     state.send(Recipients.EVERYONE, state.certificates());
-    schedule.onHeartbeat(state.self.getAsInt());
+    schedule.onHeartbeat(self);
+    schedule.arm();
   }
 
   /** Reminds the leader 1, 2, 4 ... intervals after its proposal became due. */

@@ -107,7 +107,6 @@ public final class Replica implements Input.Visitor {
     schedule.setValidating(voter.isValidating() || leader.isValidating());
     schedule.arm();
     reminders.consider(leader.isBuilding());
-    schedule.arm(); // An own heartbeat moves the deadline.
     synchronizer.flush();
     return state.takeEffects();
   }

@@ -69,10 +69,12 @@ final class SafetyRecovery {
     if (observes || state.maySign()) {
       return Optional.empty();
     }
+    List<Integer> onlyUnaware = new ArrayList<>(unaware.keySet());
+    onlyUnaware.removeAll(reports.keySet());
     return Optional.of(
         new Homecoming(
             new ArrayList<>(reports.keySet()),
-            unaware.keySet().stream().filter(member -> !reports.containsKey(member)).toList(),
+            onlyUnaware,
             SigningFloor.weight(state.committee, reports.values()),
             quorum(),
             state.committee.totalStake() - state.committee.member(self).stake(),

@@ -207,7 +207,7 @@ final class ViewSchedule {
 
   /** A certificate proves that every view between these two has a timeout certificate. */
   void onSkipped(View before, View after) {
-    changed |= rule.failedBetween(before, after);
+    changed |= !after.follows(before) && rule.failedBetween(before, after);
   }
 
   /** The transport reports a member as there or gone. One that has come back leads anew. */
@@ -259,11 +259,12 @@ final class ViewSchedule {
     }
     changed = false;
     hadUndecided = hasUndecidedTransactions();
-    presence
-        .giveUpNanos(state.leader())
-        .ifPresentOrElse(
-            at -> state.setTimer(TimerKind.LEADER_GONE, at),
-            () -> state.cancelTimer(TimerKind.LEADER_GONE));
+    OptionalLong gone = presence.giveUpNanos(state.leader());
+    if (gone.isPresent()) {
+      state.setTimer(TimerKind.LEADER_GONE, gone.getAsLong());
+    } else {
+      state.cancelTimer(TimerKind.LEADER_GONE);
+    }
     setClock();
     if (state.self.isPresent() && state.hasGivenUp()) {
       return;
