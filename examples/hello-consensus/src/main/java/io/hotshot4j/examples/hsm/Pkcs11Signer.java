@@ -31,8 +31,9 @@ public final class Pkcs11Signer implements Signer {
 
   private final PKCS11Token token;
   private final Executor executor;
-  private final long privateKey;
+  private final String label;
   private final PublicKey publicKey;
+  private volatile long privateKey;
 
   /**
    * Creates a signer for the key pair with the given label.
@@ -42,7 +43,8 @@ public final class Pkcs11Signer implements Signer {
   public Pkcs11Signer(PKCS11Token token, String label, Executor executor) throws TokenException {
     this.token = token;
     this.executor = executor;
-    privateKey = find(token, AttributeVector.newPrivateKey(CKK_EC_EDWARDS).label(label));
+    this.label = label;
+    privateKey = findPrivateKey();
     long handle = find(token, AttributeVector.newPublicKey(CKK_EC_EDWARDS).label(label));
     byte[] point = token.getAttrValues(handle, CKA_EC_POINT).ecPoint();
     // Some tokens prefix the key with a 2-byte DER header.
@@ -74,6 +76,10 @@ public final class Pkcs11Signer implements Signer {
     // end:generate
   }
 
+  private long findPrivateKey() throws TokenException {
+    return find(token, AttributeVector.newPrivateKey(CKK_EC_EDWARDS).label(label));
+  }
+
   private static long find(PKCS11Token token, AttributeVector key) throws TokenException {
     long[] found = token.findAllObjects(key);
     if (found.length != 1) {
@@ -95,13 +101,23 @@ public final class Pkcs11Signer implements Signer {
     return CompletableFuture.supplyAsync(
         () -> {
           try {
-            byte[] signature = token.sign(new Mechanism(CKM_EDDSA), privateKey, message);
-            return new Signature(Bytes.wrap(signature));
+            return new Signature(Bytes.wrap(signOnToken(message)));
           } catch (TokenException e) {
             throw new CompletionException(e);
           }
         },
         executor);
+  }
+
+  private byte[] signOnToken(byte[] message) throws TokenException {
+    try {
+      return token.sign(new Mechanism(CKM_EDDSA), privateKey, message);
+    } catch (TokenException e) {
+      // Sessions and key handles do not survive a restart of the HSM.
+      token.closeAllSessions();
+      privateKey = findPrivateKey();
+      return token.sign(new Mechanism(CKM_EDDSA), privateKey, message);
+    }
   }
   // end:sign
 }

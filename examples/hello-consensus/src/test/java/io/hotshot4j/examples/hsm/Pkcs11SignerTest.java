@@ -126,6 +126,15 @@ class Pkcs11SignerTest extends CryptoSuiteTck {
   }
 
   @Test
+  void itSignsAgainAfterTheTokenHasLostItsSessions() {
+    Signer signer = suite(0).signer();
+    Statement statement = Statement.transportChallenge(0, Hash.ZERO);
+    Signature before = signer.sign(statement).toCompletableFuture().join();
+    token().closeAllSessions();
+    assertEquals(before, signer.sign(statement).toCompletableFuture().join());
+  }
+
+  @Test
   void thePrivateKeyCannotBeRead() throws TokenException {
     suite(0);
     long key = token().findAllObjects(AttributeVector.newPrivateKey().label("member-0"))[0];
