@@ -44,7 +44,13 @@ public final class DatabaseAddress {
     if (place.contains("@")) {
       throw new IllegalArgumentException("the user must not precede the host: " + FORM);
     }
+    if (place.matches("(?s).*[=;&].*")) {
+      throw new IllegalArgumentException("parameters must follow a question mark: " + FORM);
+    }
     try {
+      // The driver logs a URL whose host or path it rejects, so it first gets none of the
+      // parameters.
+      DriverManager.getDriver(place);
       DriverManager.getDriver(url);
     } catch (SQLException e) {
       throw new IllegalArgumentException("cannot parse the URL: " + FORM, e);

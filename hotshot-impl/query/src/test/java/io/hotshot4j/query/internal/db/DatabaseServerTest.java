@@ -9,8 +9,11 @@ import io.hotshot4j.query.PostgresServer;
 import io.hotshot4j.query.QueryException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,10 +42,23 @@ class DatabaseServerTest {
         "postgres://host/db",
         "jdbc:sqlite:file",
         "jdbc:postgresql://ada:secret@host/db",
-        "jdbc:postgresql://host:port/db?password=secret"
+        "jdbc:postgresql://host:port/db?password=secret",
+        "jdbc:postgresql://host?password=secret",
+        "jdbc:postgresql://host/db/?password=secret",
+        "jdbc:postgresql://host/db;password=secret",
+        "jdbc:postgresql://host/db&password=secret"
       })
   void whatIsNoAddressIsRefusedWithoutRepeatingIt(String url) {
-    IllegalArgumentException e = assertThrows(IllegalArgumentException.class, () -> address(url));
+    List<String> logged = new ArrayList<>();
+    Logger driver = Logger.getLogger("org.postgresql.Driver");
+    driver.setFilter(line -> !logged.add(new SimpleFormatter().formatMessage(line)));
+    IllegalArgumentException e;
+    try {
+      e = assertThrows(IllegalArgumentException.class, () -> address(url));
+    } finally {
+      driver.setFilter(null);
+    }
+    assertEquals(List.of(), logged.stream().filter(line -> line.contains("secret")).toList());
     assertTrue(e.toString().contains("jdbc:postgresql://HOST/DATABASE"), e.getMessage());
     assertFalse(e.toString().contains("secret"), e.getMessage());
   }
