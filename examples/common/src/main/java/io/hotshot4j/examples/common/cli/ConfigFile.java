@@ -118,4 +118,9 @@ public final class ConfigFile {
   public Optional<Setting> find(String name) {
     return Optional.ofNullable(settings.get(name)).filter(setting -> !setting.value().isEmpty());
   }
+
+  /** Returns the line that sets a name to an empty value. */
+  Optional<Setting> findEmpty(String name) {
+    return Optional.ofNullable(settings.get(name)).filter(setting -> setting.value().isEmpty());
+  }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.common.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,8 +71,32 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
       } catch (ProgramException e) {
         throw new ParameterException(program.commandLine(), e.getMessage(), e);
       }
+      program.options().forEach(option -> refuseEmpty(option, arguments));
     }
     return false;
+  }
+
+  /** A template whose variable was not filled in must not turn a protection off. */
+  private void refuseEmpty(OptionSpec option, List<String> arguments) {
+    String name = option.longestName();
+    if (!isMarked(option, NotEmpty.class)
+        || defaultValue(option) != null
+        || arguments.stream().anyMatch(word -> word.equals(name) || word.startsWith(name + "="))) {
+      return;
+    }
+    Optional<String> place =
+        environment.containsKey(variable(option))
+            ? Optional.of("the environment variable " + variable(option))
+            : file.findEmpty(name(option)).map(setting -> name(option) + " in " + setting.place());
+    if (place.isPresent()) {
+      throw new ParameterException(
+          option.command().commandLine(),
+          place.get() + " is empty: name a file, or remove it to run without " + name);
+    }
+  }
+
+  private static boolean isMarked(OptionSpec option, Class<? extends Annotation> mark) {
+    return option.userObject() instanceof AnnotatedElement field && field.isAnnotationPresent(mark);
   }
 
   private static boolean asksForHelp(CommandSpec program, String word) {
@@ -160,10 +185,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
 
   /** Without what is nobody's business: providers of L1 have keys in the paths of URLs, too. */
   private static String shown(OptionSpec option, String value) {
-    boolean isSecret =
-        option.userObject() instanceof AnnotatedElement field
-            && field.isAnnotationPresent(Secret.class);
-    return isSecret
+    return isMarked(option, Secret.class)
         ? "(secret)"
         : value
             .replaceAll("\\p{Cntrl}", " ")

@@ -10,14 +10,19 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Who may submit: names and tokens in a file, one {@code name token} a line, which may change at
- * any time. Of the tokens only hashes are kept, and nothing here says one.
+ * any time. A token is valid only while it stands in a valid line of that file. A name may have
+ * several tokens, so that they can be rotated. Of the tokens only hashes are kept, and nothing here
+ * says one.
  *
  * <p>Threads: any.
  */
 public final class SubmitTokens implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SubmitTokens.class);
   private static final Pattern LINE = Pattern.compile("(\\S{1,64})\\s+(\\S+)");
 
   /** What a header can carry; shorter ones can be guessed. */
@@ -36,23 +41,53 @@ public final class SubmitTokens implements AutoCloseable {
    * @throws ApiServerException if it cannot be used
    */
   SubmitTokens(Path file) {
-    files = new WatchedFiles(List.of(file), contents -> take(file, contents.get(0)));
+    files = new WatchedFiles(List.of(file), new Loader(file));
   }
 
-  private void take(Path file, String text) {
-    List<Submitter> read = new ArrayList<>();
-    List<String> lines = text.lines().toList();
-    for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i).replace('\u00a0', ' ').strip();
-      if (!line.isEmpty() && !line.startsWith("#")) {
-        add(read, line, file + " line " + (i + 1) + ": ");
+  /**
+   * An invalid line prevents the start. Later it is skipped, so that it cannot block a revocation.
+   */
+  private final class Loader implements WatchedFiles.Use {
+    private final Path file;
+    private boolean started;
+
+    Loader(Path file) {
+      this.file = file;
+    }
+
+    @Override
+    public void take(List<String> contents) {
+      List<Submitter> read = new ArrayList<>();
+      List<String> faults = new ArrayList<>();
+      List<String> lines = contents.get(0).lines().toList();
+      for (int i = 0; i < lines.size(); i++) {
+        String line = lines.get(i).replace('\u00a0', ' ').strip();
+        try {
+          if (!line.isEmpty() && !line.startsWith("#")) {
+            add(read, line, file + " line " + (i + 1) + ": ");
+          }
+        } catch (IllegalArgumentException e) {
+          faults.add(String.valueOf(e.getMessage()));
+        }
+      }
+      if (!faults.isEmpty() && !started) {
+        throw new IllegalArgumentException(faults.get(0));
+      }
+      started = true;
+      submitters = List.copyOf(read);
+      if (!faults.isEmpty()) {
+        LOG.warn("ignoring {} invalid lines of the token file: {}", faults.size(), faults.get(0));
+      }
+      if (read.isEmpty()) {
+        LOG.warn("{} contains no tokens, so nobody can submit; add lines of 'NAME TOKEN'", file);
       }
     }
-    if (read.isEmpty()) {
-      throw new IllegalArgumentException(
-          "--submit-tokens " + file + " contains no tokens; expected lines of 'NAME TOKEN'");
+
+    @Override
+    public String onUnusable() {
+      submitters = List.of();
+      return "nobody can submit until it is readable";
     }
-    submitters = List.copyOf(read);
   }
 
   private static void add(List<Submitter> known, String line, String place) {
@@ -71,10 +106,7 @@ public final class SubmitTokens implements AutoCloseable {
     }
     Submitter next = new Submitter(name, hash(said.group(2)));
     for (Submitter other : known) {
-      if (other.name().equals(name)) {
-        throw new IllegalArgumentException(place + name + " is listed twice");
-      }
-      if (MessageDigest.isEqual(other.hash(), next.hash())) {
+      if (!other.name().equals(name) && MessageDigest.isEqual(other.hash(), next.hash())) {
         throw new IllegalArgumentException(place + name + " has the same token as " + other.name());
       }
     }

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.common.http;
 
 import java.security.cert.X509Certificate;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.server.Connector;
@@ -26,6 +27,7 @@ public final class TlsConnector implements AutoCloseable {
 
   private final SslContextFactory.Server tls = new SslContextFactory.Server();
   private final WatchedFiles files;
+  private volatile ExpiryWarnings warnings = new ExpiryWarnings(Instant.EPOCH, Instant.EPOCH);
 
   /**
    * Reads the files.
@@ -37,10 +39,20 @@ public final class TlsConnector implements AutoCloseable {
     files =
         new WatchedFiles(
             List.of(named.certificate(), named.key()),
-            contents -> take(PemPair.read(named, contents.get(0), contents.get(1))));
+            new WatchedFiles.Use() {
+              @Override
+              public void take(List<String> contents) {
+                use(PemPair.read(named, contents.get(0), contents.get(1)));
+              }
+
+              @Override
+              public void afterLook() {
+                warnOfExpiry();
+              }
+            });
   }
 
-  private void take(PemPair pair) {
+  private void use(PemPair pair) {
     X509Certificate own = pair.chain().get(0);
     var store = pair.toKeyStore(PASSWORD);
     try {
@@ -49,14 +61,29 @@ public final class TlsConnector implements AutoCloseable {
     } catch (Exception e) {
       throw new IllegalArgumentException("cannot use the certificate: " + e, e);
     }
-    if (own.getNotAfter().toInstant().isBefore(Clock.systemUTC().instant())) {
-      LOG.warn("the HTTP API's certificate expired on {}; renew it", own.getNotAfter());
-    } else {
-      LOG.info(
-          "the HTTP API uses the certificate of {}, valid until {}",
-          own.getSubjectX500Principal(),
-          own.getNotAfter().toInstant());
+    warnings = new ExpiryWarnings(own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
+    LOG.info(
+        "the HTTP API uses the certificate of {}, valid until {}",
+        own.getSubjectX500Principal(),
+        expiry());
+    warnOfExpiry();
+  }
+
+  private void warnOfExpiry() {
+    Instant now = Clock.systemUTC().instant();
+    if (!warnings.take(now)) {
+      return;
     }
+    if (now.isBefore(expiry())) {
+      LOG.warn("the HTTP API's certificate expires on {}; renew it", expiry());
+    } else {
+      LOG.warn("the HTTP API's certificate expired on {}; renew it", expiry());
+    }
+  }
+
+  /** Returns when the certificate in use expires. */
+  public Instant expiry() {
+    return warnings.expiry();
   }
 
   /** What a server listens with. */

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files that are used again when their content changes. What cannot be used then changes nothing
- * but the log. Content is compared, not times: who renews certificates may replace links.
+ * Files that are used again when their content changes. A version that cannot be used is logged.
+ * Content is compared, not times: who renews certificates may replace links.
  *
  * <p>Threads: one of its own looks at them.
  */
@@ -34,6 +34,14 @@ final class WatchedFiles implements AutoCloseable {
      * @throws IllegalArgumentException that says what is wrong with which file
      */
     void take(List<String> contents);
+
+    /** Called if the files cannot be read or taken over. Returns the consequence, for the log. */
+    default String onUnusable() {
+      return "the previous version stays in use";
+    }
+
+    /** Called after each look at the files, whether or not they have changed. */
+    default void afterLook() {}
   }
 
   private final List<Path> files;
@@ -71,21 +79,24 @@ final class WatchedFiles implements AutoCloseable {
 
   /** Looks whether they have changed. */
   synchronized void look() {
+    List<String> now = List.of();
     try {
-      List<String> now = read();
+      now = read();
       if (!now.equals(last)) {
-        last = now;
         use.take(now);
         fault = "";
         LOG.info("reloaded {}", files);
       }
     } catch (IllegalArgumentException e) {
       String found = String.valueOf(e.getMessage());
+      String consequence = use.onUnusable();
       if (!found.equals(fault)) {
         fault = found;
-        LOG.warn("{}; the previous version stays in use", found);
+        LOG.warn("cannot reload a file: {}; {}", found, consequence);
       }
     }
+    last = now;
+    use.afterLook();
   }
 
   private List<String> read() {

@@ -14,6 +14,8 @@ import io.javalin.router.Endpoint;
 import io.javalin.router.InternalRouter;
 import io.javalin.router.ParsedEndpoint;
 import io.javalin.util.JavalinBindException;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -122,6 +124,18 @@ public final class ApiServer implements AutoCloseable {
       return "the address '" + host + "' cannot be resolved: choose another with --host";
     }
     return PortFault.describe(settings.port(), cause) + ": choose another with --port";
+  }
+
+  /** Registers the expiry of the TLS certificate, if there is one. */
+  public void bindTo(MeterRegistry registry) {
+    guards
+        .tls()
+        .ifPresent(
+            tls ->
+                Gauge.builder("hotshot.tls.certificate.expiry", () -> tls.expiry().getEpochSecond())
+                    .description("Unix time at which the certificate of the HTTP API expires.")
+                    .baseUnit("seconds")
+                    .register(registry));
   }
 
   /** Certificate and tokens. */

@@ -63,6 +63,7 @@ public final class Sequencer implements AutoCloseable {
       identity.genesis().ifPresent(this::learn);
       state.ifPresent(directory -> gateway.registry().watchDisk(directory.path()));
       api = parts.add(ApiServer.start(settings.api(), database.reader(), gateway));
+      api.bindTo(gateway.registry().registry());
       disk = state.map(directory -> parts.add(watch(directory, disks)));
       participation = new Participation(settings, identity, state, database, gateway, outcome);
     } catch (RuntimeException e) {

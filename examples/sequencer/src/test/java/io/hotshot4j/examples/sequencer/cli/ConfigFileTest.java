@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.cli;
 import static io.hotshot4j.examples.sequencer.cli.CdnServerProgramTest.assertOneLine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.examples.common.cli.ConfigFile;
@@ -32,6 +33,30 @@ class ConfigFileTest {
   @BeforeEach
   void place() {
     file = directory.resolve("sequencer.conf");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "submit-tokens, ESPRESSO_SEQUENCER_SUBMIT_TOKENS",
+    "tls-certificate, ESPRESSO_SEQUENCER_TLS_CERTIFICATE",
+    "tls-key, ESPRESSO_SEQUENCER_TLS_KEY"
+  })
+  void anEmptyValueDoesNotTurnAProtectionOff(String name, String variable) throws IOException {
+    Files.writeString(file, SAMPLE + name + " = # to be filled in\n");
+    String[] withFile = {"--config", file.toString()};
+    assertRefused(name + " in " + file + " line 5 is empty", Map.of(), withFile);
+    assertRefused(variable + " is empty", Map.of(variable, " "));
+    assertEquals(8, port(Map.of(variable, "given"), withFile));
+    assertEquals(8, port(Map.of(variable, ""), "--config=" + file, "--" + name + "=given"));
+  }
+
+  private static void assertRefused(
+      String reason, Map<String, String> environment, String... arguments) {
+    String message =
+        String.valueOf(
+            assertThrows(CommandLine.ParameterException.class, () -> port(environment, arguments))
+                .getMessage());
+    assertTrue(message.contains(reason), message);
   }
 
   /** As people type, and Windows saves, the line of a setting. */

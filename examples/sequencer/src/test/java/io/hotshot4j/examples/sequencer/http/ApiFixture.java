@@ -15,6 +15,7 @@ import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.examples.sequencer.node.MemberAddresses;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -90,6 +91,10 @@ final class ApiFixture implements AutoCloseable {
 
   int port() {
     return server.port();
+  }
+
+  void bindTo(MeterRegistry registry) {
+    server.bindTo(registry);
   }
 
   /** As it does by itself every few seconds. */

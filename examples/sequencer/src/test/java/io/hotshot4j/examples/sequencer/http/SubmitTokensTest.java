@@ -66,15 +66,37 @@ class SubmitTokensTest {
   }
 
   @Test
-  void aChangedFileCountsUnlessItIsWrong() throws Exception {
+  void aTokenIsRotatedByListingItsNameTwice() throws Exception {
     try (ApiFixture api = start()) {
-      Files.writeString(file, "gamma " + "c".repeat(16));
+      Files.writeString(file, "alpha " + ALPHA + "\nalpha " + "c".repeat(16));
+      api.lookAtFiles();
+      assertEquals(200, status(api, ALPHA));
+      assertEquals(200, status(api, "c".repeat(16)));
+      assertEquals(List.of("alpha", "alpha"), api.node.submitters);
+      assertEquals(401, status(api, BETA));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 401", "# nobody, 401", "invalid, 401", "'invalid\nbeta BETA', 200"})
+  void aRemovedTokenIsRevokedWhateverElseTheFileContains(String text, int beta) throws Exception {
+    try (ApiFixture api = start()) {
+      Files.writeString(file, text.replace("BETA", BETA));
       api.lookAtFiles();
       assertEquals(401, status(api, ALPHA));
-      assertEquals(200, status(api, "c".repeat(16)));
-      Files.writeString(file, "");
+      assertEquals(beta, status(api, BETA));
+    }
+  }
+
+  @Test
+  void nobodySubmitsWhileTheFileIsMissing() throws Exception {
+    try (ApiFixture api = start()) {
+      Path away = Files.move(file, directory.resolve("away"));
       api.lookAtFiles();
-      assertEquals(200, status(api, "c".repeat(16)));
+      assertEquals(401, status(api, ALPHA));
+      Files.move(away, file);
+      api.lookAtFiles();
+      assertEquals(200, status(api, ALPHA));
     }
   }
 
@@ -86,7 +108,6 @@ class SubmitTokensTest {
         "alpha s3cr3ts3cr3ts3cr3t more | line 2: expected a name",
         "alpha s3cr3t | the token of alpha must be 16 to 256",
         "alpha s3cr3ts3cr3ts3cr3t\u00fc | the token of alpha must be 16 to 256",
-        "first s3cr3ts3cr3ts3cr3t | line 2: first is listed twice",
         "alpha s3cr3tffffffffffff | line 2: alpha has the same token as first",
       })
   void faultsOfTheFileAreNamedWithoutAToken(String line, String fault) throws IOException {
@@ -98,10 +119,11 @@ class SubmitTokensTest {
   }
 
   @Test
-  void aFileThatNamesNobodyIsRefused() throws IOException {
+  void aNodeStartsWithoutTokensAndLetsNobodySubmit() throws Exception {
     Files.writeString(file, "# nobody yet\n");
-    ApiServerException refusal = assertThrows(ApiServerException.class, this::start);
-    assertTrue(String.valueOf(refusal.getMessage()).contains("contains no tokens"));
+    try (ApiFixture api = start()) {
+      assertEquals(401, status(api, ALPHA));
+    }
   }
 
   @Test

@@ -12,6 +12,8 @@ import io.hotshot4j.examples.common.http.Access;
 import io.hotshot4j.examples.common.http.ApiServerException;
 import io.hotshot4j.examples.common.http.PemPair;
 import io.hotshot4j.query.SampleChain;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -133,6 +135,17 @@ class TlsTest {
       Files.delete(files.key());
       api.lookAtFiles();
       assertEquals("RSA", served(api, second));
+    }
+  }
+
+  @Test
+  void theExpiryOfTheCertificateIsAMeter() {
+    try (ApiFixture api = start()) {
+      MeterRegistry registry = new SimpleMeterRegistry();
+      api.bindTo(registry);
+      assertEquals(
+          first.certificate().getNotAfter().toInstant().getEpochSecond(),
+          (long) registry.get("hotshot.tls.certificate.expiry").gauge().value());
     }
   }
 
