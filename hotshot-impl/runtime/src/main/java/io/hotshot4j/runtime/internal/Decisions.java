@@ -55,7 +55,10 @@ final class Decisions {
   private final BlockRepair repair;
   private final Executor replicaThread;
   private final LongSupplier keptFrom;
-  private final InOrder writes;
+
+  /** The writes that advance the decided chain, which must take effect in their order. */
+  private final InOrder chainWrites;
+
   private final WriteBacklog backlog = new WriteBacklog();
 
   /** Payloads of blocks that the storage has not written yet, which it holds in memory anyway. */
@@ -92,7 +95,7 @@ final class Decisions {
     this.repair = repair;
     this.replicaThread = replicaThread;
     this.keptFrom = keptFrom;
-    this.writes = new InOrder(replicaThread, node.onFailure);
+    this.chainWrites = new InOrder(replicaThread, node.onFailure);
   }
 
   /** Hands a block to the log, with what this node keeps of its payload if that is held. */
@@ -123,12 +126,16 @@ final class Decisions {
             new WriteBatch.BlockRecord(block.commitment(), block.view(), parts, supersedes));
     long length = parts.stream().mapToLong(Bytes::length).sum();
     backlog.begin(length);
-    append(
-        batch,
-        Durability.BUFFERED,
-        () -> {
-          backlog.end(length);
-          then.run();
+    Stages.then(
+        storage.append(batch, Durability.BUFFERED),
+        replicaThread,
+        (done, failure) -> {
+          if (failure != null) {
+            node.onFailure.accept(failure);
+          } else {
+            backlog.end(length);
+            then.run();
+          }
         });
   }
 
@@ -232,9 +239,8 @@ final class Decisions {
     memory.prune(last.view());
     long length = blocks.stream().mapToLong(FinalBlock::length).sum();
     backlog.begin(length);
-    append(
-        new WriteBatch(Optional.empty(), List.of(), records),
-        Durability.SYNCED,
+    chainWrites.then(
+        storage.append(new WriteBatch(Optional.empty(), List.of(), records), Durability.SYNCED),
         () -> {
           backlog.end(length);
           log.onDurable(last);
@@ -257,7 +263,7 @@ final class Decisions {
     boolean othersWait = !waiting.isEmpty();
     application.decided(List.of(new FinalBlock(block, record.proof(), Optional.empty())));
     memory.prune(block.view());
-    writes.then(
+    chainWrites.then(
         storage.beginAnew(first),
         () -> {
           log.onDurable(block);
@@ -345,10 +351,6 @@ final class Decisions {
     return memory
         .find(block.header())
         .or(() -> Optional.ofNullable(unwritten.get(block.commitment())));
-  }
-
-  private void append(WriteBatch batch, Durability durability, Runnable then) {
-    writes.then(storage.append(batch, durability), then);
   }
 
   private void prune(Block decided, long length) {
