@@ -7,14 +7,16 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Passes connections on to a server, unless it is cut. */
+/** Passes connections on to a server, unless it is cut or frozen. */
 public final class Relay implements AutoCloseable {
   private final InetSocketAddress target;
   private final ServerSocket server;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private volatile boolean isCut;
+  private volatile CompletableFuture<Void> thawed = CompletableFuture.completedFuture(null);
 
   /** To a server that may be there or not. */
   public Relay(InetSocketAddress target) {
@@ -37,11 +39,18 @@ public final class Relay implements AutoCloseable {
   public void cut() {
     isCut = true;
     open.forEach(Relay::end);
+    thawed.complete(null);
+  }
+
+  /** Keeps all connections open and accepts new ones, but passes nothing on. */
+  public void freeze() {
+    thawed = new CompletableFuture<>();
   }
 
   /** New connections are passed on again. */
   public void mend() {
     isCut = false;
+    thawed.complete(null);
   }
 
   private void accept() {
@@ -66,7 +75,11 @@ public final class Relay implements AutoCloseable {
 
   private void pass(Socket from, Socket to) {
     try {
-      from.getInputStream().transferTo(to.getOutputStream());
+      byte[] buffer = new byte[8192];
+      for (int count; (count = from.getInputStream().read(buffer)) >= 0; ) {
+        thawed.join();
+        to.getOutputStream().write(buffer, 0, count);
+      }
     } catch (IOException e) {
       // Either side has ended.
     }

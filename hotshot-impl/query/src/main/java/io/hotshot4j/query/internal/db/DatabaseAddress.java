@@ -15,15 +15,28 @@ public final class DatabaseAddress {
   private static final String FORM =
       "expected " + PREFIX + "//HOST/DATABASE?user=NAME (HOST:PORT if the port is not 5432)";
 
+  /** For each host, and each step of the handshake. */
+  static final int CONNECT_SECONDS = 5;
+
+  /** Above the statement timeout, so that a working server reports a slow statement itself. */
+  private static final int SILENCE_SECONDS = PostgresDialect.STATEMENT_SECONDS + 5;
+
   private final String url;
   private final Properties properties = new Properties();
+  private Optional<String> pinned = Optional.empty();
 
   private DatabaseAddress(String url, Optional<char[]> password) {
-    // Else nobody could say which transactions of a block are new.
-    this.url = url + (url.contains("?") ? "&" : "?") + "reWriteBatchedInserts=false";
-    // What the URL says of these counts more. A server that is away must not be waited for long.
-    properties.setProperty("connectTimeout", "5");
-    properties.setProperty("socketTimeout", "60");
+    // Rewritten batches do not report which transactions of a block are new. The driver chooses
+    // among several hosts; ServerSessions checks a single one, and can name what is wrong with it.
+    this.url =
+        url
+            + (url.contains("?") ? "&" : "?")
+            + "reWriteBatchedInserts=false&targetServerType="
+            + (url.split("\\?", 2)[0].contains(",") ? "primary" : "any");
+    // The URL overrides these.
+    properties.setProperty("connectTimeout", Integer.toString(CONNECT_SECONDS));
+    properties.setProperty("socketTimeout", Integer.toString(CONNECT_SECONDS));
+    properties.setProperty("socketFactory", TimedSockets.class.getName());
     properties.setProperty("tcpKeepAlive", "true");
     properties.setProperty("ApplicationName", "hotshot4j sequencer");
     password.ifPresent(secret -> properties.setProperty("password", new String(secret)));
@@ -55,22 +68,27 @@ public final class DatabaseAddress {
     } catch (SQLException e) {
       throw new IllegalArgumentException("cannot parse the URL: " + FORM, e);
     }
-    return new DatabaseAddress(url, password);
+    if (url.matches("(?s).*[?&](targetServerType=(secondary|slave)|readOnly=true)(&.*)?")) {
+      throw new IllegalArgumentException(
+          "every sequencer writes to its database: remove targetServerType and readOnly from the"
+              + " URL, and name the primary");
+    }
+    DatabaseAddress address = new DatabaseAddress(url, password);
+    if (!address.parameter("socketTimeout").orElse("0").matches("\\d{1,6}")) {
+      throw new IllegalArgumentException(
+          "socketTimeout must be a number of seconds below 1000000, such as " + SILENCE_SECONDS);
+    }
+    return address;
   }
 
-  /** A connection of its own. */
+  /** A new connection that is not configured yet; see {@link ServerSessions}. */
   Connection connect() throws SQLException {
     return DriverManager.getConnection(url, properties);
   }
 
-  /** For the driver only: it may hold a password. */
-  String url() {
-    return url;
-  }
-
-  /** For the driver only. */
-  Properties properties() {
-    return properties;
+  /** How long an established connection may make no progress; 0 for no limit. */
+  int silenceMillis() {
+    return 1000 * parameter("socketTimeout").map(Integer::parseInt).orElse(SILENCE_SECONDS);
   }
 
   /** The role that asks. */
@@ -88,6 +106,15 @@ public final class DatabaseAddress {
   /** The schema of the tables, unless the server chooses it. */
   Optional<String> schema() {
     return parameter("currentSchema");
+  }
+
+  /**
+   * Returns the first schema that the server chose for this address, so that a later change of its
+   * search_path does not move a running node to other tables.
+   */
+  synchronized Optional<String> pin(Optional<String> chosen) {
+    pinned = pinned.or(() -> chosen);
+    return pinned;
   }
 
   private Optional<String> parameter(String name) {

@@ -2,9 +2,16 @@ package io.hotshot4j.query.internal.db;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
+import com.zaxxer.hikari.SQLExceptionOverride;
 import io.hotshot4j.query.QueryException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Opens a database on a PostgreSQL server and brings its tables to this version. Everything asked
@@ -17,10 +24,16 @@ final class DatabaseServer {
   private static final int CONNECTIONS = 8;
   private static final long CONNECTION_MILLIS = 3_000;
   private static final long IDLE_MILLIS = 60_000;
+  private static final long VALIDATION_MILLIS = 1_000;
 
-  /** A statement may take so long, and a transaction of which nothing more is heard. */
-  private static final String LIMITS =
-      "SET statement_timeout = '30s'; SET idle_in_transaction_session_timeout = '60s'";
+  /** A migration holds the writers' lock, so it must not queue behind VACUUM or pg_dump. */
+  private static final String BRIEF_LOCKS = "SET LOCAL lock_timeout = '200ms'";
+
+  private static final String MISSING_PRIVILEGE =
+      "SELECT privilege, name, current_schema(), current_user FROM unnest(?::text[]) name,"
+          + " unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE']) privilege"
+          + " WHERE NOT has_table_privilege(to_regclass(quote_ident(current_schema()) || '.' || name),"
+          + " privilege)";
 
   private DatabaseServer() {}
 
@@ -30,16 +43,63 @@ final class DatabaseServer {
    * @throws QueryException if it cannot be used
    */
   static HikariDataSource open(DatabaseAddress address, Dialect dialect) {
-    try (Connection connection = address.connect()) {
+    prepare(address, dialect);
+    return pool(address);
+  }
+
+  /**
+   * Checks the server and the role, and creates or migrates the tables. If they are current, this
+   * neither waits for a writer nor delays one.
+   *
+   * @throws QueryException if the database cannot be used
+   */
+  static void prepare(DatabaseAddress address, Dialect dialect) {
+    try (Connection connection = new ServerSessions(address).getConnection()) {
       requireVersion(address, connection.getMetaData().getDatabaseMajorVersion());
       connection.setAutoCommit(false);
-      dialect.lock(connection);
-      requireSchema(address, Schema.create(connection, dialect));
+      requirePrivileges(address, connection);
+      requireSchema(address, migrate(address, connection, dialect));
       connection.commit();
     } catch (SQLException e) {
       throw ServerFault.atStart(address, e);
     }
-    return pool(address);
+  }
+
+  private static String migrate(DatabaseAddress address, Connection connection, Dialect dialect)
+      throws SQLException {
+    String schema = connection.getSchema();
+    try (Statement statement = connection.createStatement()) {
+      if (Schema.isCurrent(connection, dialect)) {
+        return Schema.VERSION;
+      }
+      connection.commit();
+      dialect.lock(connection);
+      statement.execute(BRIEF_LOCKS);
+      return Schema.create(connection, dialect);
+    } catch (SQLException e) {
+      throw ServerFault.ofTables(address, Optional.ofNullable(schema), e);
+    }
+  }
+
+  /** Checks the existing tables now, so that the first write or pruning does not fail later. */
+  private static void requirePrivileges(DatabaseAddress address, Connection connection)
+      throws SQLException {
+    try (PreparedStatement select = connection.prepareStatement(MISSING_PRIVILEGE)) {
+      select.setString(1, "{" + String.join(",", Schema.tables()) + "}");
+      try (ResultSet row = select.executeQuery()) {
+        if (row.next()) {
+          throw new QueryException(
+              ("cannot use the query database %s: the role has no %s privilege on table %s (GRANT"
+                      + " SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA %s TO %s)")
+                  .formatted(
+                      address,
+                      row.getString(1),
+                      row.getString(2),
+                      row.getString(3),
+                      row.getString(4)));
+        }
+      }
+    }
   }
 
   static void requireVersion(DatabaseAddress address, int version) {
@@ -58,18 +118,39 @@ final class DatabaseServer {
     }
   }
 
-  private static HikariDataSource pool(DatabaseAddress address) {
+  /** Connects on demand, so it also succeeds while the server is down. */
+  static HikariDataSource pool(DatabaseAddress address) {
+    AtomicReference<HikariPoolMXBean> connections = new AtomicReference<>();
     HikariConfig config = new HikariConfig();
-    config.setJdbcUrl(address.url());
-    config.setDataSourceProperties(address.properties());
+    config.setDataSource(new ServerSessions(address));
+    config.setExceptionOverride(new Failover(connections));
     config.setPoolName("query");
     config.setMaximumPoolSize(CONNECTIONS);
-    config.setMinimumIdle(1);
+    // With a minimum, the pool keeps reconnecting by itself, at intervals that grow to 5 s.
+    config.setMinimumIdle(0);
     config.setIdleTimeout(IDLE_MILLIS);
     config.setConnectionTimeout(CONNECTION_MILLIS);
-    config.setConnectionInitSql(LIMITS);
+    config.setValidationTimeout(VALIDATION_MILLIS);
     // The server may be away again by now; whoever asks is told so.
     config.setInitializationFailTimeout(-1);
-    return new HikariDataSource(config);
+    HikariDataSource pool = new HikariDataSource(config);
+    connections.set(pool.getHikariPoolMXBean());
+    return pool;
+  }
+
+  /**
+   * Replaces all connections once one has lost the primary. The others would each wait for their
+   * own timeout, or keep reading from a server that no longer receives blocks.
+   */
+  private record Failover(AtomicReference<HikariPoolMXBean> connections)
+      implements SQLExceptionOverride {
+    @java.lang.Override
+    public Override adjudicate(SQLException failure) {
+      if (!ServerFault.isPrimaryLost(failure)) {
+        return Override.CONTINUE_EVICT;
+      }
+      Optional.ofNullable(connections.get()).ifPresent(HikariPoolMXBean::softEvictConnections);
+      return Override.MUST_EVICT;
+    }
   }
 }

@@ -10,6 +10,9 @@ interface Dialect {
   /** A definition of {@link Schema}, which is in SQLite's words, in those of this database. */
   String definition(String sql);
 
+  /** A query for the names of the existing tables. It locks none of them. */
+  String tables();
+
   /** To be called first in a transaction: until it ends nobody else writes. */
   void lock(Connection connection) throws SQLException;
 

@@ -4,13 +4,22 @@ import io.hotshot4j.query.QueryException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /** PostgreSQL, which several sequencers may write to at once. */
 final class PostgresDialect implements Dialect {
-  /** Each schema has a lock of its own; it is free when the transaction or its connection ends. */
+  static final int STATEMENT_SECONDS = 30;
+
+  /** The longest time for which a frozen sequencer keeps the others from writing. */
+  private static final int IDLE_SECONDS = 20;
+
+  /**
+   * Each schema has a lock of its own; it is free when the transaction or its connection ends. At a
+   * higher isolation level the snapshot would precede the lock, and miss the last writer's rows.
+   */
   private static final String LOCK =
-      "SELECT pg_advisory_xact_lock(oid::bigint) FROM pg_namespace"
+      "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; "
+          + limits("LOCAL")
+          + "SELECT pg_advisory_xact_lock(oid::bigint) FROM pg_namespace"
           + " WHERE nspname = current_schema()";
 
   private static final int ROWS_AT_ONCE = 16;
@@ -22,6 +31,22 @@ final class PostgresDialect implements Dialect {
     this.place = place;
   }
 
+  /**
+   * Statements that replace the server's timeouts.
+   *
+   * @param scope SESSION, or LOCAL for one transaction
+   */
+  static String limits(String scope) {
+    return ("SET " + scope + " statement_timeout = '" + STATEMENT_SECONDS + "s'; ")
+        + ("SET " + scope + " idle_in_transaction_session_timeout = '" + IDLE_SECONDS + "s'; ")
+        + ("SET " + scope + " lock_timeout = 0; ");
+  }
+
+  @Override
+  public String tables() {
+    return "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()";
+  }
+
   @Override
   public String definition(String sql) {
     return sql.replace("INTEGER", "BIGINT").replace("BLOB", "BYTEA").replace(" WITHOUT ROWID", "");
@@ -29,8 +54,8 @@ final class PostgresDialect implements Dialect {
 
   @Override
   public void lock(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(LOCK);
+    try (PreparedStatement statement = connection.prepareStatement(LOCK)) {
+      statement.execute();
     }
   }
 
@@ -45,7 +70,7 @@ final class PostgresDialect implements Dialect {
   @Override
   public QueryException failure(String what, SQLException cause) {
     return new QueryException(
-        what + " at " + place + ": " + ServerFault.reason(cause), cause, true);
+        what + " at " + place + ": " + ServerFault.describe(cause), cause, true);
   }
 
   @Override

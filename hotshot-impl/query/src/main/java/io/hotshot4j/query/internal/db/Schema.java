@@ -5,8 +5,12 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Tables of the query database, in SQLite's words. Totals are kept as {@link RunningTotals}, so
@@ -70,11 +74,14 @@ final class Schema {
 
   static final String VERSION = "" + STEPS.get(STEPS.size() - 1).version();
 
+  /** Finds the table that a statement of a step defines, alters or indexes. */
+  private static final Pattern TABLE = Pattern.compile(" (?:TABLE(?: IF NOT EXISTS)?|ON) (\\w+)");
+
   private Schema() {}
 
   /**
-   * Makes what is missing; returns the version, which is another one if a later version of this
-   * program made the tables, or one from which no step leads here.
+   * Creates missing tables and migrates older ones; current tables are only read. Returns the
+   * version, which differs if a later release made the tables, or if no step leads from it to here.
    */
   static String create(Connection connection, Dialect dialect) throws SQLException {
     return create(connection, dialect, STEPS);
@@ -82,22 +89,58 @@ final class Schema {
 
   static String create(Connection connection, Dialect dialect, List<Step> steps)
       throws SQLException {
-    execute(connection, dialect.definition(SETTINGS));
+    Set<String> existing = existing(connection, dialect);
+    if (!existing.contains("settings")) {
+      execute(connection, dialect.definition(SETTINGS));
+    }
     int first = steps.get(0).version();
     int last = steps.get(steps.size() - 1).version();
-    int found = setting(connection, "schema").map(Integer::parseInt).orElse(first);
-    if (found < first || found > last) {
+    Optional<Integer> stored = setting(connection, "schema").map(Integer::parseInt);
+    int found = stored.orElse(first - 1);
+    if (stored.isPresent() && (found < first || found > last)) {
       return Integer.toString(found);
     }
     for (Step step : steps) {
-      if (step.version() >= found) {
-        for (String sql : step.statements()) {
+      for (String sql : step.statements()) {
+        // Even a statement that changes nothing needs ownership, and may lock its table.
+        if (step.version() > found || (step.version() == found && !existing.contains(table(sql)))) {
           execute(connection, dialect.definition(sql));
         }
       }
     }
-    putSetting(connection, "schema", Integer.toString(last));
+    if (found != last) {
+      putSetting(connection, "schema", Integer.toString(last));
+    }
     return Integer.toString(last);
+  }
+
+  /** Whether {@link #create} has nothing to do. */
+  static boolean isCurrent(Connection connection, Dialect dialect) throws SQLException {
+    return existing(connection, dialect).containsAll(tables())
+        && setting(connection, "schema").equals(Optional.of(VERSION));
+  }
+
+  /** The names of all tables of this version. */
+  static List<String> tables() {
+    return Stream.concat(Stream.of(SETTINGS), STEPS.stream().flatMap(s -> s.statements().stream()))
+        .map(Schema::table)
+        .distinct()
+        .toList();
+  }
+
+  private static String table(String sql) {
+    return TABLE.matcher(sql).results().findFirst().orElseThrow().group(1);
+  }
+
+  private static Set<String> existing(Connection connection, Dialect dialect) throws SQLException {
+    Set<String> names = new HashSet<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(dialect.tables())) {
+      while (rows.next()) {
+        names.add(rows.getString(1));
+      }
+    }
+    return names;
   }
 
   private static void execute(Connection connection, String sql) throws SQLException {

@@ -21,6 +21,11 @@ final class SqliteDialect implements Dialect {
     return sql;
   }
 
+  @Override
+  public String tables() {
+    return "SELECT name FROM sqlite_master WHERE type = 'table'";
+  }
+
   /** Transactions begin with the lock, see {@link DatabaseFile}. */
   @Override
   public void lock(Connection connection) {}

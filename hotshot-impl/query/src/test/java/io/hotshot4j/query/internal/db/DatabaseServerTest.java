@@ -22,11 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server that cannot be used is told of in one line that says what to do. */
 class DatabaseServerTest {
-  private static DatabaseAddress address(String url) {
+  static DatabaseAddress address(String url) {
     return DatabaseAddress.parse(url, Optional.empty());
   }
 
-  private static void refused(DatabaseAddress address, String... parts) {
+  static void refused(DatabaseAddress address, String... parts) {
     QueryException e = assertThrows(QueryException.class, () -> QueryDatabase.onServer(address));
     String message = String.valueOf(e.getMessage());
     for (String part : parts) {
@@ -74,6 +74,18 @@ class DatabaseServerTest {
     assertEquals(text, address.toString());
     assertEquals(database, address.database());
     assertEquals(user, address.user());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "targetServerType=secondary, name the primary",
+    "readOnly=true&user=ada, name the primary",
+    "socketTimeout=30s, number of seconds"
+  })
+  void rejectsParametersThatCannotWork(String parameter, String remedy) {
+    String url = "jdbc:postgresql://host/db?" + parameter;
+    String message = assertThrows(IllegalArgumentException.class, () -> address(url)).toString();
+    assertTrue(message.contains(remedy), message);
   }
 
   @Test

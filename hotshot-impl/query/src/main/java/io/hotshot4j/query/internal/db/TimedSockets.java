@@ -1,0 +1,110 @@
+package io.hotshot4j.query.internal.db;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import javax.net.SocketFactory;
+
+/**
+ * Creates sockets whose read timeout also applies to writes. Otherwise a payload that exceeds the
+ * socket's buffers blocks its writer for as long as the server is frozen. The PostgreSQL driver
+ * instantiates this class by name, and layers TLS on top of its sockets.
+ */
+public final class TimedSockets extends SocketFactory {
+  /** The timeout applies to each chunk, so a slow link is not mistaken for a dead one. */
+  private static final int CHUNK_BYTES = 64 * 1024;
+
+  private static final ScheduledThreadPoolExecutor TIMER =
+      new ScheduledThreadPoolExecutor(
+          1, new ThreadFactoryBuilder().setNameFormat("query-timeouts").setDaemon(true).build());
+
+  static {
+    TIMER.setRemoveOnCancelPolicy(true);
+  }
+
+  /** For the driver. */
+  public TimedSockets() {}
+
+  @Override
+  public Socket createSocket() {
+    return new TimedSocket();
+  }
+
+  @Override
+  public Socket createSocket(String host, int port) throws IOException {
+    throw connected();
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port) throws IOException {
+    throw connected();
+  }
+
+  @Override
+  public Socket createSocket(String host, int port, InetAddress local, int localPort)
+      throws IOException {
+    throw connected();
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort)
+      throws IOException {
+    throw connected();
+  }
+
+  /** The driver connects its sockets itself, with a timeout. */
+  private static SocketException connected() {
+    return new SocketException("only unconnected sockets are supported");
+  }
+
+  private static final class TimedSocket extends Socket {
+    private volatile boolean hasExpired;
+
+    @Override
+    public OutputStream getOutputStream() throws IOException {
+      return new FilterOutputStream(super.getOutputStream()) {
+        @Override
+        public void write(int value) throws IOException {
+          write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+          for (int done = 0; done < length; done += CHUNK_BYTES) {
+            writeInTime(out, bytes, offset + done, Math.min(CHUNK_BYTES, length - done));
+          }
+        }
+      };
+    }
+
+    private void writeInTime(OutputStream out, byte[] bytes, int offset, int length)
+        throws IOException {
+      long millis = getSoTimeout() == 0 ? Integer.MAX_VALUE : getSoTimeout();
+      Future<?> expiry = TIMER.schedule(this::expire, millis, TimeUnit.MILLISECONDS);
+      try {
+        out.write(bytes, offset, length);
+      } catch (IOException e) {
+        throw hasExpired ? new SocketTimeoutException("Write timed out") : e;
+      } finally {
+        expiry.cancel(false);
+      }
+    }
+
+    private void expire() {
+      hasExpired = true;
+      try {
+        close();
+      } catch (IOException e) {
+        // The blocked write reports the timeout.
+      }
+    }
+  }
+}
