@@ -145,6 +145,35 @@
       </properties>
     </profile>
     <profile>
+      <id>central</id>
+      <activation><property><name>publish</name><value>central</value></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Maven Central writes its own metadata; a bundle must not contain any. -->
+                <id>remove-staged-metadata</id>
+                <phase>deploy</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${maven.multiModuleProjectDirectory}/target/staged</directory>
+                      <includes><include>**/maven-metadata*.xml*</include></includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>sign</id>
       <activation><property><name>sign</name></property></activation>
       <build>

@@ -58,6 +58,21 @@ class BomTest {
     assertTrue(own.size() > 1, own::toString);
   }
 
+  /** Either may be the last module to be deployed, and each deployment writes metadata. */
+  @Test
+  void bothPomsRemoveTheMetadataFromABundleForMavenCentral() {
+    for (Path pom : List.of(BOM, SourceTree.root().resolve("pom.xml"))) {
+      String profile =
+          SourceTree.text(pom).replaceFirst("(?s).*<id>central</id>(.*?)</profile>.*", "$1");
+      assertTrue(
+          profile.matches(
+              "(?s).*maven-clean-plugin.*<phase>deploy<.*/target/staged<.*"
+                  + Pattern.quote("<include>**/maven-metadata*.xml*</include>")
+                  + ".*"),
+          pom::toString);
+    }
+  }
+
   private static List<String> plugins(String pom) {
     return PLUGIN
         .matcher(pom)
