@@ -95,8 +95,11 @@ spec:
   replicas: 4
   # Start all pods at once: none becomes ready until a quorum is running.
   podManagementPolicy: Parallel
-  # Update one pod at a time, and wait until it is ready before updating the next.
-  updateStrategy: {type: RollingUpdate}
+  # Apply changes with the script "update". Do not use RollingUpdate: it ignores the disruption
+  # budget and, with Parallel, can stop a member while another one is out.
+  updateStrategy: {type: OnDelete}
+  # How long a pod must stay ready before the script restarts the next one.
+  minReadySeconds: 30
   selector:
     matchLabels: {app: hotshot-sequencer}
   template:
@@ -169,7 +172,7 @@ kind: PodDisruptionBudget
 metadata:
   name: hotshot-sequencer
 spec:
-  # Four members tolerate one being offline.
+  # Four members tolerate one being offline. This limits node drains and the script "update".
   maxUnavailable: 1
   selector:
     matchLabels: {app: hotshot-sequencer}
