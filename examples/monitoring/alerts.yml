@@ -1,5 +1,6 @@
 # Alert rules for Prometheus. Scrape /metrics of each sequencer with job="sequencer" and the
-# --metrics-port of the CDN server with job="cdn-server".
+# --metrics-port of the CDN server with job="cdn-server". The rules work at any scrape
+# interval up to Prometheus' default of one minute.
 groups:
   - name: hotshot
     rules:
@@ -18,11 +19,11 @@ groups:
           summary: "{{ $labels.instance }} is not ready"
           description: "GET /readyz on that node reports the reason."
       - alert: HotShotNothingDecided
-        expr: max(hotshot_pool_waiting) > 0 and max(hotshot_height_decided) <= max(hotshot_height_decided offset 1m)
+        expr: max(hotshot_pool_waiting) > 0 and max(hotshot_height_decided) <= max(hotshot_height_decided offset 2m)
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "transactions are pending, but no block has been decided for a minute"
+          summary: "transactions are pending, but no block has been decided for two minutes"
           description: "A third or more of the stake is offline. Check /readyz on the members."
       - alert: HotShotMemberGone
         expr: min(hotshot_members_present) < max(hotshot_members)

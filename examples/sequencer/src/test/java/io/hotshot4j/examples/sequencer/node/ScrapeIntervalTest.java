@@ -1,0 +1,115 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The dashboard and the alert rules work at Prometheus' default of one sample a minute. */
+@Tag("slow")
+class ScrapeIntervalTest {
+  private static final Path MONITORING = Path.of("..", "monitoring").toAbsolutePath();
+  private static final Path RULES = MONITORING.resolve("alerts.yml");
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String FIRING = "count(ALERTS{alertstate='firing'%s}) or vector(0)";
+
+  /** A series, its samples on a healthy network, and its samples when everything is wrong. */
+  private static final String SERIES =
+      """
+      up{job="sequencer"}             | 1x20      | 0x20
+      hotshot_ready                   | 1x20      | 0x20
+      hotshot_height_decided          | 0+60x20   | 7x20
+      hotshot_height_applied          | 0+60x20   | 7x20
+      hotshot_height_certified        | 1+60x20   | 500x20
+      hotshot_pool_waiting            | 5x20      | 5x20
+      hotshot_pool_transactions       | 5x20      | 5x20
+      hotshot_members                 | 4x20      | 4x20
+      hotshot_members_present         | 4x20      | 2x20
+      hotshot_peers                   | 3x20      | 1x20
+      hotshot_views_given_up_total    | 1x20      | 0+1x20
+      hotshot_leader_failures_total   | 1x20      | 0+1x20
+      hotshot_contradictions_total    | 0x20      | 1x20
+      hotshot_frames_rejected_total   | 0x20      | 0x20
+      hotshot_disk_free_bytes         | 90x20     | 10x20
+      hotshot_disk_total_bytes        | 100x20    | 100x20
+      jvm_memory_used_bytes{area="heap"} | 9x20   | 9x20
+      process_cpu_usage               | 0.1x20    | 0.1x20
+      """;
+
+  @TempDir Path directory;
+
+  @Test
+  void everyPanelHasDataAndNoAlertFiresOnAHealthyNetwork() throws Exception {
+    List<Object> checks = new ArrayList<>(List.of(check(FIRING.formatted(""), 0)));
+    JSON.readTree(MONITORING.resolve("grafana-dashboard.json").toFile())
+        .findValuesAsText("expr")
+        .forEach(panel -> checks.add(check("count(" + panel + ")", 1)));
+    assertTrue(checks.size() > 10, checks::toString);
+    promtool(SERIES, 1, checks);
+  }
+
+  @Test
+  void everyAlertFiresOnItsFault() throws Exception {
+    List<Object> checks =
+        Pattern.compile("- alert: (\\w+)")
+            .matcher(Files.readString(RULES))
+            .results()
+            .map(name -> check(FIRING.formatted(",alertname='" + name.group(1) + "'"), 1))
+            .toList();
+    assertTrue(checks.size() >= 8, checks::toString);
+    promtool(SERIES, 2, checks);
+  }
+
+  /** A sample counts from the start of its scrape but is visible only from its end. */
+  @Test
+  void aScrapeThatIsStillRunningIsNotTakenForAStall() throws Exception {
+    String series = "hotshot_pool_waiting | 5x20\nhotshot_height_decided | 0+60x13 _ 900";
+    String raised = "count(ALERTS) or vector(0)";
+    promtool(series, 1, List.of(check(raised, "14m30s", 0)));
+  }
+
+  private static Object check(String query, int value) {
+    return check(query, "15m30s", value);
+  }
+
+  private static Object check(String query, String time, int value) {
+    Object sample = Map.of("labels", "{}", "value", value);
+    return Map.of("expr", query, "eval_time", time, "exp_samples", List.of(sample));
+  }
+
+  private void promtool(String table, int column, List<Object> checks) throws Exception {
+    List<Map<String, String>> series =
+        table
+            .lines()
+            .map(line -> line.split(" *\\| *"))
+            .map(row -> Map.of("series", row[0], "values", row[column]))
+            .toList();
+    Object test = Map.of("interval", "1m", "input_series", series, "promql_expr_test", checks);
+    Path file = directory.resolve("test.json");
+    JSON.writeValue(
+        file.toFile(), Map.of("rule_files", List.of(RULES.toString()), "tests", List.of(test)));
+    Process process;
+    try {
+      process =
+          new ProcessBuilder("promtool", "test", "rules", file.toString())
+              .redirectErrorStream(true)
+              .start();
+    } catch (IOException e) {
+      process = abort("promtool is not installed (package prometheus)");
+    }
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), output);
+  }
+}
