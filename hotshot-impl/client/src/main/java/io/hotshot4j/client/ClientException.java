@@ -10,11 +10,11 @@ public class ClientException extends RuntimeException {
 
   /** Creates an exception with the last node tried, a description of the problem and its cause. */
   public ClientException(URI node, String problem, Throwable cause) {
-    super(node + ": " + problem, cause);
+    super(NodeUrls.shown(node) + ": " + problem, cause);
     this.node = node;
   }
 
-  /** Returns the last node that was tried. */
+  /** Returns the URL of the last node that was tried, as it was given, including any secrets. */
   public URI node() {
     return node;
   }

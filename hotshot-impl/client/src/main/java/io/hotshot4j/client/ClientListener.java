@@ -12,6 +12,7 @@ public interface ClientListener {
   /**
    * Called when the client switches away from a node. It is retried once the later ones fail.
    *
+   * @param node the URL as it was given, including any secrets
    * @param reason a description of the node's failure
    */
   void nodeLeft(URI node, String reason);

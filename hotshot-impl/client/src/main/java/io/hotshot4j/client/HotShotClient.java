@@ -101,7 +101,7 @@ public final class HotShotClient implements AutoCloseable {
       } catch (NodeFault e) {
         last = e;
       }
-      problems.add(uri + ": " + last.reason());
+      problems.add(NodeUrls.shown(uri) + ": " + last.reason());
     }
     URI asked = uris.get(uris.size() - 1);
     throw new ClientException(
@@ -114,9 +114,15 @@ public final class HotShotClient implements AutoCloseable {
     }
     for (URI node : nodes) {
       boolean isHttp = "http".equals(node.getScheme()) || "https".equals(node.getScheme());
-      if (!isHttp || node.getHost() == null || node.getQuery() != null) {
+      if (!isHttp
+          || node.getHost() == null
+          || node.getQuery() != null
+          || node.getFragment() != null) {
         throw new IllegalArgumentException(
-            "'" + node + "' is not the address of a node, such as http://localhost:20001");
+            "'"
+                + NodeUrls.shown(node)
+                + "' is not the address of a node, such as http://localhost:20001:"
+                + " it needs http or https and a host, and must have no query or fragment");
       }
     }
     return List.copyOf(nodes);
@@ -210,8 +216,7 @@ public final class HotShotClient implements AutoCloseable {
       try {
         T answer = await(node.uri(), question.apply(node));
         if (i > 0 && last.isRefusal()) {
-          ring.leave(
-              order.get(i - 1), node, last.reason() + ", but " + node.uri() + " accepted it");
+          ring.leave(order.get(i - 1), node, last.reason() + ", but " + node + " accepted it");
         }
         return answer;
       } catch (NodeFault e) {

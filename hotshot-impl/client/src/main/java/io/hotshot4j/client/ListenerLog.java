@@ -9,7 +9,11 @@ final class ListenerLog implements ClientListener {
 
   @Override
   public void nodeLeft(URI node, String reason) {
-    LOG.log(System.Logger.Level.WARNING, "switching away from node {0}: {1}", node, reason);
+    LOG.log(
+        System.Logger.Level.WARNING,
+        "switching away from node {0}: {1}",
+        NodeUrls.shown(node),
+        reason);
   }
 
   @Override

@@ -164,7 +164,7 @@ public final class NamespaceStream implements AutoCloseable {
           used,
           other,
           "the node is lagging: %s has had block %d for more than %d ms"
-              .formatted(other.uri(), next, lag.mostMillis()));
+              .formatted(other, next, lag.mostMillis()));
       cancelRequest();
       return Optional.of(take(answer.get()));
     } catch (TimeoutException | NodeFault | CancellationException e) {

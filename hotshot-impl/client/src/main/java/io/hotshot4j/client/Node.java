@@ -55,6 +55,12 @@ final class Node {
     return uri;
   }
 
+  /** Names the node in messages, without the secrets of its URL. */
+  @Override
+  public String toString() {
+    return NodeUrls.shown(uri);
+  }
+
   /** It failed: it may be another one when it is asked again. */
   void doubt() {
     isMember = false;

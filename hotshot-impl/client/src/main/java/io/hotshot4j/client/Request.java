@@ -48,7 +48,7 @@ final class Request {
         throw (RuntimeException) cause;
       }
       throw new IllegalStateException(
-          "the client failed while processing a response from " + node.uri(), cause);
+          "the client failed while processing a response from " + node, cause);
     }
   }
 

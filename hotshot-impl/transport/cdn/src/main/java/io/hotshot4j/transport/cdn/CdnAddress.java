@@ -13,6 +13,9 @@ public record CdnAddress(String host, int port) {
   private static final Pattern URL =
       Pattern.compile("(?i:tcp)://(?:\\[([0-9a-fA-F:.%a-z]+)]|([^\\[\\]:/@?#\\s]+)):(\\d{1,5})/?");
 
+  /** Anything other than a scheme, a host and a port may be a secret, and is not quoted. */
+  private static final Pattern WITHOUT_SECRETS = Pattern.compile("(?:[^/@?#]*:/+)?[^/@?#]*/?\\s*");
+
   /** Validates the host and the port. */
   public CdnAddress {
     if (host.isBlank()) {
@@ -31,8 +34,12 @@ public record CdnAddress(String host, int port) {
   public static CdnAddress parse(String url) {
     Matcher matcher = URL.matcher(url.strip());
     if (!matcher.matches()) {
+      String shown =
+          WITHOUT_SECRETS.matcher(url).matches()
+              ? "'" + url + "'"
+              : "a URL with user information, a path or a query";
       throw new IllegalArgumentException(
-          "'" + url + "' is not a CDN address such as tcp://localhost:50000 or tcp://[::1]:50000");
+          shown + " is not a CDN address such as tcp://localhost:50000 or tcp://[::1]:50000");
     }
     String host = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
     return new CdnAddress(host, Integer.parseInt(matcher.group(3)));
