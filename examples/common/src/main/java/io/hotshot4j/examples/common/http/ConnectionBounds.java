@@ -50,7 +50,7 @@ final class ConnectionBounds implements Connection.Listener {
       open.put(connection, client);
       byClient.merge(client, 1, Integer::sum);
     }
-    leaving.ifPresent(other -> other.getEndPoint().close());
+    leaving.ifPresent(other -> ProxySafety.abort(other.getEndPoint()));
   }
 
   private Optional<Connection> leavingFor(AddressRange newcomer, boolean bounded) {

@@ -7,7 +7,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
-import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
+import org.eclipse.jetty.ee10.servlet.ServletContextResponse;
+import org.eclipse.jetty.server.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,9 +40,31 @@ public final class Errors {
     routes.exception(
         Exception.class,
         (e, c) -> {
-          LOG.error("request {} {} failed", c.method(), ApiError.echo(c.path()), e);
-          answer(c, ApiError.of(500, "internal", "internal error; see the node's log"));
+          log(c.method().name(), c.path(), e);
+          answer(c, internal());
         });
+  }
+
+  /** Handles an {@link Error}, such as running out of memory, which Javalin passes to no route. */
+  static void fatal(HttpServletResponse response, Error error) {
+    if (response.isCommitted()) {
+      cutOff(response);
+    } else {
+      response.resetBuffer();
+      response.setStatus(500);
+      response.setContentType("application/json");
+      writePlain(response, Json.bytes(internal().body()));
+    }
+    Request request = ServletContextResponse.getServletContextResponse(response).getRequest();
+    log(request.getMethod(), request.getHttpURI().getPath(), error);
+  }
+
+  private static void log(String method, String path, Throwable failure) {
+    LOG.error("request {} {} failed", method, ApiError.echo(path), failure);
+  }
+
+  private static ApiError internal() {
+    return ApiError.of(500, "internal", "internal error; see the node's log");
   }
 
   private static ApiError ofRouting(HttpResponseException e, Context context) {
@@ -70,11 +93,10 @@ public final class Errors {
   public static void answer(Context context, ApiError error) {
     HttpServletResponse response = context.res();
     if (response.isCommitted()) {
-      cutOff(context);
+      cutOff(response);
       return;
     }
     response.resetBuffer();
-    response.setHeader("Cache-Control", null);
     ApiError.ErrorBody body = error.body();
     context.status(body.status());
     context.contentType("application/json");
@@ -100,11 +122,12 @@ public final class Errors {
   }
 
   /** Half an answer is under way: who gets it must not take it for the whole. */
-  private static void cutOff(Context context) {
-    ServletContextRequest.getServletContextRequest(context.req())
-        .getConnectionMetaData()
-        .getConnection()
-        .getEndPoint()
-        .close();
+  private static void cutOff(HttpServletResponse response) {
+    ProxySafety.abort(
+        ServletContextResponse.getServletContextResponse(response)
+            .getRequest()
+            .getConnectionMetaData()
+            .getConnection()
+            .getEndPoint());
   }
 }

@@ -49,6 +49,7 @@ public final class HttpBounds {
     config.http.prefer405over404 = true;
     config.http.defaultContentType = "application/json";
     config.router.ignoreTrailingSlashes = true;
+    config.router.javaLangErrorHandler(Errors::fatal);
     config.jetty.threadPool = new QueuedThreadPool(THREADS, 4);
     config.jetty.modifyServer(
         jetty -> {
@@ -56,7 +57,9 @@ public final class HttpBounds {
           jetty.setStopTimeout(0);
           RequestBounds bounds = new RequestBounds(REQUESTS_PER_CLIENT, proxies);
           bounds.setHandler(new ReaderTimeout(STALL_MILLIS));
-          jetty.setHandler(bounds);
+          ProxySafety safety = new ProxySafety();
+          safety.setHandler(bounds);
+          jetty.setHandler(safety);
           jetty.addEventListener(boundConnections(jetty, proxies));
         });
     config.jetty.modifyHttpConfiguration(HttpBounds::limit);

@@ -24,10 +24,14 @@ public final class Json {
   /** Answers a value. */
   public static void write(Context context, Object value) throws IOException {
     context.contentType("application/json");
-    WRITER.writeValue(context.outputStream(), value);
+    if (WholeBody.needsLength(context)) {
+      WholeBody.write(context, bytes(value));
+    } else {
+      WRITER.writeValue(context.outputStream(), value);
+    }
   }
 
-  /** A small value as bytes. */
+  /** A value as bytes. */
   public static byte[] bytes(Object value) {
     try {
       return WRITER.writeValueAsBytes(value);
@@ -40,10 +44,11 @@ public final class Json {
   public static void writeRange(Context context, long from, long until, LongFunction<?> value)
       throws IOException {
     context.contentType("application/json");
-    try (SequenceWriter values = WRITER.writeValuesAsArray(context.outputStream())) {
-      for (long height = from; height < until; height++) {
-        values.write(value.apply(height));
-      }
+    SequenceWriter values = WRITER.writeValuesAsArray(context.outputStream());
+    for (long height = from; height < until; height++) {
+      values.write(value.apply(height));
     }
+    // Not after a failure: the closing bracket would make half a range valid JSON.
+    values.close();
   }
 }

@@ -51,13 +51,18 @@ public record PageOrigins(Set<String> allowed) {
     if (allowed.isEmpty()) {
       return;
     }
-    if (!allowed.contains(ANY)) {
-      context.header("Vary", "Accept-Encoding, Origin");
-    }
-    @Nullable String origin = context.header("Origin");
     boolean reads = context.method().name().matches("GET|HEAD");
+    if (allowed.contains(ANY)) {
+      // Even without an Origin header: a cache may give this response to a page later.
+      if (reads) {
+        context.header("Access-Control-Allow-Origin", ANY);
+      }
+      return;
+    }
+    context.header("Vary", "Accept-Encoding, Origin");
+    @Nullable String origin = context.header("Origin");
     if (origin != null && reads && allow(origin)) {
-      context.header("Access-Control-Allow-Origin", allowed.contains(ANY) ? ANY : origin);
+      context.header("Access-Control-Allow-Origin", origin);
     }
   }
 }

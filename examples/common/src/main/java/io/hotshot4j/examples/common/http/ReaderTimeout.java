@@ -65,7 +65,7 @@ public final class ReaderTimeout extends Handler.Wrapper {
             /** Else the answer would be ended in order, as if it were whole. */
             @Override
             public void failed(Throwable cause) {
-              socket.close();
+              ProxySafety.abort(socket);
               super.failed(cause);
             }
           });

@@ -57,7 +57,7 @@ final class ReadingPace implements AutoCloseable {
             connection::getBytesOut,
             () -> isFull(connection),
             othersWait,
-            () -> connection.getEndPoint().close());
+            () -> ProxySafety.abort(connection.getEndPoint()));
     pace.keepLooking(request.getComponents().getScheduler());
     return pace;
   }

@@ -34,7 +34,7 @@ final class Availability {
 
   /**
    * Fixed paths come first: the first match wins. Which block is the first with some payload may
-   * change as payloads arrive.
+   * change as payloads arrive or blocks are pruned.
    */
   void register(RoutesConfig routes, String base) {
     String path = base + "/availability";
@@ -67,7 +67,8 @@ final class Availability {
         c -> payloadRange(c, at -> answers.block(chain.block(at))));
     large(routes, path + "/block/{height}", c -> block(c, height(c)));
 
-    large(routes, path + "/payload/hash/{hash}", c -> payload(c, chain.heightOfPayload(c)));
+    routes.get(
+        path + "/payload/hash/{hash}", large.around(c -> payload(c, chain.heightOfPayload(c))));
     large(routes, path + "/payload/block-hash/{hash}", c -> payload(c, chain.heightOfBlock(c)));
     large(
         routes,

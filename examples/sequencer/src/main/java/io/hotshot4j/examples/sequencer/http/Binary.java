@@ -2,6 +2,8 @@ package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.examples.common.http.Preferences;
+import io.hotshot4j.examples.common.http.WholeBody;
 import io.hotshot4j.query.ArchivedBlock;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -13,7 +15,10 @@ final class Binary {
 
   private Binary() {}
 
-  /** Whether a request asks for bytes; caches are told that the answer depends on it. */
+  /**
+   * Whether a request prefers bytes to JSON, or names them and likes both equally. Tells caches
+   * that the answer depends on it.
+   */
   static boolean isWanted(Context context) {
     @Nullable String others = context.res().getHeader("Vary");
     if (others == null) {
@@ -21,15 +26,17 @@ final class Binary {
     } else if (!others.startsWith("Accept, ")) {
       context.header("Vary", "Accept, " + others);
     }
-    @Nullable String accept = context.header("Accept");
-    return accept != null && accept.contains(TYPE);
+    Preferences accept = new Preferences(context, "Accept");
+    double binary = accept.weight(TYPE, "application/*", "*/*");
+    double json = accept.weight("application/json", "application/*", "*/*");
+    return binary > json || (binary == json && accept.weight(TYPE) > 0);
   }
 
   /** Answers bytes; sent at once, not after the handler, so that a throttle covers them. */
   static void write(Context context, Bytes bytes) throws IOException {
     context.res().setCharacterEncoding(null);
     context.contentType(TYPE);
-    context.outputStream().write(bytes.toByteArray());
+    WholeBody.write(context, bytes.toByteArray());
   }
 
   /** A block without its payload: leaf, header, and the commit proof behind its length. */

@@ -1,21 +1,24 @@
 package io.hotshot4j.examples.sequencer.metrics;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.hotshot4j.examples.common.http.Errors;
+import io.hotshot4j.examples.common.http.HttpBounds;
+import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerStatus;
+import io.javalin.Javalin;
+import io.javalin.http.Context;
+import io.javalin.util.JavalinBindException;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.function.ToDoubleFunction;
 
 /** Serves a CDN server's metrics at {@code /metrics} on a separate port. */
 public final class CdnMeters implements AutoCloseable {
   private final Meters meters = new Meters();
   private final CdnServer relay;
-  private final HttpServer server;
+  private final Javalin server;
 
   /**
    * Starts serving.
@@ -41,14 +44,27 @@ public final class CdnMeters implements AutoCloseable {
         "clients.slow",
         "Connections closed because the node did not keep up.",
         CdnServerStatus::slowClients);
-    server = HttpServer.create(address, 0);
-    server.createContext("/metrics", this::answer);
-    server.start();
+    server =
+        Javalin.create(
+            config -> {
+              HttpBounds.configure(config, TrustedProxies.NONE);
+              config.jetty.host = address.getAddress().getHostAddress();
+              config.jetty.port = address.getPort();
+              config.routes.get("/metrics", this::answer);
+              config.routes.head("/metrics", this::answer);
+              Errors.register(config.routes);
+            });
+    try {
+      server.start();
+    } catch (JavalinBindException e) {
+      meters.close();
+      throw new IOException("cannot listen on " + address, e);
+    }
   }
 
   /** Returns the port that it listens on. */
   public int port() {
-    return server.getAddress().getPort();
+    return server.port();
   }
 
   private void gauge(String name, String what, ToDoubleFunction<CdnServerStatus> value) {
@@ -63,17 +79,13 @@ public final class CdnMeters implements AutoCloseable {
         .register(meters.registry());
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
-    byte[] text = meters.text().getBytes(StandardCharsets.UTF_8);
-    exchange.getResponseHeaders().set("Content-Type", Meters.TYPE);
-    exchange.sendResponseHeaders(200, text.length);
-    exchange.getResponseBody().write(text);
-    exchange.close();
+  private void answer(Context context) {
+    context.header("Vary", "Accept-Encoding").contentType(Meters.TYPE).result(meters.text());
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    server.stop();
     meters.close();
   }
 }

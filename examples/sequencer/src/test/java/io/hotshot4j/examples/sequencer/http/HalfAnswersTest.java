@@ -2,13 +2,16 @@ package io.hotshot4j.examples.sequencer.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.HttpBounds;
 import io.hotshot4j.examples.common.http.Json;
-import io.hotshot4j.examples.common.http.ReaderTimeout;
+import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.javalin.Javalin;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,6 +19,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.EndPoint;
@@ -24,20 +28,18 @@ import org.junit.jupiter.api.Test;
 
 /** Nobody gets half an answer that looks whole, and nobody who reads fast gets half of one. */
 class HalfAnswersTest {
-  private static final long LIMIT_MILLIS = 60_000;
-
   private final HttpClient client = HttpClient.newHttpClient();
   private final CompletableFuture<List<Long>> limits = new CompletableFuture<>();
+  private final Semaphore proceed = new Semaphore(0);
   private final Javalin server =
       Javalin.create(
               config -> {
-                config.startup.showJavalinBanner = false;
+                HttpBounds.configure(config, TrustedProxies.NONE);
                 config.jetty.host = "127.0.0.1";
                 config.jetty.port = 0;
-                config.jetty.modifyServer(
-                    jetty -> jetty.setHandler(new ReaderTimeout(LIMIT_MILLIS)));
                 QueryErrors.register(config.routes, () -> false);
                 config.routes.get("/range/{length}", HalfAnswersTest::failingRange);
+                config.routes.get("/held/{end}", this::held);
                 config.routes.get("/slow", this::slow);
               })
           .start();
@@ -55,6 +57,18 @@ class HalfAnswersTest {
           }
           return value;
         });
+  }
+
+  /** Sends the start of a cacheable body, waits for the test, and ends as the path says. */
+  private void held(Context context) throws IOException, InterruptedException {
+    context.header("Cache-Control", Lasting.HEADER);
+    context.outputStream().write(new byte[40_000]);
+    proceed.acquire();
+    switch (context.pathParam("end")) {
+      case "exception" -> throw ApiError.unavailable("database", "unavailable");
+      case "error" -> throw new OutOfMemoryError("thrown by the test");
+      default -> context.outputStream().write(new byte[10]);
+    }
   }
 
   /** Notes the time limit of the connection while the node is busy. */
@@ -99,6 +113,31 @@ class HalfAnswersTest {
   @Test
   void aFaultBehindWhatIsSentCutsTheConnection() {
     assertThrows(IOException.class, () -> get("/range/100000", "identity"));
+  }
+
+  @Test
+  void overHttp10OnlyACompleteBodyEndsInOrderAndNoneIsCacheable() throws Exception {
+    for (String end : List.of("complete", "exception", "error", "shutdown")) {
+      try (RawClient proxy = new RawClient(server.port())) {
+        String head = proxy.send("GET /held/" + end + " HTTP/1.0\r\n\r\n").head();
+        if (end.equals("shutdown")) {
+          server.jettyServer().server().getConnectors()[0].stop();
+        }
+        proceed.release();
+        if (end.equals("complete")) {
+          assertEquals(40_010, proxy.restBytes().length);
+        } else {
+          assertThrows(SocketException.class, proxy::restBytes, end);
+        }
+        assertTrue(head.contains("Cache-Control: no-store\n"), head);
+      }
+    }
+  }
+
+  @Test
+  void runningOutOfMemoryCutsTheConnection() {
+    proceed.release();
+    assertThrows(IOException.class, () -> get("/held/error", "identity"));
   }
 
   /** Or the limit is over when the node goes on, and fails what it then writes. */

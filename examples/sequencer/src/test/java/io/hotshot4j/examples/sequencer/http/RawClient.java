@@ -67,7 +67,12 @@ final class RawClient implements AutoCloseable {
 
   /** Everything up to the end of the connection. */
   String rest() throws IOException {
-    return new String(input.readAllBytes(), StandardCharsets.UTF_8);
+    return new String(restBytes(), StandardCharsets.UTF_8);
+  }
+
+  /** The remaining bytes up to the end of the connection. */
+  byte[] restBytes() throws IOException {
+    return input.readAllBytes();
   }
 
   /** Whether the server closes the connection, in order or by a reset. */

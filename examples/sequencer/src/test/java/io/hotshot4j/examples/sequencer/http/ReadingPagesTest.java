@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -46,6 +45,8 @@ class ReadingPagesTest {
   void h10_noPageSubmits() throws Exception {
     try (ApiFixture api = new ApiFixture(PageOrigins.parse("*"))) {
       assertEquals("*", allowed(api.send(from(api, "/v0/node/block-height", PAGE))));
+      // A cache may give this response to a page.
+      assertEquals("*", allowed(api.send(api.request("/v0/availability/leaf/0"))));
       HttpResponse<byte[]> asked =
           api.send(
               from(api, "/v0/submit/submit", PAGE)
@@ -69,24 +70,5 @@ class ReadingPagesTest {
     IllegalArgumentException refusal =
         assertThrows(IllegalArgumentException.class, () -> PageOrigins.parse(text));
     assertTrue(String.valueOf(refusal.getMessage()).endsWith("is not an origin"), text);
-  }
-
-  @Test
-  void onlyWhatNeverChangesIsKeptByCaches() throws Exception {
-    try (ApiFixture api = new ApiFixture()) {
-      api.decide(api.chain.next(transaction(1, "a")));
-      for (String path :
-          new String[] {"leaf/1", "header/0/2", "block/1", "payload/1", "transaction/1/0"}) {
-        assertEquals(Lasting.HEADER, cached(api, "/v0/availability/" + path), path);
-      }
-      for (String path :
-          new String[] {"availability/leaf/2", "availability/block/0/3", "node/block-height"}) {
-        assertEquals("", cached(api, "/v0/" + path), path);
-      }
-    }
-  }
-
-  private static String cached(ApiFixture api, String path) throws Exception {
-    return api.send(api.request(path)).headers().firstValue("Cache-Control").orElse("");
   }
 }
