@@ -83,6 +83,14 @@ public final class Committee {
     return 2 * totalStake / 3 + 1;
   }
 
+  /**
+   * Returns whether every quorum includes this member, that is, whether it has at least a third of
+   * the stake.
+   */
+  public boolean isInEveryQuorum(int index) {
+    return totalStake - member(index).stake() < quorum();
+  }
+
   /** Returns the minimum stake that must include an honest member: {@code floor(W/3) + 1}. */
   public long oneHonest() {
     return totalStake / 3 + 1;

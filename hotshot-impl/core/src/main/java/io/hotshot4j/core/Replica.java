@@ -254,6 +254,9 @@ public final class Replica implements Input.Visitor {
       retransmitter.answerLaggard(from);
       return;
     }
+    if (timeout.view().isAfter(state.view()) && state.committee.isInEveryQuorum(timeout.signer())) {
+      join(timeout.view()); // No earlier view can end without that member (L7c).
+    }
     if (state.isBeyondWindow(timeout.view())) {
       return;
     }

@@ -36,6 +36,7 @@ public final class NodeBuilder {
   private NodeOptions options = NodeOptions.defaults();
   private Duration spinWait = Duration.ZERO;
   private int voteBroadcastLimit = DEFAULT_VOTE_BROADCAST_LIMIT;
+  private boolean forceRejoin;
   private boolean started;
 
   NodeBuilder(Genesis genesis) {
@@ -113,6 +114,20 @@ public final class NodeBuilder {
   }
 
   /**
+   * Lets a member rejoin without reports if the other members are not a quorum, as in a network of
+   * one to three (default false). It needs {@link io.hotshot4j.api.StartMode#REJOINING}. The member
+   * moves the network to a view far above any that it has used.
+   *
+   * <p>No decided block is lost if every quorum needs all members and one of them has its storage.
+   * Otherwise the chain continues from the highest block that the members still have, and a node
+   * that knows later blocks stops. Use it for a single start.
+   */
+  public NodeBuilder forceRejoin(boolean forced) {
+    forceRejoin = forced;
+    return this;
+  }
+
+  /**
    * Starts the node. Returns once the node has recovered, the application has caught up with the
    * stored blocks and the transport is listening. If startup fails, the transport and storage are
    * closed and no thread remains.
@@ -139,7 +154,8 @@ public final class NodeBuilder {
     String name = suite.signer().publicKey().toPeerId().toString();
     return NodeRuntime.start(
         new NodeComponents(genesis, suite, frames, memory, stateMachine, options)
-            .withVoteBroadcastLimit(voteBroadcastLimit),
+            .withVoteBroadcastLimit(voteBroadcastLimit)
+            .withForcedRejoin(forceRejoin),
         new SystemScheduling(name, spinWait));
   }
 

@@ -34,6 +34,7 @@ import java.util.Map;
  * @param options the node's own settings
  * @param custody what it keeps of payloads
  * @param voteBroadcastLimit the largest committee in which it sends its votes to every member
+ * @param forcesRejoin whether it rejoins without reports
  */
 public record NodeComponents(
     Genesis genesis,
@@ -43,7 +44,8 @@ public record NodeComponents(
     Application application,
     NodeOptions options,
     Custody custody,
-    int voteBroadcastLimit) {
+    int voteBroadcastLimit,
+    boolean forcesRejoin) {
   /** With the default limit for broadcasting votes. */
   public NodeComponents(
       Genesis genesis,
@@ -61,7 +63,8 @@ public record NodeComponents(
         application,
         options,
         custody,
-        Limits.VOTE_TO_EVERYONE_MEMBERS);
+        Limits.VOTE_TO_EVERYONE_MEMBERS,
+        false);
   }
 
   /** With the custody that the genesis asks for. */
@@ -85,7 +88,21 @@ public record NodeComponents(
   /** Returns a copy with this limit for broadcasting votes. */
   public NodeComponents withVoteBroadcastLimit(int members) {
     return new NodeComponents(
-        genesis, crypto, transport, storage, application, options, custody, members);
+        genesis, crypto, transport, storage, application, options, custody, members, forcesRejoin);
+  }
+
+  /** Returns a copy that does or does not rejoin without reports. */
+  public NodeComponents withForcedRejoin(boolean forced) {
+    return new NodeComponents(
+        genesis,
+        crypto,
+        transport,
+        storage,
+        application,
+        options,
+        custody,
+        voteBroadcastLimit,
+        forced);
   }
 
   PublicKey self() {

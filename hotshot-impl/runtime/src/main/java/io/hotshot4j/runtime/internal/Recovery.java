@@ -57,6 +57,8 @@ final class Recovery {
    * @throws HotShotException if the node must not start on it
    */
   Resume resume() {
+    Optional<ForcedRejoin> forced =
+        components.forcesRejoin() ? Optional.of(new ForcedRejoin(components)) : Optional.empty();
     try {
       if (discardsRecord()) {
         storage.discardSafetyRecord();
@@ -64,7 +66,7 @@ final class Recovery {
       RecoveredState state = storage.recover();
       state.notes().forEach(node.reports::warn);
       StoredSafety safety = safety(state);
-      return resume(begun(state, safety), safety);
+      return resume(begun(state, safety), safety, forced);
     } catch (IOException e) {
       throw new HotShotException("The storage cannot be used: " + e.getMessage(), e);
     } catch (UncheckedIOException | DecodeException e) {
@@ -92,13 +94,7 @@ final class Recovery {
         .orElse(state);
   }
 
-  private Resume resume(RecoveredState state, StoredSafety safety) {
-    QuorumCertificate first = genesis.quorumCertificate();
-    SafetyRecord durable =
-        safety
-            .record()
-            .orElseGet(
-                () -> safety.lost() ? SafetyRecord.lost(first) : SafetyRecord.initial(first));
+  private Resume resume(RecoveredState state, StoredSafety found, Optional<ForcedRejoin> forced) {
     List<QuorumCertificate> certificates = new ArrayList<>();
     Block decided = genesis.block();
     Optional<CommitProof> proof = Optional.empty();
@@ -125,6 +121,20 @@ final class Recovery {
         certificates.add(stored.justify().get());
       }
     }
+    StoredSafety safety = found;
+    if (forced.isPresent()) {
+      long now = node.scheduling.wallMillis();
+      safety = begin(Optional.of(forced.get().record(proof, undecided, certificates, now)));
+      node.reports.warn(
+          "was forced to rejoin and moves the network past view "
+              + safety.record().orElseThrow().floor()
+              + ". Do not force the next start");
+    }
+    QuorumCertificate first = genesis.quorumCertificate();
+    SafetyRecord durable =
+        safety
+            .record()
+            .orElse(safety.lost() ? SafetyRecord.lost(first) : SafetyRecord.initial(first));
     if (safety.record().isPresent() && components.isMember()) {
       int self = genesis.committee().indexOf(components.self()).getAsInt();
       certificates.forEach(new Rollback(durable, self)::check);
@@ -225,11 +235,11 @@ final class Recovery {
 
   /** What is durable from now on decides about every later start. */
   private StoredSafety begin(Optional<SafetyRecord> record) {
-    if (record.isEmpty() && components.isMember()) {
+    if (record.isEmpty() && components.isMember() && !components.forcesRejoin()) {
       comesBack(discardsRecord() ? "is discarding its safety record" : "has empty storage");
     }
-    StoredSafety first =
-        new StoredSafety(genesis.hash(), components.self(), record, discardsRecord());
+    boolean lost = record.isEmpty() && discardsRecord();
+    StoredSafety first = new StoredSafety(genesis.hash(), components.self(), record, lost);
     WriteBatch batch = WriteBatch.ofSafetyRecord(first.encoded());
     node.await(storage.append(batch, Durability.SYNCED), "Cannot write to the storage");
     return first;

@@ -78,11 +78,13 @@ final class Reports {
         silent.add(member);
       }
     }
-    boolean hasBegun = !progress.reported().isEmpty();
+    // The only member of a new network does not wait for reports.
+    boolean hasBegun = !progress.reported().isEmpty() || progress.reachable() == 0;
     if (hasBegun && progress.reachable() < progress.quorum()) {
       LOG.warn(
           "{} cannot rejoin without its safety record: the other members have a total"
-              + " stake of {}, but reports from a stake of {} are needed",
+              + " stake of {}, but reports from a stake of {} are needed. Restart it once with a"
+              + " forced rejoin",
           node,
           progress.reachable(),
           progress.quorum());

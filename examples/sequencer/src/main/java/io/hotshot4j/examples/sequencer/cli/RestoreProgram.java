@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
     description =
         "Verifies all checksums of a backup and creates a state directory from it. A member started"
             + " on that directory rejoins, as with --rejoin: it signs nothing until a quorum of"
-            + " other members has reported its progress.")
+            + " other members has reported its progress. In a network of one to three members, start"
+            + " it once with --force-rejoin.")
 final class RestoreProgram extends StateProgram {
   @Parameters(index = "0", paramLabel = "FILE", description = "File written by 'sequencer backup'.")
   private @Nullable Path file;
@@ -44,6 +45,11 @@ final class RestoreProgram extends StateProgram {
       String whose = restored[0].member().map(PublicKey::toString).orElse("this node");
       say("copy the key of " + whose + " to key.pem in that directory, or specify it with --key");
     }
-    say("make sure that no other process uses that key, then start the sequencer as usual");
+    say(
+        "make sure that no other process uses that key, then start the sequencer "
+            + (restored[0].needsForce()
+                ? "once with --force-rejoin, because the other members are not a quorum. Blocks"
+                    + " decided after the backup are lost unless another member has them"
+                : "as usual"));
   }
 }

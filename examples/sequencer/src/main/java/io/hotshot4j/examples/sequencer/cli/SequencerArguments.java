@@ -42,6 +42,7 @@ final class SequencerArguments {
               Map.entry("--storage", "ESPRESSO_SEQUENCER_STORAGE"),
               Map.entry("--genesis", "ESPRESSO_SEQUENCER_GENESIS"),
               Map.entry("--rejoin", "ESPRESSO_SEQUENCER_REJOIN"),
+              Map.entry("--force-rejoin", "ESPRESSO_SEQUENCER_FORCE_REJOIN"),
               Map.entry("--retrieval", "ESPRESSO_SEQUENCER_RETRIEVAL"),
               Map.entry("--spin-wait", "ESPRESSO_SEQUENCER_SPIN_WAIT"),
               Map.entry("--vote-broadcast-limit", "ESPRESSO_SEQUENCER_VOTE_BROADCAST_LIMIT"),
@@ -148,6 +149,18 @@ final class SequencerArguments {
               + " and on one member at a time, because rejoining relies on the other members'"
               + " records.")
   boolean rejoin;
+
+  @Option(
+      names = "--force-rejoin",
+      arity = "0..1",
+      fallbackValue = "true",
+      paramLabel = "BOOLEAN",
+      converter = Converters.YesNo.class,
+      description =
+          "Like --rejoin, for a network of one to three members, in which the other members are"
+              + " not a quorum. The chain continues from the highest block that the members still"
+              + " have. Use it for one start only.")
+  boolean forceRejoin;
 
   @Option(
       names = "--retrieval",

@@ -146,6 +146,7 @@ final class Participation implements AutoCloseable {
                 .options(options(network))
                 .spinWait(settings.spinWait())
                 .voteBroadcastLimit(settings.voteBroadcastLimit())
+                .forceRejoin(settings.forceRejoin())
                 .start());
     if (settings.queryServer().isPresent()) {
       backlog.readFrom(height -> node.decided(new BlockHeight(height)));

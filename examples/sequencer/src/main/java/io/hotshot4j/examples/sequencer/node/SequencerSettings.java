@@ -28,6 +28,7 @@ import java.util.OptionalLong;
  * @param storage the state directory; empty to keep state in memory
  * @param genesis the genesis file; empty to get the genesis from the CDN server
  * @param rejoin whether to discard the safety record
+ * @param forceRejoin whether to discard it and sign again without reports from other members
  * @param retrieval whether to fetch payloads that this node does not already store
  * @param spinWait how long the replica busy-waits for the next message
  * @param voteBroadcastLimit the largest committee in which this member broadcasts its votes
@@ -48,6 +49,7 @@ public record SequencerSettings(
     Optional<Path> storage,
     Optional<Path> genesis,
     boolean rejoin,
+    boolean forceRejoin,
     boolean retrieval,
     Duration spinWait,
     int voteBroadcastLimit,
@@ -83,6 +85,7 @@ public record SequencerSettings(
         storage,
         genesis,
         rejoin,
+        false,
         retrieval,
         Duration.ZERO,
         NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT,
@@ -105,6 +108,7 @@ public record SequencerSettings(
         keyPassword,
         storage,
         genesis,
+        false,
         false,
         retrieval,
         spinWait,

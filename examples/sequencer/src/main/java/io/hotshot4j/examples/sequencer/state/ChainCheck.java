@@ -95,11 +95,16 @@ final class ChainCheck {
     if (!proof.isAbout(block.commitment()) && !proof.subject().height().isAfter(block.height())) {
       return Optional.of("its commit proof is about another block");
     }
-    Optional<Bytes> payload = said.kept().payload();
+    return objectionToPayload(said.kept());
+  }
+
+  /** What is wrong with the payload of a block. */
+  Optional<String> objectionToPayload(StoredRecords.Kept kept) {
+    Optional<Bytes> payload = kept.payload();
     if (payload.isEmpty()) {
       return payloadsAreKept ? Optional.of("its payload is missing") : Optional.empty();
     }
-    return payloads.payload(block.header(), payload.get()).isPresent()
+    return payloads.payload(kept.block().header(), payload.get()).isPresent()
         ? Optional.empty()
         : Optional.of("its payload does not match the commitment in its header");
   }

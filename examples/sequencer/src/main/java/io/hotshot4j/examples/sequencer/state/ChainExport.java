@@ -72,6 +72,9 @@ public final class ChainExport {
       if (state.snapshot().isPresent()) {
         file.snapshot(state.snapshot().get());
       }
+      for (Bytes block : CertifiedBlocks.toBackUp(state)) {
+        file.certified(block);
+      }
       return new ChainExport(state, progress).blocks(file, first, state.last(), true);
     }
   }

@@ -12,6 +12,7 @@ final class ChainFile {
   static final byte KEY = 3;
   static final byte SNAPSHOT = 4;
   static final byte BLOCK = 5;
+  static final byte CERTIFIED = 6;
 
   /** In front of the data of each record. */
   static final int HEAD_BYTES = 1 + 4;
@@ -49,7 +50,7 @@ final class ChainFile {
       case MEMBER -> 1 << 10;
       case KEY -> 1 << 16;
       // A share comes with what proves it, and both are shorter than the payload twice.
-      case SNAPSHOT, BLOCK -> 2L * genesis.maxBlockBytes() + MOST_BESIDE_PAYLOAD;
+      case SNAPSHOT, BLOCK, CERTIFIED -> 2L * genesis.maxBlockBytes() + MOST_BESIDE_PAYLOAD;
       default -> 0;
     };
   }

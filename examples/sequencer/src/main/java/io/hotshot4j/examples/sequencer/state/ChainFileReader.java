@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.state;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
@@ -12,7 +13,9 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,7 @@ final class ChainFileReader {
   private @Nullable PublicKey member;
   private @Nullable Bytes key;
   private @Nullable Bytes snapshot;
+  private final List<Bytes> certified = new ArrayList<>();
   private long next;
   private long read;
 
@@ -102,6 +106,12 @@ final class ChainFileReader {
       case ChainFile.MEMBER -> member = publicKey();
       case ChainFile.KEY -> key = data;
       case ChainFile.SNAPSHOT -> snapshot = data;
+      case ChainFile.CERTIFIED -> {
+        if (certified.size() == CommitProof.MAX_PATH) {
+          throw damaged("it has more than " + CommitProof.MAX_PATH + " certified blocks");
+        }
+        certified.add(data);
+      }
       default -> {
         ahead = true;
         return false;
@@ -144,6 +154,11 @@ final class ChainFileReader {
 
   Optional<Bytes> snapshot() {
     return Optional.ofNullable(snapshot);
+  }
+
+  /** Returns the records of the certified blocks above the last one. */
+  List<Bytes> certified() {
+    return List.copyOf(certified);
   }
 
   /** Bytes of records so far. */

@@ -38,6 +38,11 @@ final class ChainFileWriter {
     record(ChainFile.SNAPSHOT, List.of(snapshot));
   }
 
+  /** Writes the record of a block above the last one. */
+  void certified(Bytes block) throws IOException {
+    record(ChainFile.CERTIFIED, List.of(block));
+  }
+
   /** The next block, in the pieces of its record. */
   void block(List<Bytes> parts, Bytes proof) throws IOException {
     int length = parts.stream().mapToInt(Bytes::length).sum();

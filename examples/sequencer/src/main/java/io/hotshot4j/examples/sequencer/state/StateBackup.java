@@ -21,8 +21,10 @@ public final class StateBackup {
    *
    * @param member the node's public key, if known
    * @param hasKey whether the backup included the private key
+   * @param needsForce whether the node is a member without which the others are not a quorum
    */
-  public record Restored(ChainReport chain, Optional<PublicKey> member, boolean hasKey) {}
+  public record Restored(
+      ChainReport chain, Optional<PublicKey> member, boolean hasKey, boolean needsForce) {}
 
   private StateBackup() {}
 
@@ -42,6 +44,7 @@ public final class StateBackup {
     try (InputStream in = open(file)) {
       ChainFileReader reader = reader(file, in);
       ChainReport chain = ChainImport.fill(file.toString(), reader, directory, true, progress);
+      CertifiedBlocks.restore(reader.certified(), directory, reader.genesis());
       // Last, since without the rest the node would take itself for a new one.
       if (reader.key().isPresent()) {
         byte[] key = reader.key().get().toByteArray();
@@ -52,7 +55,10 @@ public final class StateBackup {
               return key.length;
             });
       }
-      return new Restored(chain, reader.member(), reader.key().isPresent());
+      boolean needsForce =
+          CertifiedBlocks.indispensable(reader.genesis())
+              .anyMatch(key -> reader.member().equals(Optional.of(key)));
+      return new Restored(chain, reader.member(), reader.key().isPresent(), needsForce);
     } catch (IOException e) {
       throw new SequencerException("cannot read " + file + ": " + e, e);
     }

@@ -64,6 +64,7 @@ class OptionVariablesTest {
           Map.entry(
               "--query-db",
               List.of("jdbc:postgresql://a/b?user=c", "jdbc:postgresql://d/e?user=f")),
+          Map.entry("--force-rejoin", List.of("true", "false")),
           Map.entry("--rejoin", List.of("true", "false")),
           Map.entry("--retain", List.of("1000", "30d")),
           Map.entry("--retrieval", List.of("true", "false")),

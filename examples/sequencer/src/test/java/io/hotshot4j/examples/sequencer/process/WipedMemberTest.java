@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.examples.sequencer.state.StateBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,6 +97,28 @@ class WipedMemberTest {
       submit(network, 2, 5);
       awaitAll(network, 2, 3, 4);
       assertSameChain(network, 2, 3, 4);
+    }
+  }
+
+  @Test
+  void theOnlyMemberContinuesFromItsBackup(@TempDir Path directory) {
+    Path backup = directory.resolve("backup");
+    try (ProcessNetwork network = new ProcessNetwork(directory, "--start-delay=0s")) {
+      network.startCdn(1);
+      network.startSequencer(1);
+      network.awaitReady(1);
+      submit(network, 1, 5);
+      awaitAll(network, 1);
+      StateBackup.write(network.state(1), backup, true, (what, done, total) -> {});
+      network.awaitTransaction(1, network.node(1).submit(1, "lost with the disk"));
+      network.kill(ProcessNetwork.name(1));
+      delete(network.state(1));
+      assertTrue(
+          StateBackup.restore(backup, network.state(1), (what, done, total) -> {}).needsForce());
+      network.startSequencer(1, "--force-rejoin");
+      awaitMember(network, 1);
+      submit(network, 1, 5);
+      awaitAll(network, 1);
     }
   }
 

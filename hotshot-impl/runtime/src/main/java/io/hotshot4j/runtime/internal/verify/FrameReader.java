@@ -141,7 +141,7 @@ public final class FrameReader {
       return Optional.empty();
     }
     ReplicaProgress progress = shared.progress().get();
-    return switch (Triage.of(message, progress)) {
+    return switch (Triage.of(message, progress, shared.genesis().committee())) {
       case STALE -> Optional.of(stale(from, (ViewMessage) message));
       case TOO_FAR -> Optional.empty();
       case VERIFY -> {

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.verify;
 
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Limits;
@@ -20,14 +21,15 @@ enum Triage {
   /** It is too far ahead to be kept, and brings nothing new. */
   TOO_FAR;
 
-  static Triage of(Message message, ReplicaProgress progress) {
+  static Triage of(Message message, ReplicaProgress progress, Committee committee) {
     if (message instanceof Vote vote) {
       return of(vote.view(), vote.view().isAfter(progress.highQc()), false, progress);
     }
     if (message instanceof Timeout timeout) {
       boolean news =
           timeout.highQc().view().isAfter(progress.highQc())
-              || bringsNews(timeout.timeoutCertificate(), progress);
+              || bringsNews(timeout.timeoutCertificate(), progress)
+              || timeout.view().isAfter(progress.view()) && isFollowed(timeout.signer(), committee);
       return of(timeout.view(), !progress.view().isAfter(timeout.view()), news, progress);
     }
     if (message instanceof DaVote vote) {
@@ -54,6 +56,11 @@ enum Triage {
       return STALE;
     }
     return view.isAfter(progress.view().plus(Limits.VIEW_WINDOW)) ? TOO_FAR : VERIFY;
+  }
+
+  /** The replica joins such a member in any later view. The signer is not verified yet. */
+  private static boolean isFollowed(int signer, Committee committee) {
+    return signer >= 0 && signer < committee.size() && committee.isInEveryQuorum(signer);
   }
 
   private static boolean bringsNews(Optional<TimeoutCertificate> tc, ReplicaProgress progress) {

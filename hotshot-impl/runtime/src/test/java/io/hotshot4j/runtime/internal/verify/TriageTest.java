@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
@@ -14,9 +15,11 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.wire.Samples;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TriageTest {
@@ -25,14 +28,42 @@ class TriageTest {
 
   private static Triage vote(long view) {
     return Triage.of(
-        new Vote(new View(view), Epoch.FIRST, Samples.hash(1), 0, Samples.SIGNATURE), HORIZON);
+        new Vote(new View(view), Epoch.FIRST, Samples.hash(1), 0, Samples.SIGNATURE),
+        HORIZON,
+        committee(4));
   }
 
   private static Triage timeout(long view, long highQc, Optional<TimeoutCertificate> tc) {
+    return timeout(view, highQc, tc, 0, 4);
+  }
+
+  private static Triage timeout(
+      long view, long highQc, Optional<TimeoutCertificate> tc, int signer, int members) {
     return Triage.of(
         new Timeout(
-            new View(view), Epoch.FIRST, 0, qc(highQc), tc, Optional.empty(), Samples.SIGNATURE),
-        HORIZON);
+            new View(view),
+            Epoch.FIRST,
+            signer,
+            qc(highQc),
+            tc,
+            Optional.empty(),
+            Samples.SIGNATURE),
+        HORIZON,
+        committee(members));
+  }
+
+  private static Committee committee(int members) {
+    return Committee.ofEqualStake(
+        Ed25519.publicKeys(
+            IntStream.range(0, members).mapToObj(Ed25519::insecureKeyPair).toList()));
+  }
+
+  @Test
+  void farTimeoutsAreVerifiedOnlyFromAMemberThatIsInEveryQuorum() {
+    assertEquals(Triage.VERIFY, timeout(1000, 98, Optional.empty(), 2, 3));
+    assertEquals(Triage.STALE, timeout(99, 98, Optional.empty(), 2, 3));
+    assertEquals(Triage.TOO_FAR, timeout(1000, 98, Optional.empty(), 3, 3), "no member");
+    assertEquals(Triage.TOO_FAR, timeout(1000, 98, Optional.empty(), 2, 4));
   }
 
   private static QuorumCertificate qc(long view) {
