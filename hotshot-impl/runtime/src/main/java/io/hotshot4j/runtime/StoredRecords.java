@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime;
 
+import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
@@ -102,6 +103,16 @@ public final class StoredRecords {
   public static Snapshot snapshot(Bytes encoded) throws DecodeException {
     SnapshotRecord stored = SnapshotRecord.decode(encoded);
     return new Snapshot(stored.block(), stored.state());
+  }
+
+  /**
+   * Returns the snapshot record for the application's state after a decided block. The block must
+   * be stored with its payload, and its proof must be about the block itself.
+   */
+  public static Bytes encodeSnapshot(StoredBlock decided, Bytes state) throws DecodeException {
+    BlockRecord stored = BlockRecord.decode(decided.block());
+    return SnapshotRecord.of(stored.block(), proof(decided.proof()), stored.payload(), state)
+        .encoded();
   }
 
   /**

@@ -168,6 +168,14 @@ final class SegmentedLog implements Closeable {
     }
   }
 
+  /** Deletes the file that was kept for reuse; the next recovery would not use it. */
+  void dropSpare() throws IOException {
+    if (spare && disk.list().contains(Segment.SPARE)) {
+      disk.delete(Segment.SPARE);
+    }
+    spare = false;
+  }
+
   @Override
   public void close() throws IOException {
     if (active != null) {

@@ -109,6 +109,7 @@ final class StorageWriter {
     if (last) {
       attempt(this::sync);
       attempt(log::trim);
+      attempt(log::dropSpare);
       closeQuietly(safety);
       closeQuietly(log);
       closeQuietly(disk);

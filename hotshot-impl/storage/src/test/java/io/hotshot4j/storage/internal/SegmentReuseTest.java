@@ -117,6 +117,16 @@ class SegmentReuseTest {
     assertEquals(Optional.of(Batches.safety(1)), safetyRecord(disk));
   }
 
+  @Test
+  void closingFreesTheKeptFile() throws IOException {
+    try (DiskStorage storage = open(disk)) {
+      storage.recover();
+      dropSegments(storage);
+      assertTrue(disk.list().contains(Segment.SPARE));
+    }
+    assertFalse(disk.list().contains(Segment.SPARE));
+  }
+
   /** Somebody who looks for room may find it. */
   @Test
   void aFileThatIsGoneIsNotMissed() throws IOException {

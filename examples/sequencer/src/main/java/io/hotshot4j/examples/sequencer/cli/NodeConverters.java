@@ -41,6 +41,12 @@ final class NodeConverters {
       if (text.equals("all")) {
         return Retention.ALL;
       }
+      if (text.matches("[0-9.]+\\s*m")) {
+        throw new TypeConversionException(
+            ("'%s' is ambiguous, because m could mean million, megabytes, months or minutes: write"
+                    + " a block count such as 1000000, or a duration such as 30d, 12h or 90min")
+                .formatted(value));
+      }
       try {
         if (text.matches("[0-9]{1,18}")) {
           long blocks = Long.parseLong(text);
@@ -52,7 +58,7 @@ final class NodeConverters {
               text.matches("[0-9]{1,9}d")
                   ? Duration.ofDays(Long.parseLong(text.substring(0, text.length() - 1)))
                   : Durations.parse(text);
-          if (age.compareTo(LEAST_AGE) >= 0) {
+          if (age.compareTo(LEAST_AGE) >= 0 && age.compareTo(Retention.FOR_EVER) < 0) {
             return Retention.ofAge(age);
           }
         }
@@ -61,7 +67,7 @@ final class NodeConverters {
       }
       throw new TypeConversionException(
           ("'%s' is not 'all', a block count of at least %s, or a duration of at least 1h"
-                  + " such as 30d or 12h")
+                  + " such as 30d or 12h; sizes and suffixes such as K are not supported")
               .formatted(value, LEAST_BLOCKS));
     }
   }

@@ -202,7 +202,7 @@ final class SequencerArguments {
       converter = NodeConverters.Kept.class,
       description =
           "Blocks to retain, with their transactions: 'all', a number of recent blocks such as"
-              + " 1000000 (at least 1000), or a duration such as 30d (at least 1h). Older blocks"
+              + " 1000000 (at least 1000), or a duration such as 30d or 90min (at least 1h). Older blocks"
               + " are pruned from this node. [default: all]")
   Retention retention = Retention.ALL;
 

@@ -102,6 +102,17 @@ final class Chain {
     }
   }
 
+  /** Refuses a block below the part of the block tree that this node has. */
+  void requireProvable(long height) {
+    long oldest = reader.oldest();
+    long from = Math.max(reader.provableFrom(), oldest > 1 ? oldest - 1 : 0);
+    if (height < from) {
+      throw ApiError.notFound(
+          "pruned",
+          "this node has the block tree only from height %s on; try another node".formatted(from));
+    }
+  }
+
   private ApiError missing(long height) {
     String reason =
         retrieves

@@ -120,6 +120,7 @@ final class Proofs {
     }
     ArchivedBlock below = chain.block(height);
     ArchivedBlock block = chain.block(key);
+    chain.requireProvable(key);
     BlockProof proof = chain.reader().proofOf(key, height);
     if (!proof.verify(block.block().leaf(), below.block())) {
       throw ApiError.notFound(

@@ -67,6 +67,9 @@ final class StateSignatures {
           "no_signature",
           "contracts do not accept this node's signature; send the request to a member");
     }
+    if (block.height().value() > 0) {
+      chain.requireProvable(block.height().value());
+    }
     long epoch = block.leaf().epoch().value();
     FinalizedState state =
         new FinalizedState(

@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
 final class DiskWatch implements Runnable, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
+  /** Checks between two attempts to free space, if the first one fails. */
+  private static final int RETRY_CHECKS = 10;
+
   /** What is done to the node. On the thread of the watch. */
   interface Node {
     /** It leaves the network, and says why. */
@@ -28,6 +31,9 @@ final class DiskWatch implements Runnable, AutoCloseable {
 
     /** It goes on where it was. */
     void comeBack();
+
+    /** It deletes what it need not retain; called only after it has left. */
+    void reclaim() throws IOException;
   }
 
   /** How much room there is. */
@@ -65,6 +71,11 @@ final class DiskWatch implements Runnable, AutoCloseable {
           new ThreadFactoryBuilder().setNameFormat("sequencer-disk").setDaemon(true).build());
 
   private Room told = Room.ENOUGH;
+
+  /** Checks until the node is next asked to free space; negative once it has. */
+  private int untilReclaim;
+
+  private boolean reclaimFailed;
 
   /** Whether the node's last failure came when there was room again. */
   private volatile boolean failedWithRoom;
@@ -122,7 +133,13 @@ final class DiskWatch implements Runnable, AutoCloseable {
         "a write to "
             + directory
             + " failed because the disk is full; this node resumes when space is available";
+    leave(why);
+  }
+
+  private void leave(String why) {
     LOG.error("leaving the network: {}", why);
+    untilReclaim = 0;
+    reclaimFailed = false;
     node.leave(why);
   }
 
@@ -139,6 +156,21 @@ final class DiskWatch implements Runnable, AutoCloseable {
     } catch (IOException e) {
       LOG.debug("cannot determine the free space of {}: {}", directory, e + "");
     }
+    if (told == Room.NONE && untilReclaim >= 0 && untilReclaim-- == 0) {
+      reclaim();
+    }
+  }
+
+  private void reclaim() {
+    try {
+      node.reclaim();
+    } catch (IOException | RuntimeException e) {
+      if (!reclaimFailed && !thread.isShutdown()) {
+        LOG.warn("cannot prune old blocks in {}; free a few MiB first: {}", directory, e + "");
+      }
+      reclaimFailed = true;
+      untilReclaim = RETRY_CHECKS;
+    }
   }
 
   private void tell(Room before, long usable, long total) {
@@ -149,8 +181,7 @@ final class DiskWatch implements Runnable, AutoCloseable {
                   .formatted(directory, size(usable), size(reserve))
               + " when free space reaches "
               + size(DiskSpace.enoughAgain(total));
-      LOG.error("leaving the network: {}", why);
-      node.leave(why);
+      leave(why);
       return;
     }
     if (told == Room.LITTLE) {
@@ -174,5 +205,11 @@ final class DiskWatch implements Runnable, AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
+    try {
+      // It may be pruning, with the storage open.
+      thread.awaitTermination(10, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

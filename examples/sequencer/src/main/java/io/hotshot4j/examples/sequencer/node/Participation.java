@@ -57,6 +57,7 @@ final class Participation implements AutoCloseable {
   private final SequencerGateway gateway;
   private final Outcome outcome;
   private final CdnClient client;
+  private final Retainer retainer;
 
   /** The log of accepted transactions, the client, the engine. */
   private final OpenParts parts = new OpenParts();
@@ -75,6 +76,7 @@ final class Participation implements AutoCloseable {
     this.database = database;
     this.gateway = gateway;
     this.outcome = outcome;
+    this.retainer = new Retainer(settings, state, database);
     try {
       state.ifPresent(directory -> gateway.submissions().keepIn(parts.add(acceptedLog(directory))));
       client =
@@ -151,6 +153,9 @@ final class Participation implements AutoCloseable {
     if (settings.queryServer().isPresent()) {
       backlog.readFrom(height -> node.decided(new BlockHeight(height)));
     }
+    if (Retainer.needsSnapshots(settings, state)) {
+      parts.add(retainer.begin(node));
+    }
     outcome.started();
     state.ifPresent(directory -> directory.store(genesis));
     LOG.info("node is running as {} in view {}", node.status().role(), node.status().view());
@@ -161,9 +166,9 @@ final class Participation implements AutoCloseable {
 
   private SequencerApplication application(BlockArchive blocks) {
     DecideLog archive = new DecideLog(blocks, gateway.activity(), gateway.state()::waitingFor);
-    return settings.retention().isAll()
-        ? new SequencerApplication(archive)
-        : new ForgettingSequencer(archive);
+    return Retainer.needsSnapshots(settings, state)
+        ? new ForgettingSequencer(archive)
+        : new SequencerApplication(archive);
   }
 
   private NodeOptions options(NetworkConfig network) {
@@ -184,7 +189,7 @@ final class Participation implements AutoCloseable {
           state.isPresent() ? FileStorage.open(state.get().consensus()) : MemoryStorage.create();
       return settings.retention().isAll()
           ? storage
-          : new RetainingStorage(storage, database::oldest);
+          : new RetainingStorage(storage, retainer::floor);
     } catch (IOException e) {
       throw new SequencerException(String.valueOf(e.getMessage()), e);
     }

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 final class RetainingStorage extends ForwardingStorage {
   private final LongSupplier oldest;
 
-  /** With the lowest height that the query database keeps. */
+  /** With the lowest height that the query database has or may still need. */
   RetainingStorage(ConsensusStorage storage, LongSupplier oldest) {
     super(storage);
     this.oldest = oldest;

@@ -6,6 +6,7 @@ import io.hotshot4j.examples.common.log.LogOutput;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.sequencer.http.ApiServer;
 import io.hotshot4j.query.internal.db.QueryDatabase;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -183,9 +184,10 @@ public final class Sequencer implements AutoCloseable {
   // ---------------------------------------------------------------- a full disk
 
   private DiskWatch watch(StateDirectory directory, Function<Path, DiskWatch.Disk> disks) {
+    DiskWatch.Disk space = disks.apply(directory.path());
     return new DiskWatch(
         directory.path(),
-        disks.apply(directory.path()),
+        space,
         new DiskWatch.Node() {
           @Override
           public void leave(String why) {
@@ -197,6 +199,16 @@ public final class Sequencer implements AutoCloseable {
           public void comeBack() {
             gateway.state().resume(waitingForServer());
             enterAgain();
+          }
+
+          @Override
+          public void reclaim() throws IOException {
+            if (!settings.retention().isAll()) {
+              // An engine that was closed while it started has the storage until that is over.
+              synchronized (outcome) {
+                new Reclaim(directory, database, settings.queryServer().isEmpty(), space).run();
+              }
+            }
           }
         });
   }

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.state;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.examples.sequencer.node.BlockTreeFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.runtime.StoredRecords;
 import java.io.IOException;
@@ -45,7 +46,7 @@ public final class ChainExport {
           new ChainFileWriter(out, ChainFile.Kind.EXPORT, state.genesis(), first, last);
       // Only who has all blocks from there on can begin with it.
       if (first == state.first() && last == state.last() && state.snapshot().isPresent()) {
-        file.snapshot(state.snapshot().get());
+        file.snapshot(state.snapshot().get(), BlockTreeFile.read(directory));
       }
       return new ChainExport(state, progress).blocks(file, first, last, false);
     }
@@ -70,7 +71,7 @@ public final class ChainExport {
         file.key(Bytes.wrap(key(state.directory().key())));
       }
       if (state.snapshot().isPresent()) {
-        file.snapshot(state.snapshot().get());
+        file.snapshot(state.snapshot().get(), BlockTreeFile.read(directory));
       }
       for (Bytes block : CertifiedBlocks.toBackUp(state)) {
         file.certified(block);

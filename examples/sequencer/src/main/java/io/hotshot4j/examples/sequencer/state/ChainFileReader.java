@@ -9,6 +9,8 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -36,6 +38,7 @@ final class ChainFileReader {
   private @Nullable Bytes key;
   private @Nullable Bytes snapshot;
   private final List<Bytes> certified = new ArrayList<>();
+  private @Nullable Bytes tree;
   private long next;
   private long read;
 
@@ -105,7 +108,10 @@ final class ChainFileReader {
     switch (type) {
       case ChainFile.MEMBER -> member = publicKey();
       case ChainFile.KEY -> key = data;
-      case ChainFile.SNAPSHOT -> snapshot = data;
+      case ChainFile.SNAPSHOT -> {
+        tree = snapshot;
+        snapshot = data;
+      }
       case ChainFile.CERTIFIED -> {
         if (certified.size() == CommitProof.MAX_PATH) {
           throw damaged("it has more than " + CommitProof.MAX_PATH + " certified blocks");
@@ -159,6 +165,15 @@ final class ChainFileReader {
   /** Returns the records of the certified blocks above the last one. */
   List<Bytes> certified() {
     return List.copyOf(certified);
+  }
+
+  /** The block tree near the first block; unverified. */
+  Optional<BlockTree> tree() {
+    try {
+      return tree == null ? Optional.empty() : Optional.of(ForgettingSequencer.read(tree));
+    } catch (DecodeException e) {
+      throw damaged("cannot decode the block tree: " + e.getMessage());
+    }
   }
 
   /** Bytes of records so far. */

@@ -5,11 +5,14 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /** Writes a chain file sequentially. The caller closes the stream. */
@@ -34,7 +37,11 @@ final class ChainFileWriter {
     record(ChainFile.KEY, List.of(file));
   }
 
-  void snapshot(Bytes snapshot) throws IOException {
+  /** Earlier releases use only the last snapshot record, so they skip the tree. */
+  void snapshot(Bytes snapshot, Optional<BlockTree> earlier) throws IOException {
+    if (earlier.isPresent()) {
+      record(ChainFile.SNAPSHOT, List.of(ForgettingSequencer.encode(earlier.get())));
+    }
     record(ChainFile.SNAPSHOT, List.of(snapshot));
   }
 

@@ -9,8 +9,10 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.examples.sequencer.node.BlockTreeFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.examples.sequencer.node.StateDirectory;
+import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.StorageView;
@@ -40,7 +42,7 @@ public final class ChainImport {
   /** Blocks in a row that only a later one proves. */
   private static final int MOST_UNPROVEN = 1 << 16;
 
-  private final String place;
+  private final Path place;
   private final ChainFileReader file;
   private final FileStorage storage;
   private final boolean own;
@@ -61,7 +63,7 @@ public final class ChainImport {
 
   private ChainImport(
       Path directory, ChainFileReader file, FileStorage storage, boolean own, Progress progress) {
-    this.place = directory.toString();
+    this.place = directory;
     this.file = file;
     this.storage = storage;
     this.own = own;
@@ -291,6 +293,10 @@ public final class ChainImport {
 
   private void keepSnapshot() throws IOException {
     if (snapshot.isPresent() && check.hasMetSnapshot()) {
+      Optional<BlockTree> tree = file.tree();
+      if (tree.isPresent()) {
+        BlockTreeFile.write(place, tree.get());
+      }
       storage.keepSnapshot(snapshot.get());
       snapshot = Optional.empty();
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,7 @@ class DiskWatchTest {
   private static final long MEBIBYTE = 1 << 20;
 
   private long usable = 64;
+  private int reclaims;
   private final List<String> done = new ArrayList<>();
 
   private final DiskWatch watch =
@@ -42,6 +44,14 @@ class DiskWatchTest {
             public void comeBack() {
               done.add("come back");
             }
+
+            @Override
+            public void reclaim() throws IOException {
+              reclaims++;
+              if (usable == 0) {
+                throw new IOException("No space left on device");
+              }
+            }
           });
 
   @AfterEach
@@ -67,6 +77,19 @@ class DiskWatchTest {
     assertEquals(List.of(), after(20));
     assertEquals(List.of("leave"), after(15));
     assertEquals(List.of("come back"), after(60));
+  }
+
+  @Test
+  void aNodeThatHasLeftFreesSpaceOnceAndRetriesIfThatFails() {
+    after(20);
+    assertEquals(0, reclaims);
+    IntStream.range(0, 30).forEach(second -> after(15));
+    assertEquals(1, reclaims);
+    after(60);
+    IntStream.range(0, 12).forEach(second -> after(0));
+    assertEquals(3, reclaims);
+    IntStream.range(0, 30).forEach(second -> after(5));
+    assertEquals(4, reclaims);
   }
 
   @Test

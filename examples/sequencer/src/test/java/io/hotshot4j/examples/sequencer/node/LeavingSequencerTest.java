@@ -139,8 +139,7 @@ class LeavingSequencerTest {
     }
   }
 
-  private static SequencerSettings settings(
-      Path directory, int port, boolean rejoin, Retention retention) {
+  static SequencerSettings settings(Path directory, int port, boolean rejoin, Retention retention) {
     return new SequencerSettings(
         GENESIS.chainId(),
         Optional.of("127.0.0.1"),

@@ -35,10 +35,7 @@ public final class ForgettingSequencer extends SequencerApplication implements S
       return CompletableFuture.failedStage(
           new IllegalStateException("block " + at.height() + " repeats its parent's state"));
     }
-    CanonicalWriter writer = new CanonicalWriter(8 + Hash.LENGTH * tree.peaks().size());
-    writer.i64(tree.size());
-    tree.peaks().forEach(writer::hash);
-    return CompletableFuture.completedStage(writer.toBytes());
+    return CompletableFuture.completedStage(encode(tree));
   }
 
   @Override
@@ -61,6 +58,14 @@ public final class ForgettingSequencer extends SequencerApplication implements S
   private Hash rootAfter(BlockTree restored) {
     resumeFrom(restored);
     return restored.root();
+  }
+
+  /** The snapshot that holds a tree. */
+  public static Bytes encode(BlockTree tree) {
+    CanonicalWriter writer = new CanonicalWriter(8 + Hash.LENGTH * tree.peaks().size());
+    writer.i64(tree.size());
+    tree.peaks().forEach(writer::hash);
+    return writer.toBytes();
   }
 
   /** The tree that a snapshot holds. */

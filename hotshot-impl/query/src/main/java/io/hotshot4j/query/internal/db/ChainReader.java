@@ -183,6 +183,23 @@ public final class ChainReader implements BlockReader {
         row -> new TransactionPlace(row.getLong(1), row.getInt(2)));
   }
 
+  /**
+   * The lowest height for which the block tree is complete. It is above the oldest block while the
+   * blocks below a snapshot are being restored, or if their tree is lost.
+   */
+  public long provableFrom() {
+    return first(
+            "SELECT content FROM settings WHERE name = ?",
+            statement -> statement.setString(1, Backfill.TREE_FROM),
+            row -> Long.parseLong(row.getString(1)))
+        .orElse(0L);
+  }
+
+  /** Whether {@link #treeBelow} can answer. */
+  boolean hasTreeBelow(long height) {
+    return height >= provableFrom() && headerAt(height).isPresent();
+  }
+
   /** The tree over the blocks below a height; there is a block at that height. */
   public BlockTree treeBelow(long height) {
     return BlockTree.of(height, this::node);

@@ -59,7 +59,9 @@ final class DatabaseFile {
    */
   static HikariDataSource inDirectory(Path directory) {
     try {
-      Files.createDirectories(directory);
+      if (!Files.isDirectory(directory)) {
+        Files.createDirectories(directory);
+      }
       Optional<String> defect = defect(directory);
       if (defect.isPresent()) {
         LOG.warn("rebuilding the query database in {} from the chain: {}", directory, defect.get());
@@ -78,6 +80,7 @@ final class DatabaseFile {
       return Optional.of("it is damaged");
     }
     try (Connection connection = source(directory).getConnection()) {
+      Compaction.prepare(connection);
       String version = Schema.create(connection, new SqliteDialect(Optional.empty()));
       return version.equals(Schema.VERSION)
           ? Optional.empty()
@@ -115,6 +118,7 @@ final class DatabaseFile {
       Files.deleteIfExists(directory.resolve(name));
     }
     try (Connection connection = source(directory).getConnection()) {
+      Compaction.prepare(connection);
       Schema.create(connection, new SqliteDialect(Optional.empty()));
     }
     Files.deleteIfExists(directory.resolve(DAMAGED));

@@ -8,10 +8,12 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.internal.db.ChainWriter.TreeNode;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -96,23 +98,42 @@ final class Pruning {
     long height = at.height().value();
     ChainWriter.insert(connection, at, Optional.empty());
     execute(connection, "DELETE FROM missing_payloads WHERE height = ?", height);
-    insertPeaks(connection, below);
+    insertNodes(connection, peaks(below));
+    Backfill.begin(connection, height);
     keepOldest(connection, height + 1);
   }
 
   /** Those of level 0 are in the headers. */
-  private static void insertPeaks(Connection connection, BlockTree tree) throws SQLException {
+  static List<TreeNode> peaks(BlockTree tree) {
+    List<TreeNode> nodes = new ArrayList<>();
     long done = 0;
     for (Hash peak : tree.peaks()) {
       int level = Long.SIZE - 1 - Long.numberOfLeadingZeros(tree.size() - done);
       if (level > 0) {
-        ChainWriter.insertNode(connection, level, done >> level, peak);
+        nodes.add(new TreeNode(level, done >> level, peak));
       }
       done += 1L << level;
     }
+    return nodes;
   }
 
-  private static void keepOldest(Connection connection, long oldest) throws SQLException {
+  /** Inserts the nodes that are not there yet. */
+  static int[] insertNodes(Connection connection, List<TreeNode> nodes) throws SQLException {
+    try (PreparedStatement insert =
+        connection.prepareStatement(
+            "INSERT INTO tree_nodes (level, position, hash) VALUES (?, ?, ?)"
+                + " ON CONFLICT DO NOTHING")) {
+      for (TreeNode node : nodes) {
+        insert.setInt(1, node.level());
+        insert.setLong(2, node.index());
+        insert.setBytes(3, node.root().toByteArray());
+        insert.addBatch();
+      }
+      return insert.executeBatch();
+    }
+  }
+
+  static void keepOldest(Connection connection, long oldest) throws SQLException {
     Schema.putSetting(connection, OLDEST, Long.toString(oldest));
   }
 

@@ -39,7 +39,6 @@ import org.slf4j.LoggerFactory;
 public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(QueryDatabase.class);
   private static final int PRUNE_EVERY = 64;
-  private static final int PRUNED_AT_ONCE = 64;
   private static final long RETRY_MILLIS = 1_000;
 
   private final String place;
@@ -57,8 +56,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private volatile long oldest;
 
   private final NamespaceIndexer indexer;
-  private volatile Retention retention = Retention.ALL;
-  private volatile Forgetting forgetting = (until, latest) -> true;
+  private final Housekeeping housekeeping;
 
   /** Over the blocks below the last one that was given to this one; changed by the writer only. */
   private BlockTree tree;
@@ -74,6 +72,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     this.dialect = dialect;
     this.atOnce = new AtOnce(pool, dialect);
     this.patience = patience;
+    this.housekeeping = new Housekeeping(this, dialect);
     this.former = former;
     this.writer = Executors.newSingleThreadExecutor(task -> new Thread(task, "query-writer"));
     this.reader =
@@ -199,7 +198,12 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   /** From now on only these blocks are kept. */
   public void retain(Retention kept) {
-    retention = kept;
+    housekeeping.retain(kept);
+  }
+
+  /** Prunes and shrinks this database on demand. */
+  public Housekeeping housekeeping() {
+    return housekeeping;
   }
 
   /** Who has to look at blocks before they are forgotten. */
@@ -216,7 +220,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   /** From now on this one is asked, and nobody else. */
   public void beforeForgetting(Forgetting asked) {
-    forgetting = asked;
+    housekeeping.beforeForgetting(asked);
   }
 
   /** The lowest height above genesis that is kept. */
@@ -291,7 +295,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   @Override
   public long resumeFrom(long lastDecided) {
     long known = Math.min(height, lastDecided);
-    return patience.insist(() -> reader.headerAt(known)).isPresent() ? known : 0;
+    return patience.insist(() -> reader.hasTreeBelow(known)) ? known : 0;
   }
 
   @Override
@@ -317,7 +321,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   public CompletionStage<Void> begin(Block at, BlockTree below) {
     return run(
         () -> {
-          if (!forgetting.allows(height + 1, height)) {
+          if (!housekeeping.forgetting().allows(height + 1, height)) {
             throw new QueryException(
                 "cannot prune the blocks up to " + height + " yet: they are still needed");
           }
@@ -382,7 +386,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
           }
           arrivals.announce(at);
           if (at % PRUNE_EVERY == 0) {
-            prune();
+            housekeeping.pruneInSteps();
           }
           former.ifPresent(old -> old.replacedBy(height, reader));
         });
@@ -416,32 +420,15 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     height = now.height();
   }
 
-  /**
-   * Forgets a few blocks at a time, so that new ones do not wait for long. Another sequencer may do
-   * so first: who has to look at blocks before is asked when they have half of their time left.
-   */
-  private void prune() {
-    if (retention.isAll()) {
-      return;
-    }
-    long from = retention.from(oldest, height, reader::timestampMillis);
-    boolean isAllowed = forgetting.allows(from + (height - from) / 2, height);
-    if (from > oldest && isAllowed) {
-      long until = Math.min(from, oldest + PRUNED_AT_ONCE);
-      oldest = atOnce(writing(height), connection -> forgotten(connection, until));
-      if (until < from) {
-        run(this::prune);
-      }
-    }
-  }
-
-  private static long forgotten(Connection connection, long until) throws SQLException {
-    long first = Extent.read(connection).oldest();
-    return first < until ? Pruning.forget(connection, first, until) : first;
+  /** Makes changes that may move the oldest height. On the writer. */
+  <T> T change(String what, AtOnce.Changes<T> changes) {
+    T result = atOnce(what, changes);
+    oldest = atOnce(what, Extent::read).oldest();
+    return result;
   }
 
   /** One after the other, each until it is done; what fails on the way is done again as a whole. */
-  private CompletableFuture<Void> run(Runnable change) {
+  CompletableFuture<Void> run(Runnable change) {
     return CompletableFuture.runAsync(
         () ->
             patience.insist(

@@ -4,8 +4,12 @@ import java.time.Duration;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Which blocks a node keeps beside genesis: all, the latest so many, or those that are no older
- * than so long. The chain's own time counts, so that an idle or halted network loses nothing.
+ * Which blocks a node keeps beside genesis: all, the latest so many, or those up to an age.
+ *
+ * <p>Age is the time for which the chain has run since a block: the sum of the intervals between
+ * block timestamps. No clock of this node is involved. An interval that is longer than both a
+ * minute and a thousandth of the age counts as one minute, because it is either a halt of the
+ * network or a jump of the leaders' clocks, and neither may cost history.
  *
  * @param blocks how many; {@link Long#MAX_VALUE} for any number
  * @param age of the oldest one, against the latest; {@link #FOR_EVER} for any age
@@ -16,6 +20,11 @@ public record Retention(long blocks, Duration age) {
 
   /** Every block is kept. */
   public static final Retention ALL = new Retention(Long.MAX_VALUE, FOR_EVER);
+
+  private static final long GAP_MILLIS = 60_000;
+
+  /** Finding the gaps takes a few look-ups for each such part of the age. */
+  private static final long PARTS = 1_000;
 
   /** The latest so many. */
   public static Retention ofBlocks(long blocks) {
@@ -32,6 +41,11 @@ public record Retention(long blocks, Duration age) {
     return equals(ALL);
   }
 
+  /** Whether block timestamps determine what is kept. */
+  public boolean isByAge() {
+    return !age.equals(FOR_EVER);
+  }
+
   /**
    * The lowest height to keep.
    *
@@ -41,19 +55,39 @@ public record Retention(long blocks, Duration age) {
    */
   long from(long oldest, long height, LongUnaryOperator timestampMillis) {
     long from = blocks > height ? oldest : Math.max(oldest, height - blocks + 1);
-    if (age.equals(FOR_EVER) || from >= height) {
-      return from;
+    return isByAge() && from < height
+        ? new Walk(age.toMillis(), timestampMillis).back(from, height)
+        : from;
+  }
+
+  /** Goes back along the chain until the age is used up. */
+  private static final class Walk {
+    private final LongUnaryOperator timestampMillis;
+    private final long longestMillis;
+    private long leftMillis;
+
+    Walk(long ageMillis, LongUnaryOperator timestampMillis) {
+      this.timestampMillis = timestampMillis;
+      this.longestMillis = Math.max(GAP_MILLIS, ageMillis / PARTS);
+      this.leftMillis = ageMillis;
     }
-    long limit = timestampMillis.applyAsLong(height) - age.toMillis();
-    long until = height;
-    while (from < until) {
-      long middle = from + (until - from) / 2;
-      if (timestampMillis.applyAsLong(middle) < limit) {
-        from = middle + 1;
-      } else {
-        until = middle;
+
+    /** Returns the lowest height that is reached on the way from high to low. */
+    long back(long low, long high) {
+      long span = Math.max(0, timestampMillis.applyAsLong(high) - timestampMillis.applyAsLong(low));
+      boolean isStep = high - low == 1;
+      long counted = isStep && span > longestMillis ? GAP_MILLIS : span;
+      if (counted <= Math.min(longestMillis, leftMillis)) {
+        leftMillis -= counted;
+        return low;
       }
+      if (isStep) {
+        return high;
+      }
+      // The roundest height in between, so that the next walk looks up almost the same ones.
+      long middle = (high - 1) & -Long.highestOneBit(low ^ (high - 1));
+      long reached = back(middle, high);
+      return reached > middle ? reached : back(low, middle);
     }
-    return from;
   }
 }

@@ -14,8 +14,11 @@ import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -52,7 +55,37 @@ class RetentionTest {
     Retention hour = Retention.ofAge(Duration.ofHours(1));
     assertEquals(6_400, hour.from(1, 10_000, height -> height * 1_000));
     assertEquals(1, hour.from(1, 3_000, height -> height * 1_000));
-    assertEquals(10_000, hour.from(1, 10_000, height -> height < 10_000 ? 0 : 86_400_000));
+  }
+
+  /** One block a second, and then the leaders' clocks are ahead for one block, or for good. */
+  @Test
+  void aJumpOfTheClocksOrAHaltCountsAsOneMinute() {
+    Retention month = Retention.ofAge(Duration.ofDays(30));
+    long jumpsAt = 5_000_000;
+    long kept = jumpsAt - month.age().toSeconds() + 59;
+    for (long days : new long[] {1, 29, 31, 365, 36_500}) {
+      long jump = Duration.ofDays(days).toMillis();
+      LongUnaryOperator onward = height -> height * 1_000 + (height < jumpsAt ? 0 : jump);
+      LongUnaryOperator stuck = height -> onward.applyAsLong(Math.min(height, jumpsAt));
+      assertEquals(kept, month.from(1, jumpsAt, onward));
+      assertEquals(kept + 777, month.from(1, jumpsAt + 777, onward));
+      assertEquals(kept, month.from(1, jumpsAt + 777, stuck));
+    }
+  }
+
+  @Test
+  void theCutoffTakesFewLookUpsHoweverLongTheChainIs() {
+    Set<Long> asked = new HashSet<>();
+    LongUnaryOperator seconds =
+        height -> {
+          asked.add(height);
+          return height * 1_000;
+        };
+    Retention month = Retention.ofAge(Duration.ofDays(30));
+    month.from(1, 1_000_000_000, seconds);
+    int first = asked.size();
+    month.from(1, 1_000_000_064, seconds);
+    assertTrue(first < 2_100 && asked.size() - first < 30, first + ", then " + asked.size());
   }
 
   @Test

@@ -1,0 +1,48 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.query.internal.app.ForgettingSequencer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+
+/**
+ * The file {@code block-tree} of a state directory: the block tree at the height where a pruned
+ * consensus log starts. A new query database needs it to prove the blocks below the snapshot, and
+ * verifies it against their headers.
+ */
+public final class BlockTreeFile {
+  private static final String NAME = "block-tree";
+
+  /** More than a size and 63 hashes. */
+  private static final int MAX_BYTES = 4_096;
+
+  private BlockTreeFile() {}
+
+  /** Returns the tree, or empty if the file is missing or unreadable. */
+  public static Optional<BlockTree> read(Path directory) {
+    try (InputStream in = Files.newInputStream(directory.resolve(NAME))) {
+      return Optional.of(ForgettingSequencer.read(Bytes.wrap(in.readNBytes(MAX_BYTES))));
+    } catch (IOException | DecodeException e) {
+      return Optional.empty(); // The database warns about the proofs that it then lacks.
+    }
+  }
+
+  /** Replaces the file atomically. */
+  public static void write(Path directory, BlockTree tree) throws IOException {
+    Path next = directory.resolve(NAME + ".new");
+    Files.write(
+        next,
+        ForgettingSequencer.encode(tree).toByteArray(),
+        StandardOpenOption.CREATE,
+        StandardOpenOption.TRUNCATE_EXISTING,
+        StandardOpenOption.SYNC);
+    Files.move(next, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+  }
+}

@@ -1,0 +1,121 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.query.internal.app.ForgettingSequencer;
+import io.hotshot4j.query.internal.db.Housekeeping;
+import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.storage.FileStorage;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Applies the retention while the engine is stopped for lack of disk space. The log goes first,
+ * because deleting its files needs almost no space, while deleting rows needs some.
+ */
+final class Reclaim {
+  private final StateDirectory state;
+  private final QueryDatabase database;
+  private final boolean isEmbedded;
+  private final DiskWatch.Disk disk;
+
+  /**
+   * For a node with a retention.
+   *
+   * @param isEmbedded whether the query database is in the state directory
+   */
+  Reclaim(StateDirectory state, QueryDatabase database, boolean isEmbedded, DiskWatch.Disk disk) {
+    this.state = state;
+    this.database = database;
+    this.isEmbedded = isEmbedded;
+    this.disk = disk;
+  }
+
+  /** Frees what it can. Nothing else may use the state directory meanwhile. */
+  void run() throws IOException {
+    // With a DA committee the node refuses --retain when it joins.
+    boolean mayPrune =
+        state.genesis().filter(genesis -> !genesis.availability().isDispersed()).isPresent();
+    if (mayPrune && state.hasRun()) {
+      try {
+        pruneLog(database.housekeeping().cutoff());
+      } finally {
+        // Also if the log is damaged, or its node has to rejoin.
+        if (isEmbedded) {
+          pruneDatabase();
+        }
+      }
+    }
+  }
+
+  private void pruneLog(long cutoff) throws IOException {
+    if (cutoff <= 1) {
+      return;
+    }
+    try (FileStorage storage = FileStorage.open(state.consensus())) {
+      long last = storage.recover().lastDecided().map(BlockHeight::value).orElse(0L);
+      // A database that began at a snapshot may still be waiting for the blocks below it.
+      if (database.housekeeping().needsNoneBelow(cutoff) && hasSnapshot(storage, cutoff, last)) {
+        Retainer.keepTree(state.path(), database, cutoff);
+        storage.prune(View.GENESIS, new BlockHeight(cutoff));
+      }
+    } catch (DecodeException e) {
+      throw new IOException("cannot decode a stored record: " + e.getMessage(), e);
+    }
+  }
+
+  /** A pruned log is of no use to a new database or a backup without a snapshot within it. */
+  private boolean hasSnapshot(ConsensusStorage storage, long cutoff, long last)
+      throws IOException, DecodeException {
+    Optional<Bytes> stored = storage.snapshot();
+    if (stored.isPresent()) {
+      long height = StoredRecords.snapshot(stored.get()).block().height().value();
+      if (height >= cutoff) {
+        return height <= last;
+      }
+    }
+    long lowest = Math.max(cutoff, database.reader().provableFrom());
+    for (long height = Math.min(last, database.height()); height >= lowest; height--) {
+      Optional<StoredBlock> found = storage.decided(new BlockHeight(height));
+      if (found.isEmpty()) {
+        break;
+      }
+      Block block = StoredRecords.block(found.get().block()).block();
+      BlockTree tree = database.reader().treeBelow(height);
+      if (tree.root().equals(block.header().stateCommitment())
+          && StoredRecords.proof(found.get().proof()).isAbout(block.commitment())) {
+        storage.keepSnapshot(
+            StoredRecords.encodeSnapshot(found.get(), ForgettingSequencer.encode(tree)));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Stops once space is no longer scarce, because the running node prunes the rest. */
+  private void pruneDatabase() throws IOException {
+    Housekeeping housekeeping = database.housekeeping();
+    try (AcceptedLog accepted =
+        AcceptedLog.open(
+            state.accepted(),
+            PoolLimits.defaults(),
+            hash -> database.reader().transaction(hash).isPresent())) {
+      database.beforeForgetting(accepted::letGo);
+      boolean isDue = true;
+      while (isDue && DiskSpace.isScarce(disk.usableBytes(), disk.totalBytes())) {
+        isDue = housekeeping.prune();
+        while (housekeeping.shrink(disk.usableBytes(), true)) {
+          // Step by step, so that the write-ahead log stays small.
+        }
+      }
+    }
+  }
+}

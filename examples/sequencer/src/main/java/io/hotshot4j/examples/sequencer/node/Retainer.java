@@ -1,0 +1,151 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.internal.db.Backfill;
+import io.hotshot4j.query.internal.db.QueryDatabase;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the query database and the consensus log of a running node in step with its retention, on
+ * its own thread. It restores the blocks below a snapshot to the database, releases to the log's
+ * pruning what the database no longer needs, and shrinks the database file.
+ */
+final class Retainer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Retainer.class);
+  private static final Duration FAR_AHEAD = Duration.ofHours(1);
+
+  private final SequencerSettings settings;
+  private final Optional<Path> directory;
+  private final QueryDatabase database;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          new ThreadFactoryBuilder().setNameFormat("sequencer-retain").setDaemon(true).build());
+
+  private volatile long floor;
+
+  // On the thread.
+  private boolean isFailing;
+  private boolean isAhead;
+
+  Retainer(SequencerSettings settings, Optional<StateDirectory> state, QueryDatabase database) {
+    this.settings = settings;
+    this.directory = state.map(StateDirectory::path);
+    this.database = database;
+  }
+
+  /**
+   * Whether the node's application must support snapshots. Without a retention it must too if the
+   * node has a snapshot, as after an import from a pruned node: its log may not start at block 1.
+   */
+  static boolean needsSnapshots(SequencerSettings settings, Optional<StateDirectory> state) {
+    return !settings.retention().isAll()
+        || state.filter(found -> Files.exists(found.consensus().resolve("snapshot"))).isPresent();
+  }
+
+  /** Returns the height below which the log may be pruned. Any thread. */
+  long floor() {
+    return floor;
+  }
+
+  /** Starts the work for a node that has started. */
+  Retainer begin(HotShotNode node) {
+    Backfill backfill =
+        new Backfill(
+            database, height -> read(node, height), () -> directory.flatMap(BlockTreeFile::read));
+    thread.scheduleWithFixedDelay(() -> run(node, backfill), 0, 1, TimeUnit.SECONDS);
+    return this;
+  }
+
+  /** A damaged block ends the backfill as a pruned one does, or the log could never be pruned. */
+  private Optional<DecidedBlock> read(HotShotNode node, long height) {
+    try {
+      return node.decided(new BlockHeight(height));
+    } catch (UncheckedIOException e) {
+      if (thread.isShutdown()) {
+        throw e; // The read was interrupted; the next start continues from here.
+      }
+      LOG.info("cannot read block {} from the consensus log: {}", height, e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private void run(HotShotNode node, Backfill backfill) {
+    try {
+      long needed = backfill.run(node.status().appliedHeight().value());
+      if (!settings.retention().isAll()) {
+        database.reader().headerAt(database.height()).ifPresent(this::checkTime);
+        release(needed);
+        shrink();
+      }
+      isFailing = false;
+    } catch (IOException | RuntimeException e) {
+      // The database reports by itself that its server is unreachable.
+      boolean isKnown = e instanceof QueryException failure && failure.isTransient();
+      if (!isFailing && !isKnown && !thread.isShutdown()) {
+        LOG.warn("cannot apply the retention; trying again: {}", e.toString());
+        isFailing = true;
+      }
+    }
+  }
+
+  private void release(long needed) throws IOException {
+    // Right after a snapshot the database has no block at that height yet.
+    if (needed != floor && needed <= database.height()) {
+      if (directory.isPresent()) {
+        keepTree(directory.get(), database, needed);
+      }
+      floor = needed;
+    }
+  }
+
+  /** Must precede the pruning of the log below a height. */
+  static void keepTree(Path directory, QueryDatabase database, long height) throws IOException {
+    long from = Math.max(height, database.reader().provableFrom());
+    if (height > 1 && from <= database.height()) {
+      BlockTreeFile.write(directory, database.reader().treeBelow(from));
+    }
+  }
+
+  private void shrink() throws IOException {
+    if (directory.isPresent() && settings.queryServer().isEmpty()) {
+      long usable = DiskWatch.Disk.of(directory.get()).usableBytes();
+      while (database.housekeeping().shrink(usable, false)) {
+        // New blocks are written between the steps.
+      }
+    }
+  }
+
+  /** Timestamps never decrease, so after a jump they stand still, and with them the blocks' age. */
+  private void checkTime(Block decided) {
+    Instant stamp = Instant.ofEpochMilli(decided.header().timestampMillis());
+    boolean was = isAhead;
+    isAhead = settings.retention().isByAge() && stamp.isAfter(Instant.now().plus(FAR_AHEAD));
+    if (isAhead && !was) {
+      LOG.warn(
+          "the latest block is dated {}, far ahead of this node's clock; if the clock is right,"
+              + " blocks do not age until then: set --retain to a number of blocks",
+          stamp);
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,273 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.query.internal.db.ChainWriter.Grown;
+import io.hotshot4j.query.internal.db.ChainWriter.TreeNode;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Completes a database that began at a snapshot with the older blocks that the retention covers and
+ * the consensus log still has, newest first. Then it rebuilds the block tree over them.
+ *
+ * <p>The tree cannot be computed backwards from the snapshot, so that needs an earlier tree to
+ * start from. Without one, the oldest blocks are served but cannot be proven from later ones.
+ *
+ * <p>Progress is in the database, so a restart or another sequencer continues the work. Not
+ * thread-safe.
+ */
+public final class Backfill {
+  private static final Logger LOG = LoggerFactory.getLogger(Backfill.class);
+
+  /** Equals the oldest height until blocks are pruned, which must never be added again. */
+  private static final String FILLED_FROM = "filled_from";
+
+  /** The height from which the tree is complete, if the database began at a snapshot. */
+  static final String TREE_FROM = "tree_from";
+
+  private static final long NONE = -1;
+  private static final int BLOCKS_AT_ONCE = 64;
+  private static final long BYTES_AT_ONCE = 4 << 20;
+  private static final int NODES_AT_ONCE = 1_024;
+
+  private final QueryDatabase database;
+  private final LongFunction<Optional<DecidedBlock>> log;
+  private final Supplier<Optional<BlockTree>> earlierTree;
+
+  /** The value of {@link #TREE_FROM} with which nothing is left to do. */
+  private long settled = NONE;
+
+  /** The oldest height after the last attempt to add blocks. */
+  private long filled;
+
+  private record State(Extent extent, boolean isOpen, long treeFrom) {
+    static State read(Connection connection) throws SQLException {
+      Extent extent = Extent.read(connection);
+      return new State(
+          extent,
+          number(connection, FILLED_FROM) == extent.oldest(),
+          number(connection, TREE_FROM));
+    }
+
+    long oldest() {
+      return extent.oldest();
+    }
+  }
+
+  /**
+   * For one database.
+   *
+   * @param log reads the consensus log
+   * @param earlierTree the block tree at a height near the start of the log; not trusted
+   */
+  public Backfill(
+      QueryDatabase database,
+      LongFunction<Optional<DecidedBlock>> log,
+      Supplier<Optional<BlockTree>> earlierTree) {
+    this.database = database;
+    this.log = log;
+    this.earlierTree = earlierTree;
+  }
+
+  /** Records that the database begins with a snapshot at this height. */
+  static void begin(Connection connection, long height) throws SQLException {
+    Schema.putSetting(connection, FILLED_FROM, Long.toString(height + 1));
+    Schema.putSetting(connection, TREE_FROM, Long.toString(height));
+  }
+
+  /** Whether blocks below the oldest one may still be added. */
+  static boolean isOpen(Connection connection) throws SQLException {
+    return State.read(connection).isOpen();
+  }
+
+  /**
+   * Adds all that can be added, and warns once about the rest.
+   *
+   * @param lastDecided the highest height in the log
+   * @return the height below which the database needs no block of the log
+   */
+  public long run(long lastDecided) {
+    State state = state();
+    if (state.treeFrom() > lastDecided) {
+      return 0; // Another sequencer began the database, and this one has yet to get there.
+    }
+    if (state.treeFrom() != settled || state.isOpen() && state.oldest() != filled) {
+      long before = state.oldest();
+      state = fill(state);
+      filled = state.oldest();
+      if (state.oldest() < before) {
+        LOG.info("restored blocks {} to {} to the query database", state.oldest(), before - 1);
+      }
+      settled = state.treeFrom() > state.oldest() ? link(state) : state.treeFrom();
+    }
+    return settled == NONE ? 0 : state.oldest();
+  }
+
+  /** Read every second, so without the lock that writers of a shared database wait for. */
+  private State state() {
+    return database.housekeeping().read(State::read);
+  }
+
+  private <T> T change(AtOnce.Changes<T> changes) {
+    return database
+        .housekeeping()
+        .onWriter(() -> database.change("cannot restore blocks to the query database", changes));
+  }
+
+  // ---------------------------------------------------------------- blocks
+
+  private State fill(State first) {
+    State state = first;
+    while (state.isOpen() && state.oldest() > 1 && isCovered(state.oldest(), state)) {
+      List<DecidedBlock> blocks = below(state.oldest());
+      if (blocks.isEmpty()) {
+        if (isCovered(state.oldest() - 1, state)) {
+          LOG.warn(
+              "this node serves blocks only from height {} on, fewer than it should retain: its"
+                  + " consensus log has no earlier ones",
+              state.oldest());
+        }
+        break;
+      }
+      state = change(connection -> insert(connection, blocks));
+    }
+    return state;
+  }
+
+  private boolean isCovered(long height, State state) {
+    return database.housekeeping().cutoff(height, state.extent().height()) == height;
+  }
+
+  private List<DecidedBlock> below(long height) {
+    List<DecidedBlock> blocks = new ArrayList<>();
+    long bytes = 0;
+    for (long at = height - 1;
+        at > 0 && blocks.size() < BLOCKS_AT_ONCE && bytes < BYTES_AT_ONCE;
+        at--) {
+      Optional<DecidedBlock> block = log.apply(at);
+      if (block.isEmpty()) {
+        break;
+      }
+      blocks.add(block.get());
+      bytes += block.get().block().header().payloadLength();
+    }
+    return blocks;
+  }
+
+  private static State insert(Connection connection, List<DecidedBlock> blocks)
+      throws SQLException {
+    State state = State.read(connection);
+    if (!state.isOpen() || state.oldest() != blocks.get(0).height().value() + 1) {
+      return state;
+    }
+    // The block of the snapshot is there already, but without its proof and payload.
+    try (PreparedStatement delete =
+        connection.prepareStatement("DELETE FROM blocks WHERE height = ?")) {
+      delete.setLong(1, state.oldest() - 1);
+      delete.executeUpdate();
+    }
+    for (DecidedBlock block : blocks) {
+      Bytes proof = block.proof().write(new CanonicalWriter(1024)).toBytes();
+      ChainWriter.insert(connection, block.block(), Optional.of(proof));
+      ChainWriter.fill(connection, block.block(), block.payload());
+    }
+    long oldest = state.oldest() - blocks.size();
+    Pruning.keepOldest(connection, oldest);
+    Schema.putSetting(connection, FILLED_FROM, Long.toString(oldest));
+    return State.read(connection);
+  }
+
+  // ---------------------------------------------------------------- the block tree
+
+  /** Returns the height from which the tree is complete now. */
+  private long link(State state) {
+    long oldest = state.oldest();
+    BlockTree known = database.reader().treeBelow(state.treeFrom());
+    BlockTree start =
+        oldest == 1
+            ? BlockTree.EMPTY
+            : earlierTree
+                .get()
+                .flatMap(tree -> verified(tree, oldest, known.size()))
+                .orElseGet(() -> prefix(known, oldest));
+    BlockTree tree = start;
+    while (tree.size() < known.size()) {
+      List<TreeNode> nodes = new ArrayList<>();
+      while (tree.size() < known.size() && nodes.size() < NODES_AT_ONCE) {
+        Optional<Block> next = header(tree.size() + 1);
+        if (next.isEmpty()) {
+          return NONE; // Pruned meanwhile: the next call starts higher.
+        }
+        Grown grown = Grown.of(tree, next.get());
+        nodes.addAll(grown.completed());
+        tree = grown.tree();
+      }
+      change(connection -> Pruning.insertNodes(connection, nodes));
+    }
+    change(
+        connection -> {
+          if (number(connection, TREE_FROM) == state.treeFrom()) {
+            Pruning.insertNodes(connection, Pruning.peaks(start));
+            Schema.putSetting(connection, TREE_FROM, Long.toString(start.size()));
+          }
+          return start;
+        });
+    if (start.size() > oldest) {
+      LOG.warn(
+          "blocks {} to {} are served without block tree proofs and state signatures: the state"
+              + " directory has no block tree for them",
+          oldest,
+          start.size() - 1);
+    }
+    return start.size();
+  }
+
+  /** Grows a tree to the oldest block, and on until the root in a header confirms it. */
+  private Optional<BlockTree> verified(BlockTree earlier, long oldest, long until) {
+    Optional<BlockTree> atOldest = Optional.empty();
+    BlockTree tree = earlier;
+    while (tree.size() < until) {
+      Optional<Block> next = header(tree.size() + 1);
+      if (next.isEmpty()) {
+        break;
+      }
+      if (atOldest.isEmpty() && tree.size() >= oldest) {
+        atOldest = Optional.of(tree);
+      }
+      tree = tree.append(next.get().leaf().parent());
+      if (atOldest.isPresent() && tree.root().equals(next.get().header().stateCommitment())) {
+        return atOldest;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The smallest tree of at least this size whose peaks are all peaks of a larger one. */
+  private static BlockTree prefix(BlockTree tree, long least) {
+    long size = tree.size();
+    while (size > 0 && size - Long.lowestOneBit(size) >= least) {
+      size -= Long.lowestOneBit(size);
+    }
+    return BlockTree.ofPeaks(size, tree.peaks().subList(0, Long.bitCount(size)));
+  }
+
+  private Optional<Block> header(long height) {
+    return database.reader().headerAt(height).or(() -> log.apply(height).map(DecidedBlock::block));
+  }
+
+  private static long number(Connection connection, String setting) throws SQLException {
+    return Schema.setting(connection, setting).map(Long::parseLong).orElse(0L);
+  }
+}

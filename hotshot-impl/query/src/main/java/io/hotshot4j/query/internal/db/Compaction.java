@@ -1,0 +1,80 @@
+package io.hotshot4j.query.internal.db;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shrinks an SQLite file, which otherwise keeps the pages of deleted rows. An incremental vacuum
+ * does so in small steps that need almost no free space. Files of earlier releases do not support
+ * it until a full {@code VACUUM} has rewritten them once. Used by the writer only.
+ */
+final class Compaction {
+  private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
+
+  private static final int INCREMENTAL = 2;
+  private static final int PAGES_AT_ONCE = 256;
+
+  /** Free pages that a running node keeps, because the next blocks will use them. */
+  private static final long SLACK_BYTES = 4 << 20;
+
+  /** The most data that is rewritten while new blocks wait: a few seconds of work. */
+  private static final long QUICK_BYTES = 256 << 20;
+
+  /** A rewrite is expensive, so one that has failed is not repeated until the next start. */
+  private boolean triedRewrite;
+
+  /** Makes a database that has no tables yet support incremental vacuums. */
+  static void prepare(Connection connection) throws SQLException {
+    try (Statement sql = connection.createStatement()) {
+      if (pragma(sql, "page_count") <= 1) {
+        rewrite(sql);
+      }
+    }
+  }
+
+  /** See {@link Housekeeping#shrink}. */
+  boolean step(Connection connection, long usableBytes, boolean isUrgent) throws SQLException {
+    try (Statement sql = connection.createStatement()) {
+      long pageBytes = pragma(sql, "page_size");
+      long free = pragma(sql, "freelist_count") * pageBytes;
+      long live = pragma(sql, "page_count") * pageBytes - free;
+      boolean isIncremental = pragma(sql, "auto_vacuum") == INCREMENTAL;
+      boolean frees = isIncremental && free > (isUrgent ? 0 : SLACK_BYTES);
+      boolean rewrites =
+          !isIncremental
+              && !triedRewrite
+              && free > SLACK_BYTES
+              && (isUrgent || free > live && live <= QUICK_BYTES)
+              // One copy goes to a temporary file, and another to the write-ahead log.
+              && usableBytes > 2 * live + SLACK_BYTES;
+      if (frees) {
+        sql.executeUpdate("PRAGMA incremental_vacuum(" + PAGES_AT_ONCE + ")");
+      } else if (rewrites) {
+        triedRewrite = true;
+        LOG.info("rewriting the query database once, to free {} MiB", free >> 20);
+        rewrite(sql);
+      }
+      if (frees || rewrites || isUrgent) {
+        // Only a checkpoint truncates the file. PASSIVE does not wait for readers.
+        pragma(sql, isUrgent ? "wal_checkpoint(TRUNCATE)" : "wal_checkpoint(PASSIVE)");
+      }
+      return frees;
+    }
+  }
+
+  private static void rewrite(Statement sql) throws SQLException {
+    sql.executeUpdate("PRAGMA auto_vacuum = " + INCREMENTAL);
+    sql.executeUpdate("VACUUM");
+  }
+
+  private static long pragma(Statement sql, String name) throws SQLException {
+    try (ResultSet rows = sql.executeQuery("PRAGMA " + name)) {
+      rows.next();
+      return rows.getLong(1);
+    }
+  }
+}

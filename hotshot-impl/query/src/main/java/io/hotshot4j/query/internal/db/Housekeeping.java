@@ -1,0 +1,152 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.internal.db.QueryDatabase.Forgetting;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * Applies the retention to a query database: prunes old blocks and returns their space to the file
+ * system. Every step is short and runs on the database's writer, so new blocks do not wait for
+ * long. Thread-safe.
+ */
+public final class Housekeeping {
+  private static final int PRUNED_AT_ONCE = 64;
+
+  private final QueryDatabase database;
+  private final Dialect dialect;
+  private final Compaction compaction = new Compaction();
+  private volatile Retention retention = Retention.ALL;
+  private volatile Forgetting forgetting = (until, latest) -> true;
+
+  /** The timestamps that the last search for the cutoff used, by height; guarded by this. */
+  private Map<Long, Long> timestamps = Map.of();
+
+  Housekeeping(QueryDatabase database, Dialect dialect) {
+    this.dialect = dialect;
+    this.database = database;
+  }
+
+  void retain(Retention kept) {
+    retention = kept;
+  }
+
+  void beforeForgetting(Forgetting asked) {
+    forgetting = asked;
+  }
+
+  Forgetting forgetting() {
+    return forgetting;
+  }
+
+  /** Returns the lowest height that the retention covers, of the blocks in the database. */
+  public long cutoff() {
+    return cutoff(database.oldest(), database.height());
+  }
+
+  /** Returns whether the database has no use for the log's blocks below its {@link #cutoff}. */
+  public boolean needsNoneBelow(long cutoff) {
+    return cutoff > database.oldest() || !read(Backfill::isOpen);
+  }
+
+  synchronized long cutoff(long oldest, long height) {
+    Map<Long, Long> known = timestamps;
+    Map<Long, Long> used = new HashMap<>();
+    long from =
+        retention.from(oldest, height, at -> used.computeIfAbsent(at, key -> timestamp(known, at)));
+    used.values().removeIf(millis -> millis == 0); // Missing now, but perhaps not later.
+    timestamps = used;
+    return from;
+  }
+
+  private long timestamp(Map<Long, Long> known, long height) {
+    Long millis = known.get(height);
+    return millis == null ? database.reader().timestampMillis(height) : millis;
+  }
+
+  /** Prunes all that is due, in steps between other writes. On the writer. */
+  void pruneInSteps() {
+    if (pruneStep()) {
+      database.run(this::pruneInSteps);
+    }
+  }
+
+  /** Prunes a few blocks and returns whether more are due. */
+  public boolean prune() {
+    return onWriter(this::pruneStep);
+  }
+
+  /**
+   * Another sequencer may prune first, so {@link Forgetting} is asked when blocks have half of
+   * their time left.
+   */
+  private boolean pruneStep() {
+    if (retention.isAll()) {
+      return false;
+    }
+    long oldest = database.oldest();
+    long height = database.height();
+    long from = cutoff(oldest, height);
+    if (!forgetting.allows(from + (height - from) / 2, height) || from <= oldest) {
+      return false;
+    }
+    long until = Math.min(from, oldest + PRUNED_AT_ONCE);
+    database.change(
+        "cannot prune the query database",
+        connection -> {
+          long first = Extent.read(connection).oldest();
+          return first < until ? Pruning.forget(connection, first, until) : first;
+        });
+    return until < from;
+  }
+
+  /**
+   * Returns some free pages of an embedded database to the file system.
+   *
+   * @param usableBytes the free space on its disk
+   * @param isUrgent whether the node is stopped for lack of space, so that every page counts and a
+   *     long pause does no harm
+   * @return whether there are more
+   */
+  public boolean shrink(long usableBytes, boolean isUrgent) {
+    return onWriter(
+        () -> {
+          try (Connection connection = database.pool.getConnection()) {
+            return compaction.step(connection, usableBytes, isUrgent);
+          } catch (SQLException e) {
+            throw new QueryException("cannot shrink the query database: " + e.getMessage(), e);
+          }
+        });
+  }
+
+  /** Reads outside a transaction, on the caller's thread. */
+  <T> T read(AtOnce.Changes<T> query) {
+    try (Connection connection = database.pool.getConnection()) {
+      return query.make(connection);
+    } catch (SQLException e) {
+      throw dialect.failure("cannot read the query database", e);
+    }
+  }
+
+  /** Runs a step on the writer and waits for it. */
+  <T> T onWriter(Supplier<T> step) {
+    AtomicReference<T> result = new AtomicReference<>();
+    try {
+      database.run(() -> result.set(step.get())).get();
+      return Objects.requireNonNull(result.get());
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException failure
+          ? failure
+          : new QueryException("cannot write to the query database", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new QueryException("interrupted while writing to the query database", e);
+    }
+  }
+}
