@@ -75,6 +75,7 @@ public final class Relay implements AutoCloseable {
 
   private void pass(Socket from, Socket to) {
     try {
+      to.setTcpNoDelay(true);
       byte[] buffer = new byte[8192];
       for (int count; (count = from.getInputStream().read(buffer)) >= 0; ) {
         thawed.join();

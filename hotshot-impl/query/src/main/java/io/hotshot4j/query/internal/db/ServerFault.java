@@ -17,6 +17,9 @@ final class ServerFault {
   private static final String NO_POOL = "HS004";
   private static final String NO_TLS = "HS005";
 
+  /** Part of the driver's message, in any language, if none of several hosts is a primary. */
+  private static final String NO_PRIMARY = "targetServerType";
+
   private ServerFault() {}
 
   /** The message of the server or the driver, with a remedy if one is known. */
@@ -109,7 +112,7 @@ final class ServerFault {
     String said = String.valueOf(origin.getMessage());
     if (!state.startsWith("08")) {
       return state;
-    } else if (said.contains("targetServerType")) {
+    } else if (said.contains(NO_PRIMARY)) {
       return READ_ONLY;
     } else if (said.contains("unsupported startup parameter")) {
       return said.contains("search_path") ? NO_SEARCH_PATH : NO_OPTIONS;
@@ -138,6 +141,9 @@ final class ServerFault {
   private static String reason(SQLException failure) {
     SQLException origin = origin(failure);
     String said = String.valueOf(origin.getMessage()).lines().findFirst().orElse("").strip();
+    if (said.contains(NO_PRIMARY)) {
+      return "every host is read-only, unreachable or rejects the connection";
+    }
     Throwable cause = origin.getCause();
     return cause == null
         ? said

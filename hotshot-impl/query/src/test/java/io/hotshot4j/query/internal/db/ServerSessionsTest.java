@@ -131,7 +131,7 @@ class ServerSessionsTest {
   void waitsForAReadOnlyServerAndForAFreeConnection() {
     String url = role("t_fenced", "default_transaction_read_only = on");
     assertWaits(url, "default_transaction_read_only must be off");
-    assertWaits(url.replaceFirst("//([^/]+)", "//$1,$1"), "must include the primary");
+    assertWaits(url.replaceFirst("//([^/]+)", "//$1,$1"), "every host is read-only");
     server.execute("ALTER ROLE t_fenced RESET ALL; ALTER ROLE t_fenced CONNECTION LIMIT 0");
     assertWaits(url, "CONNECTION LIMIT");
   }

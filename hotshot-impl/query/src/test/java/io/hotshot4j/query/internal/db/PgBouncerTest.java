@@ -1,0 +1,136 @@
+package io.hotshot4j.query.internal.db;
+
+import static io.hotshot4j.query.internal.db.DatabaseServerTest.address;
+import static io.hotshot4j.query.internal.db.DatabaseServerTest.refused;
+import static io.hotshot4j.query.internal.db.ServerSessionsTest.role;
+import static io.hotshot4j.query.internal.db.ServerSessionsTest.value;
+import static io.hotshot4j.query.internal.db.ServerSessionsTest.writeAndRead;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.hotshot4j.query.PostgresServer;
+import io.hotshot4j.testkit.FreePorts;
+import java.io.File;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A real PgBouncer in front of the server; skipped if none is installed. */
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
+class PgBouncerTest {
+  private static final String CONFIGURATION =
+      """
+      [databases]
+      pooled = host=%s port=%d dbname=%s
+      [pgbouncer]
+      listen_addr = 127.0.0.1
+      listen_port = %d
+      unix_socket_dir =
+      auth_type = trust
+      auth_file = %s
+      server_round_robin = 1
+      %s
+      """;
+
+  @TempDir private Path directory;
+  private @Nullable Process process;
+
+  /** Starts PgBouncer and returns the URL of a role's schema behind it. */
+  private String start(String role, String... settings) throws Exception {
+    Optional<Path> program =
+        Stream.of((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator))
+            .map(bin -> Path.of(bin, "pgbouncer"))
+            .filter(Files::isExecutable)
+            .findFirst();
+    assumeTrue(program.isPresent(), "there is no PgBouncer on this machine");
+    String direct = role(role, "default_transaction_isolation = serializable", "lock_timeout = 1");
+    URI server = URI.create(direct.substring("jdbc:".length()));
+    int port = FreePorts.next();
+    Path users = Files.writeString(directory.resolve("users"), "\"" + role + "\" \"\"\n");
+    boolean isRoot = Files.getAttribute(directory, "unix:uid").equals(0);
+    directory.toFile().setExecutable(true, false);
+    String more = String.join("\n", settings) + (isRoot ? "\nuser = nobody" : "");
+    Path file =
+        Files.writeString(
+            directory.resolve("pgbouncer.ini"),
+            CONFIGURATION.formatted(
+                server.getHost(),
+                server.getPort(),
+                server.getPath().substring(1),
+                port,
+                users,
+                more));
+    Path log = directory.resolve("log");
+    Process started =
+        new ProcessBuilder(program.get().toString(), file.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    process = started;
+    while (!listens(port)) {
+      assertTrue(!started.waitFor(10, TimeUnit.MILLISECONDS), Files.readString(log));
+    }
+    return "jdbc:postgresql://127.0.0.1:" + port + "/pooled?user=" + role;
+  }
+
+  private static boolean listens(int port) {
+    try (Socket socket = new Socket("127.0.0.1", port)) {
+      return socket.isConnected();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    if (process != null) {
+      process.destroyForcibly().onExit().join();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"transaction", "session"})
+  void worksAndLeavesNothingInTheSessions(String mode) throws Exception {
+    String url = start("t_" + mode, "pool_mode = " + mode);
+    writeAndRead(url);
+    try (Connection other = address(url).connect()) {
+      assertEquals("0", value(other, "SHOW statement_timeout"));
+      assertEquals("0", value(other, "SELECT count(*) FROM pg_prepared_statements"));
+    }
+  }
+
+  @Test
+  void namesWhatPgBouncerRejects() throws Exception {
+    String url = start("t_rejected", "pool_mode = statement");
+    refused(address(url), "pool_mode to transaction");
+    refused(address(url + "&currentSchema=a"), "ALTER ROLE t_rejected SET search_path = a");
+    refused(address(url + "&options=-cwork_mem%3D8MB"), "remove options");
+    refused(address(url.replace("/pooled", "/other")), "[databases]");
+    refused(address(url + "&user=stranger"), "?user=NAME");
+  }
+
+  @Test
+  void refusesAnotherSchemaThanThatOfTheUrl() throws Exception {
+    String url =
+        start("t_ignored", "pool_mode = transaction", "ignore_startup_parameters = search_path");
+    PostgresServer.shared().schema("t_wanted");
+    refused(address(url + "&currentSchema=t_wanted"), "ignores currentSchema", "ALTER ROLE");
+    QueryDatabase.onServer(address(url + "&currentSchema=t_ignored")).close();
+  }
+}
