@@ -69,6 +69,13 @@ public final class PostgresServer implements AutoCloseable {
     return Shared.SERVER.orElseThrow();
   }
 
+  /** Starts a server for one test, which closes it; without PostgreSQL the test is skipped. */
+  public static PostgresServer own() {
+    Optional<PostgresServer> server = start();
+    Assumptions.assumeTrue(server.isPresent(), "there is no PostgreSQL on this machine");
+    return server.orElseThrow();
+  }
+
   private static Optional<PostgresServer> start() {
     Optional<Path> programs = programs();
     if (programs.isEmpty()) {
@@ -98,22 +105,83 @@ public final class PostgresServer implements AutoCloseable {
       Path access = data.resolve("pg_hba.conf");
       String rules = "host all " + GUARDED + " 127.0.0.1/32 scram-sha-256\n";
       Files.writeString(access, rules + Files.readString(access));
-      int port = FreePorts.next();
-      List<String> command = new ArrayList<>(user.get());
-      command.addAll(
-          List.of(
-              programs.get().resolve("postgres").toString(),
-              "-D" + data,
-              "-p" + port,
-              "-clisten_addresses=127.0.0.1",
-              "-cunix_socket_directories=",
-              "-cfsync=off"));
-      String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=" + USER;
-      PostgresServer server = new PostgresServer(url, command, directory);
-      server.begin();
-      return Optional.of(server);
+      return Optional.of(serve(user.get(), programs.get(), directory));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private static PostgresServer serve(List<String> user, Path programs, Path directory)
+      throws IOException {
+    int port = FreePorts.next();
+    List<String> command = new ArrayList<>(user);
+    command.addAll(
+        List.of(
+            programs.resolve("postgres").toString(),
+            "-D" + directory.resolve("data"),
+            "-p" + port,
+            "-clisten_addresses=127.0.0.1",
+            "-cunix_socket_directories=",
+            "-cfsync=off"));
+    String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=" + USER;
+    PostgresServer server = new PostgresServer(url, command, directory);
+    server.begin();
+    return server;
+  }
+
+  /** Starts a streaming replica, which lags once its link to this server is cut. */
+  public PostgresServer replica(Relay link) {
+    try {
+      Path copy = Files.createTempDirectory("hotshot4j-postgres");
+      List<String> user = unprivileged(copy).orElseThrow();
+      Path programs = programs().orElseThrow();
+      List<String> backup = new ArrayList<>(user);
+      backup.addAll(
+          List.of(
+              programs.resolve("postgres").toRealPath().resolveSibling("pg_basebackup").toString(),
+              "--dbname=" + link.instead(url).substring("jdbc:".length()),
+              "--pgdata=" + copy.resolve("data"),
+              "--checkpoint=fast",
+              "--write-recovery-conf",
+              "--no-sync"));
+      Path log = copy.resolve("backup.log");
+      if (run(backup, log) != 0) {
+        throw new AssertionError(Files.readString(log));
+      }
+      return serve(user, programs, copy);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Makes a replica the primary. */
+  public void promote() {
+    execute("SELECT pg_promote()");
+  }
+
+  /** Kill -9 of all its processes. */
+  public void kill() {
+    if (process != null) {
+      List<ProcessHandle> backends = process.descendants().toList();
+      process.destroyForcibly().onExit().join();
+      backends.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  /** Returns HOST:PORT. */
+  public String host() {
+    return URI.create(url.substring("jdbc:".length())).getAuthority();
+  }
+
+  /** Returns the result of a query for one number. */
+  public long number(String sql) {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      rows.next();
+      return rows.getLong(1);
+    } catch (SQLException e) {
+      throw new AssertionError(sql, e);
     }
   }
 
@@ -188,9 +256,7 @@ public final class PostgresServer implements AutoCloseable {
 
   @Override
   public void close() {
-    if (process != null) {
-      process.destroyForcibly().onExit().join();
-    }
+    kill();
     try (Stream<Path> files = Files.walk(directory)) {
       files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
     } catch (IOException | UncheckedIOException e) {

@@ -6,6 +6,7 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.query.QueryException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -80,14 +81,20 @@ public final class AcceptedLog implements AutoCloseable {
     this.isDecided = isDecided;
     this.unfinished = new PreStartPool(limits);
     this.unwritten = new PreStartPool(limits);
-    rewrite(unfinished::add);
+    try {
+      rewrite(isDecided, unfinished::add);
+    } catch (QueryException e) {
+      // The decided ones are removed before any is resubmitted.
+      rewrite(hash -> false, unfinished::add);
+    }
   }
 
   /**
    * Opens the file, made if missing; a record at its end that was cut off is left out.
    *
    * @param limits of the pool whose transactions these are
-   * @param isDecided tells which ones need not be kept any more
+   * @param isDecided tells which ones need not be kept any more; throws a {@link QueryException} if
+   *     it cannot tell now
    * @throws SequencerException if it cannot be used
    */
   static AcceptedLog open(Path file, PoolLimits limits, Predicate<Hash> isDecided) {
@@ -128,7 +135,12 @@ public final class AcceptedLog implements AutoCloseable {
    */
   void resume(Function<Transaction, CompletionStage<SubmitResult>> engine) {
     if (unfinished.size() > 0) {
-      unfinished.forget(isDecided);
+      try {
+        unfinished.forget(isDecided);
+      } catch (QueryException e) {
+        LOG.debug("resubmission is postponed: {}", e.getMessage());
+        return;
+      }
       if (!resumed && unfinished.size() > 0) {
         LOG.info(
             "resubmitting {} transactions accepted before the last shutdown", unfinished.size());
@@ -202,7 +214,7 @@ public final class AcceptedLog implements AutoCloseable {
   private boolean shorten() {
     try {
       closeFile(); // Windows replaces no file that is open.
-      rewrite(kept -> {});
+      rewrite(isDecided, kept -> {});
       return true;
     } catch (IOException | RuntimeException e) {
       LOG.warn("cannot compact {}; it will keep growing: {}", file, e + "");
@@ -212,9 +224,9 @@ public final class AcceptedLog implements AutoCloseable {
   }
 
   /** Writes the file again, without what is decided; tells what is left. */
-  private void rewrite(Consumer<Transaction> each) throws IOException {
+  private void rewrite(Predicate<Hash> leftOut, Consumer<Transaction> each) throws IOException {
     ArrayDeque<Transaction> left = new ArrayDeque<>();
-    long bytes = Files.exists(file) ? read(left) : 0;
+    long bytes = Files.exists(file) ? read(leftOut, left) : 0;
     Path next = file.resolveSibling(file.getFileName() + ".new");
     try (FileChannel copy =
         FileChannel.open(
@@ -236,13 +248,13 @@ public final class AcceptedLog implements AutoCloseable {
    * Reads all that is not decided, and says how long it is in the file; the oldest are left out
    * beyond what a pool holds.
    */
-  private long read(ArrayDeque<Transaction> left) throws IOException {
+  private long read(Predicate<Hash> leftOut, ArrayDeque<Transaction> left) throws IOException {
     long[] bytes = new long[1];
     read(
         file,
         limits,
         transaction -> {
-          if (!isDecided.test(transaction.hash())) {
+          if (!leftOut.test(transaction.hash())) {
             left.add(transaction);
             bytes[0] += lengthOf(transaction);
           }

@@ -7,10 +7,11 @@ import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.storage.ConsensusStorage;
-import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.live.WatchedTransport;
+import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.internal.app.BlockArchive;
 import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import io.hotshot4j.query.internal.app.SequencerApplication;
@@ -103,12 +104,18 @@ final class Participation implements AutoCloseable {
 
   private AcceptedLog acceptedLog(StateDirectory directory) {
     AcceptedLog log =
-        AcceptedLog.open(
-            directory.accepted(),
-            PoolLimits.defaults(),
-            hash -> database.reader().transaction(hash).isPresent());
+        AcceptedLog.open(directory.accepted(), PoolLimits.defaults(), this::isDecided);
     database.beforeForgetting(log::letGo);
     return log;
+  }
+
+  /** Fails at once while the database is unavailable, because submissions wait for this. */
+  private boolean isDecided(Hash transaction) {
+    Optional<String> trouble = database.trouble();
+    if (trouble.isPresent()) {
+      throw new QueryException(trouble.get());
+    }
+    return database.reader().transaction(transaction).isPresent();
   }
 
   /**
@@ -137,22 +144,22 @@ final class Participation implements AutoCloseable {
         genesis.committee().size(),
         genesis.chainId(),
         genesis.hash());
-    Backlog backlog = new Backlog(database);
+    ConsensusStorage storage = storage();
+    Optional<Backlog> backlog = settings.queryServer().map(server -> backlog(storage));
     HotShotNode node =
         parts.add(
             HotShot.node(genesis)
                 .crypto(Ed25519.suite(identity.key()))
                 .transport(new WatchedTransport(client.transport(), gateway.activity()::onPeer))
-                .storage(storage())
-                .application(application(backlog))
+                .storage(storage)
+                .application(application(backlog.isPresent() ? backlog.get() : database))
                 .options(options(network))
                 .spinWait(settings.spinWait())
                 .voteBroadcastLimit(settings.voteBroadcastLimit())
                 .forceRejoin(settings.forceRejoin())
                 .start());
-    if (settings.queryServer().isPresent()) {
-      backlog.readFrom(height -> node.decided(new BlockHeight(height)));
-    }
+    // Added again, so that it stops reading the log before the engine closes that.
+    backlog.ifPresent(parts::add);
     if (Retainer.needsSnapshots(settings, state)) {
       parts.add(retainer.begin(node));
     }
@@ -162,6 +169,14 @@ final class Participation implements AutoCloseable {
     gateway.started(node, network.timing());
     parts.add(new Watch(gateway.state(), gateway.submissions(), System::nanoTime).begin());
     node.termination().thenAccept(this::terminated);
+  }
+
+  /** Consensus does not wait for a database on a server, and does not stop if that fails. */
+  private Backlog backlog(ConsensusStorage storage) {
+    Backlog backlog =
+        parts.add(Backlog.start(database, new StoredChain(storage, state), settings.retrieval()));
+    gateway.state().needs(backlog::trouble);
+    return backlog;
   }
 
   private SequencerApplication application(BlockArchive blocks) {

@@ -96,10 +96,10 @@ final class RunState {
 
   Readiness readiness() {
     Readiness engine = judged().orElseGet(this::unready);
+    String rest = engine.ready() ? "; still running as " : "; also ";
     return trouble
         .get()
-        .filter(why -> engine.ready())
-        .map(why -> new Readiness(false, "%s; still running as %s".formatted(why, engine.detail())))
+        .map(why -> new Readiness(false, why + rest + engine.detail()))
         .orElse(engine);
   }
 

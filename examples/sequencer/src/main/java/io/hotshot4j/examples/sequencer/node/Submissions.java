@@ -6,7 +6,6 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -92,12 +91,12 @@ final class Submissions {
   }
 
   /**
-   * Retries the early transactions that the engine had no capacity for. Once the node has caught
-   * up, also resubmits those that were accepted before the last shutdown.
+   * Retries the early transactions that the engine had no capacity for. Once the node and its query
+   * database have caught up, also resubmits those that were accepted before the last shutdown.
    */
   void offerAgain() {
     state.running().ifPresent(node -> early.offer(node::submit));
-    if (state.judged().filter(Readiness::ready).isPresent()) {
+    if (state.readiness().ready()) {
       state.running().ifPresent(node -> log().ifPresent(log -> log.resume(node::submit)));
     }
   }

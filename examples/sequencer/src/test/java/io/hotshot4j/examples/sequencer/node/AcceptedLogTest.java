@@ -55,6 +55,28 @@ class AcceptedLogTest {
     return transaction(number, "x".repeat(500_000));
   }
 
+  @Test
+  void opensWithoutTheQueryDatabaseButResubmitsNothingUntilItAnswers() {
+    Transaction first = transaction(1, "a");
+    Transaction second = transaction(1, "b");
+    add(open(), first, second);
+    AcceptedLog log =
+        AcceptedLog.open(
+            file(),
+            PoolLimits.defaults(),
+            hash -> {
+              if (decided.isEmpty()) {
+                throw new QueryException("the server is down");
+              }
+              return decided.contains(hash);
+            });
+    log.resume(node::submit);
+    assertEquals(List.of(), node.submitted);
+    decided.add(first.hash());
+    log.resume(node::submit);
+    assertEquals(List.of(second), node.submitted);
+  }
+
   /** The one that wrote is never closed: its process was killed. */
   @Test
   void whatWasNotDecidedIsSubmittedAgainOnce() {

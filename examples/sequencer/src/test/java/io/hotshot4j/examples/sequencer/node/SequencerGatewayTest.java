@@ -18,11 +18,14 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.ethereum.EthereumKey;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 class SequencerGatewayTest {
@@ -44,6 +47,29 @@ class SequencerGatewayTest {
 
   private static Transaction ofLength(int bytes) {
     return transaction(1, "x".repeat(bytes - 8));
+  }
+
+  /** A database that is behind would not know which of them are decided already. */
+  @Test
+  void storedTransactionsAreResubmittedOnlyWhenTheDatabaseHasCaughtUp(@TempDir Path directory) {
+    Path file = directory.resolve("accepted.log");
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
+      log.add(transaction(1, "a")).toCompletableFuture().join();
+    }
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
+      gateway.submissions().keepIn(log);
+      gateway.state().needs(() -> Optional.of("the query database is behind"));
+      assertEquals(
+          "the query database is behind; also waiting for the CDN server",
+          gateway.readiness().detail());
+      gateway.state().connected("connected");
+      start();
+      gateway.submissions().offerAgain();
+      assertEquals(List.of(), node.submitted);
+      gateway.state().needs(Optional::empty);
+      gateway.submissions().offerAgain();
+      assertEquals(List.of(transaction(1, "a")), node.submitted);
+    }
   }
 
   @Test

@@ -7,133 +7,355 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.internal.app.BlockArchive;
+import io.hotshot4j.query.internal.db.DecidedLog.Entry;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongFunction;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a chain go on while the server of its database is away or slow. Nothing piles up: while one
- * block is being written the later ones are only counted, and read from the node's log when it is
- * their turn. Thread-safe.
+ * Keeps consensus independent of a database on a server. The engine only reports how far the chain
+ * has come, and never waits or fails. A thread copies the blocks after the database's latest one
+ * from the node's log, whatever height the database has at that moment. Memory use does not depend
+ * on how far it is behind. Thread-safe.
  */
-public final class Backlog implements BlockArchive {
-  private final BlockArchive archive;
+public final class Backlog implements BlockArchive, AutoCloseable {
+  /** One transaction; small enough to end long before the server counts as unavailable. */
+  static final int BLOCKS_AT_ONCE = 32;
+
+  private static final long BYTES_AT_ONCE = 256 << 10;
+  private static final long PAUSE_MILLIS = 1_000;
+  private static final long SAVE_EVERY = TimeUnit.SECONDS.toNanos(10);
+
+  /** How long other sequencers get to notice a failover and fill a gap that this log cannot. */
+  static final long GAP_PATIENCE = TimeUnit.SECONDS.toNanos(60);
+
+  /** The same if the database is empty, so that no block is lost by starting at a later one. */
+  private static final long EMPTY_PATIENCE = TimeUnit.SECONDS.toNanos(3);
+
+  /** A block and the tree over the blocks below it. */
+  private record Point(Block block, BlockTree below) {}
+
+  private final QueryDatabase database;
+  private final DecidedLog log;
+  private final boolean retrieves;
+  private final LongSupplier nanoClock;
+  private final Patience patience;
+  private final LatePayloads payloads;
+  private final Semaphore news = new Semaphore(0);
+  private volatile boolean isClosed;
 
   // Guarded by this.
-  private @Nullable LongFunction<Optional<DecidedBlock>> log;
-  private @Nullable Throwable failure;
-  private boolean isWriting;
+  private final Lag lag = new Lag();
 
-  /** Height of the last block that was given. */
-  private long last;
+  /** Over the blocks below the last decided one, so its size is that block's height. */
+  private BlockTree tree = BlockTree.EMPTY;
 
-  /** In front of an archive. Until there is a log every block is waited for. */
-  public Backlog(BlockArchive archive) {
-    this.archive = archive;
+  private @Nullable Entry latest;
+  private @Nullable Point snapshot;
+
+  // Used by the copying thread only.
+  private long checked;
+  private long gapAfter = -1;
+  private long gapSince;
+  private BlockTree toSave = BlockTree.EMPTY;
+  private long nextSave;
+
+  Backlog(QueryDatabase database, DecidedLog log, boolean retrieves, LongSupplier nanoClock) {
+    this.database = database;
+    this.log = log;
+    this.retrieves = retrieves;
+    this.nanoClock = nanoClock;
+    this.patience = new Patience(PAUSE_MILLIS, nanoClock);
+    this.nextSave = nanoClock.getAsLong();
+    this.payloads = new LatePayloads(database, log, nextSave);
   }
 
-  /** From now on nobody waits for the archive: this has every decided block that it may miss. */
-  public synchronized void readFrom(LongFunction<Optional<DecidedBlock>> decided) {
-    log = decided;
+  /**
+   * Starts to copy whatever the engine reports.
+   *
+   * @param retrieves whether the node fetches the payloads that it lacks
+   */
+  public static Backlog start(QueryDatabase database, DecidedLog log, boolean retrieves) {
+    Backlog backlog = new Backlog(database, log, retrieves, System::nanoTime);
+    Thread thread = new Thread(backlog::run, "query-backlog");
+    thread.setDaemon(true);
+    thread.start();
+    return backlog;
   }
 
-  /** Fails if an earlier one could not be kept for good. */
-  @Override
-  public CompletionStage<Void> add(DecidedBlock block) {
-    synchronized (this) {
-      if (failure != null) {
-        return CompletableFuture.failedStage(failure);
-      }
-      if (log == null) {
-        return archive.add(block);
-      }
-      last = block.height().value();
-      if (!isWriting) {
-        isWriting = true;
-        write(block);
-      }
-      return CompletableFuture.completedStage(null);
-    }
+  /** Returns why queries fail or give outdated answers, if they do. */
+  public Optional<String> trouble() {
+    return database.trouble().or(patience::trouble).or(this::behind);
   }
 
-  private void write(DecidedBlock block) {
-    archive
-        .add(block)
-        .whenComplete(
-            (done, failed) -> {
-              if (failed == null) {
-                writeNext(block.height().value() + 1);
-              } else {
-                stop(failed);
-              }
-            });
+  private synchronized Optional<String> behind() {
+    long stored = database.height();
+    return lag.observe(stored, height(), nanoClock.getAsLong())
+        ? Optional.of(
+            "the query database is being filled from the log: it has block %s of %s"
+                .formatted(stored, height()))
+        : Optional.empty();
   }
 
-  private synchronized void writeNext(long from) {
-    LongFunction<Optional<DecidedBlock>> decided = log;
-    try {
-      for (long height = from; height <= last && decided != null; height++) {
-        Optional<DecidedBlock> next = decided.apply(height);
-        if (next.isPresent()) {
-          write(next.get());
-          return;
-        }
-        // Unless the archive has begun behind it meanwhile.
-        if (height > archive.height()) {
-          throw new QueryException(
-              "cannot fill the query database: block " + height + " is not in the log");
-        }
-      }
-      isWriting = false;
-    } catch (RuntimeException e) {
-      stop(e); // The next block is refused with it, unless everything ends anyway.
-    }
-  }
-
-  private synchronized void stop(Throwable cause) {
-    failure = cause;
-  }
+  // ---------------------------------------------------------------- called by the engine
 
   @Override
-  public long height() {
-    return archive.height();
+  public synchronized long height() {
+    return tree.size();
   }
 
+  /** At the restored snapshot, else at the highest known tree that the log confirms. */
   @Override
   public long resumeFrom(long lastDecided) {
-    return archive.resumeFrom(lastDecided);
+    BlockTree resumed =
+        snapshot()
+            .map(Point::below)
+            .filter(below -> below.size() <= lastDecided)
+            .or(() -> highestKnown(lastDecided))
+            .orElse(BlockTree.EMPTY);
+    synchronized (this) {
+      tree = resumed;
+    }
+    return resumed.size();
+  }
+
+  private Optional<BlockTree> highestKnown(long lastDecided) {
+    Optional<BlockTree> stored =
+        database.ifAvailable(() -> database.treeBelow(database.resumeFrom(lastDecided)));
+    return Stream.concat(stored.stream(), log.saved().stream())
+        .filter(known -> known.size() <= lastDecided && isTrue(known))
+        .max(Comparator.comparingLong(BlockTree::size));
+  }
+
+  /** Whether a header in the log commits to a tree. A late leader's empty block does not. */
+  private boolean isTrue(BlockTree below) {
+    try {
+      return log.at(below.size())
+          .filter(entry -> entry.block().header().stateCommitment().equals(below.root()))
+          .isPresent();
+    } catch (QueryException | UncheckedIOException e) {
+      return false;
+    }
   }
 
   @Override
-  public void expect(long lastDecided) {
-    archive.expect(lastDecided);
+  public synchronized void expect(long lastDecided) {
+    lag.require(lastDecided);
   }
 
+  /** Only for the height that {@link #resumeFrom} has returned. */
   @Override
-  public BlockTree treeBelow(long height) {
-    return archive.treeBelow(height);
+  public synchronized BlockTree treeBelow(long height) {
+    if (height != tree.size()) {
+      throw new IllegalArgumentException("the chain is at " + tree.size() + ", not " + height);
+    }
+    return tree;
   }
 
-  @Override
-  public CompletionStage<Void> begin(Block at, BlockTree below) {
-    return archive.begin(at, below);
-  }
-
+  /** None while the database is unavailable: no payload is missing below a saved tree. */
   @Override
   public List<Long> missingPayloads(int most) {
-    return archive.missingPayloads(most);
+    return database.ifAvailable(() -> database.reader().missingPayloads(most)).orElse(List.of());
+  }
+
+  @Override
+  public synchronized CompletionStage<Void> begin(Block at, BlockTree below) {
+    snapshot = new Point(at, below);
+    tree = below;
+    latest = null;
+    return noted();
+  }
+
+  @Override
+  public CompletionStage<Void> add(DecidedBlock block) {
+    return decided(new Entry(block.block(), block.proof(), Optional.of(block.payload())));
   }
 
   @Override
   public CompletionStage<Void> addHeader(Block block, CommitProof proof) {
-    return archive.addHeader(block, proof);
+    return decided(new Entry(block, proof, Optional.empty()));
   }
 
   @Override
   public CompletionStage<Void> addPayload(long height, Payload payload) {
-    return archive.addPayload(height, payload);
+    payloads.offer(height, payload);
+    return noted();
+  }
+
+  private synchronized CompletionStage<Void> decided(Entry entry) {
+    if (entry.block().height().value() == tree.size() + 1) {
+      tree = tree.append(entry.block().leaf().parent());
+      latest = entry;
+    }
+    return noted();
+  }
+
+  private CompletionStage<Void> noted() {
+    observe();
+    if (news.availablePermits() == 0) {
+      news.release();
+    }
+    return CompletableFuture.completedStage(null);
+  }
+
+  private synchronized void observe() {
+    lag.observe(database.height(), height(), nanoClock.getAsLong());
+  }
+
+  private synchronized Optional<Point> snapshot() {
+    return Optional.ofNullable(snapshot);
+  }
+
+  private synchronized Optional<Point> tip() {
+    return Optional.ofNullable(latest).map(entry -> new Point(entry.block(), tree));
+  }
+
+  private synchronized Optional<Entry> inMemory(long height) {
+    return Optional.ofNullable(latest).filter(entry -> height == tree.size());
+  }
+
+  // ---------------------------------------------------------------- the copying thread
+
+  private void run() {
+    try {
+      while (!isClosed) {
+        if (step()) {
+          continue;
+        }
+        if (patience.trouble().isPresent()) {
+          Thread.sleep(PAUSE_MILLIS);
+        } else if (news.tryAcquire(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
+          news.drainPermits();
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Does the next piece of work. Returns false if there was none, or it failed. */
+  boolean step() {
+    observe();
+    long stored = database.height();
+    long last = height();
+    if (last == 0 || !database.isAvailable()) {
+      gapAfter = -1;
+      return false;
+    }
+    try {
+      return patience.once(() -> work(stored, last));
+    } catch (RuntimeException e) {
+      if (database.height() < stored) {
+        return true; // It has lost blocks, so the next one is a lower one.
+      }
+      Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
+      patience.note(
+          cause instanceof QueryException
+              ? String.valueOf(cause.getMessage())
+              : "cannot fill the query database from the log: " + cause);
+      return false;
+    }
+  }
+
+  private boolean work(long stored, long last) {
+    boolean hasCopied = (stored < last || checked != last) && copy(stored, last);
+    long top = Math.min(database.height(), last);
+    boolean hasFilled = payloads.step(top, nanoClock.getAsLong());
+    save(top);
+    return hasCopied || hasFilled;
+  }
+
+  /** Writes the next blocks. If other sequencers were faster, compares the latest one instead. */
+  private boolean copy(long stored, long last) {
+    long first = Math.min(stored + 1, last);
+    List<Entry> blocks = read(first, last);
+    if (!blocks.isEmpty()) {
+      database.write(blocks).toCompletableFuture().join();
+    } else if (first > stored) {
+      return skipGap(stored);
+    }
+    checked = first + Math.max(0, blocks.size() - 1);
+    return true;
+  }
+
+  private List<Entry> read(long first, long last) {
+    List<Entry> blocks = new ArrayList<>();
+    long bytes = 0;
+    for (long at = first;
+        at <= last && blocks.size() < BLOCKS_AT_ONCE && bytes < BYTES_AT_ONCE;
+        at++) {
+      long height = at;
+      Optional<Entry> next = inMemory(height).or(() -> log.at(height));
+      if (next.isEmpty()) {
+        break;
+      }
+      blocks.add(next.get());
+      bytes += next.get().block().header().payloadLength();
+    }
+    return blocks;
+  }
+
+  /** The log has pruned the next block. Starts at a later one, which discards the older blocks. */
+  private boolean skipGap(long stored) {
+    long now = nanoClock.getAsLong();
+    if (gapAfter != stored) {
+      gapAfter = stored;
+      gapSince = now;
+    }
+    if (now - gapSince < (stored == 0 ? EMPTY_PATIENCE : GAP_PATIENCE)) {
+      return false;
+    }
+    Point start =
+        snapshot()
+            .filter(point -> point.below().size() > stored)
+            .or(this::tip)
+            .orElseThrow(
+                () ->
+                    new QueryException(
+                        "cannot fill the query database: block %s is not in the log"
+                            .formatted(stored + 1)));
+    database
+        .begin(start.block(), start.below(), found -> found == stored)
+        .toCompletableFuture()
+        .join();
+    gapAfter = -1;
+    return true;
+  }
+
+  /**
+   * Saves a tree, so that a node can start without the database and without reading its whole log.
+   * The engine fetches only the payloads above that tree then, so none below it may be missing.
+   */
+  private void save(long top) {
+    long now = nanoClock.getAsLong();
+    if (now - nextSave < 0 || top < toSave.size()) {
+      return;
+    }
+    nextSave = now + SAVE_EVERY;
+    if (retrieves && database.reader().firstMissing(0, toSave.size() + 1).isPresent()) {
+      return;
+    }
+    if (isTrue(toSave)) {
+      log.save(toSave);
+    }
+    toSave = tip().map(Point::below).orElse(toSave);
+  }
+
+  /** Stops copying. The next start continues from the database's height. */
+  @Override
+  public void close() {
+    isClosed = true;
+    patience.close();
+    news.release();
   }
 }

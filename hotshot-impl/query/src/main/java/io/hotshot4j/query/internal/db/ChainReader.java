@@ -27,7 +27,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +37,7 @@ public final class ChainReader implements BlockReader {
   private static final String HEIGHT_BY_PAYLOAD =
       "SELECT MIN(height) FROM blocks WHERE payload_commitment = ? AND payload_state = ?";
 
-  private final DataSource database;
+  private final Connections database;
   private final Dialect dialect;
   private final LongSupplier oldest;
   private final Arrivals arrivals;
@@ -46,7 +45,7 @@ public final class ChainReader implements BlockReader {
   private final LatestReader latest;
 
   ChainReader(
-      DataSource database,
+      Connections database,
       Dialect dialect,
       LongSupplier oldest,
       Arrivals arrivals,
@@ -295,6 +294,10 @@ public final class ChainReader implements BlockReader {
     } catch (DecodeException e) {
       throw new QueryException("a block in the query database is damaged", e);
     }
+  }
+
+  interface Connections {
+    Connection getConnection() throws SQLException;
   }
 
   interface Parameters {

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.query.QueryException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -58,6 +59,35 @@ final class ChainWriter {
       select.setLong(1, height);
       try (ResultSet rows = select.executeQuery()) {
         return rows.next() ? Optional.of(ChainReader.decode(rows.getBytes(1))) : Optional.empty();
+      }
+    }
+  }
+
+  /** Returns the tree over the blocks below a height at which there is a block. */
+  static BlockTree treeBelow(Connection connection, long height) throws SQLException {
+    List<Hash> peaks = new ArrayList<>();
+    for (long done = 0; done < height; done += Long.highestOneBit(height - done)) {
+      int level = Long.SIZE - 1 - Long.numberOfLeadingZeros(height - done);
+      Optional<Hash> peak =
+          level == 0
+              ? read(connection, height).map(child -> BlockTree.leafHash(child.leaf().parent()))
+              : readNode(connection, level, done >> level);
+      peaks.add(
+          peak.orElseThrow(
+              () -> new QueryException("the query database lacks the block tree at " + height)));
+    }
+    return BlockTree.ofPeaks(height, peaks);
+  }
+
+  private static Optional<Hash> readNode(Connection connection, int level, long index)
+      throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            "SELECT hash FROM tree_nodes WHERE level = ? AND position = ?")) {
+      select.setInt(1, level);
+      select.setLong(2, index);
+      try (ResultSet rows = select.executeQuery()) {
+        return rows.next() ? Optional.of(Hash.of(rows.getBytes(1))) : Optional.empty();
       }
     }
   }

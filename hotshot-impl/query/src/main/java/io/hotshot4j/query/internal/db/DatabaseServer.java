@@ -38,16 +38,6 @@ final class DatabaseServer {
   private DatabaseServer() {}
 
   /**
-   * The connections to a database.
-   *
-   * @throws QueryException if it cannot be used
-   */
-  static HikariDataSource open(DatabaseAddress address, Dialect dialect) {
-    prepare(address, dialect);
-    return pool(address);
-  }
-
-  /**
    * Checks the server and the role, and creates or migrates the tables. If they are current, this
    * neither waits for a writer nor delays one.
    *

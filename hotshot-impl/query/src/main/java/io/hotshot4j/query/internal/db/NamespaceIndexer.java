@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,8 @@ final class NamespaceIndexer implements AutoCloseable {
   private final Writer writer;
   private final CountDownLatch closing = new CountDownLatch(1);
 
-  private volatile long from;
+  private final AtomicBoolean isRunning = new AtomicBoolean();
+  private volatile long from = Long.MAX_VALUE;
 
   /** Puts blocks into the index and returns when they are there. */
   interface Writer {
@@ -38,21 +40,20 @@ final class NamespaceIndexer implements AutoCloseable {
     void write(List<NamespaceReader.Indexed> blocks, long from);
   }
 
-  /**
-   * With what there is to do.
-   *
-   * @param from all blocks from there on are in the index
-   */
-  NamespaceIndexer(NamespaceReader reader, LongSupplier oldest, long from, Writer writer) {
+  NamespaceIndexer(NamespaceReader reader, LongSupplier oldest, Writer writer) {
     this.reader = reader;
     this.oldest = oldest;
-    this.from = from;
     this.writer = writer;
   }
 
-  /** On a thread of its own, if there is anything to do. */
-  void start() {
-    if (!isDone()) {
+  /**
+   * Continues on a thread of its own, if there is anything to do.
+   *
+   * @param indexed all blocks from this height on are in the index
+   */
+  void resume(long indexed) {
+    from = indexed;
+    if (!isDone() && isRunning.compareAndSet(false, true)) {
       Thread thread = new Thread(this::run, "query-indexer");
       thread.setDaemon(true);
       thread.start();
@@ -77,6 +78,8 @@ final class NamespaceIndexer implements AutoCloseable {
       if (closing.getCount() > 0) {
         LOG.warn("cannot index old blocks by namespace until the next restart: {}", e.toString());
       }
+    } finally {
+      isRunning.set(false);
     }
   }
 

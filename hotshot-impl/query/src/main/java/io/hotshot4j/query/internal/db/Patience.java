@@ -1,61 +1,95 @@
 package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.query.QueryException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Does again what a database server refuses, until it works or everything ends: the node has other
- * things to do meanwhile. Thread-safe.
- */
+/** Retries what a database server refuses, and remembers why. Thread-safe. */
 final class Patience implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Patience.class);
 
+  /** A server that takes longer for one step counts as unavailable. */
+  static final Duration SILENCE = Duration.ofSeconds(5);
+
   private final long pauseMillis;
+  private final LongSupplier nanoClock;
   private final CountDownLatch closing = new CountDownLatch(1);
   private volatile @Nullable String trouble;
+  private volatile @Nullable Long busySince;
 
-  /** With how long to wait before the same is tried again. */
-  Patience(long pauseMillis) {
+  /** With the pause before a retry. */
+  Patience(long pauseMillis, LongSupplier nanoClock) {
     this.pauseMillis = pauseMillis;
+    this.nanoClock = nanoClock;
   }
 
   /**
-   * The result of a step that can be repeated.
+   * Repeats a step until it succeeds.
    *
-   * @throws QueryException if trying again does not help, or everything ends
+   * @throws QueryException if the failure is permanent, or this is closed
    */
   <T> T insist(Supplier<T> step) {
     while (true) {
       try {
-        T result = step.get();
-        if (trouble != null) {
-          trouble = null;
-          LOG.info("the query database is available again");
-        }
-        return result;
+        return once(step);
       } catch (QueryException e) {
-        if (!e.isTransient()) {
-          throw e;
-        }
-        note(String.valueOf(e.getMessage()));
-        if (isOver()) {
+        if (!e.isTransient() || isOver()) {
           throw e;
         }
       }
     }
   }
 
-  private void note(String message) {
-    if (!message.equals(trouble)) {
+  /** Tries a step once, and remembers a transient failure until a step succeeds. */
+  <T> T once(Supplier<T> step) {
+    busySince = nanoClock.getAsLong();
+    try {
+      T result = step.get();
+      if (trouble != null) {
+        trouble = null;
+        LOG.info("the query database is available again");
+      }
+      return result;
+    } catch (QueryException e) {
+      if (e.isTransient()) {
+        note(String.valueOf(e.getMessage()));
+      }
+      throw e;
+    } finally {
+      busySince = null;
+    }
+  }
+
+  /** Stops the current step's clock for a part of it, and restarts it afterwards. */
+  <T> T unwatched(Supplier<T> part) {
+    Long since = busySince;
+    busySince = null;
+    try {
+      return part.get();
+    } finally {
+      busySince = since == null ? null : nanoClock.getAsLong();
+    }
+  }
+
+  /** Remembers a failure until a step succeeds. Logs it unless it repeats the last one. */
+  void note(String message) {
+    if (!message.equals(trouble) && closing.getCount() > 0) {
       trouble = message;
       LOG.warn("{}; trying again", message);
     }
+  }
+
+  /** Returns whether the current step has taken longer than {@link #SILENCE}. */
+  boolean isOverdue() {
+    Long since = busySince;
+    return since != null && nanoClock.getAsLong() - since > SILENCE.toNanos();
   }
 
   private boolean isOver() {
@@ -67,12 +101,12 @@ final class Patience implements AutoCloseable {
     }
   }
 
-  /** Why something is being tried again; absent if nothing is. */
+  /** Returns the last failure; empty if a step has succeeded since. */
   Optional<String> trouble() {
     return Optional.ofNullable(trouble);
   }
 
-  /** Nothing is tried again from now on. */
+  /** Stops retrying. */
   @Override
   public void close() {
     closing.countDown();

@@ -1,11 +1,8 @@
 package io.hotshot4j.query.internal.db;
 
-import com.google.common.util.concurrent.MoreExecutors;
 import com.zaxxer.hikari.HikariDataSource;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
@@ -13,20 +10,20 @@ import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.internal.app.BlockArchive;
-import io.hotshot4j.query.internal.db.ChainWriter.Grown;
+import io.hotshot4j.query.internal.db.DecidedLog.Entry;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,60 +36,53 @@ import org.slf4j.LoggerFactory;
 public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(QueryDatabase.class);
   private static final int PRUNE_EVERY = 64;
-  private static final long RETRY_MILLIS = 1_000;
 
   private final String place;
   final HikariDataSource pool;
-  private final Dialect dialect;
   private final AtOnce atOnce;
-  private final Patience patience;
+  private final ChainChanges chain;
   private final Optional<FormerDatabase> former;
-  private final ExecutorService writer;
+  private final WriterThread writer;
   private final Arrivals arrivals = new Arrivals();
   private final ChainReader reader;
   private volatile long height;
 
   /** Above genesis. */
-  private volatile long oldest;
+  private volatile long oldest = 1;
 
   private final NamespaceIndexer indexer;
   private final Housekeeping housekeeping;
 
-  /** Over the blocks below the last one that was given to this one; changed by the writer only. */
-  private BlockTree tree;
+  private volatile @Nullable Genesis genesis;
+  private volatile boolean hasOpened;
 
+  /** With what checks a server and creates its tables; empty for an embedded database. */
   private QueryDatabase(
       String place,
       HikariDataSource pool,
       Dialect dialect,
-      Patience patience,
-      Optional<FormerDatabase> former) {
+      Optional<FormerDatabase> former,
+      Optional<Runnable> server) {
     this.place = place;
     this.pool = pool;
-    this.dialect = dialect;
     this.atOnce = new AtOnce(pool, dialect);
-    this.patience = patience;
+    this.chain = new ChainChanges(place, dialect);
     this.housekeeping = new Housekeeping(this, dialect);
     this.former = former;
-    this.writer = Executors.newSingleThreadExecutor(task -> new Thread(task, "query-writer"));
+    this.writer = new WriterThread(place, server.isPresent(), () -> prepare(server));
     this.reader =
-        new ChainReader(pool, dialect, () -> oldest, arrivals, this::complete, this::isIndexed);
-    Extent there = atOnce("cannot read the query database", Extent::read);
-    this.height = there.height();
-    this.oldest = there.oldest();
-    this.tree = reader.treeBelow(height);
-    this.indexer =
-        new NamespaceIndexer(reader.namespaces(), () -> oldest, readIndexed(), this::index);
-    indexer.start();
+        new ChainReader(
+            this::toRead, dialect, () -> oldest, arrivals, this::complete, this::isIndexed);
+    this.indexer = new NamespaceIndexer(reader.namespaces(), () -> oldest, this::index);
   }
 
   /** In memory, gone when closed. */
   public static QueryDatabase inMemory() {
-    return new QueryDatabase(
+    return on(
         "memory",
         DatabaseFile.inMemory(),
         new SqliteDialect(Optional.empty()),
-        new Patience(RETRY_MILLIS),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -117,83 +107,88 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
         directory.toString(),
         DatabaseFile.inDirectory(directory),
         new SqliteDialect(Optional.of(directory)),
-        new Patience(RETRY_MILLIS),
-        Optional.of(new FormerDatabase(directory)));
+        Optional.of(new FormerDatabase(directory)),
+        Optional.empty());
   }
 
   /**
-   * On a server. Waits while it cannot be reached, and says so in the log.
+   * On a server. If that is unavailable, {@link #trouble} says so and it is opened later.
    *
-   * @throws QueryException if it cannot be used
+   * @throws QueryException if the server refuses the address, the role or the tables
    */
   public static QueryDatabase onServer(DatabaseAddress address) {
-    Patience patience = new Patience(RETRY_MILLIS);
     Dialect dialect = new PostgresDialect(address.toString());
-    return patience.insist(
-        () ->
-            on(
-                address.toString(),
-                DatabaseServer.open(address, dialect),
-                dialect,
-                patience,
-                Optional.empty()));
+    QueryDatabase database =
+        on(
+            address.toString(),
+            DatabaseServer.pool(address),
+            dialect,
+            Optional.empty(),
+            Optional.of(() -> DatabaseServer.prepare(address, dialect)));
+    database.writer.probe(database::refresh);
+    return database;
   }
 
   private static QueryDatabase on(
       String place,
       HikariDataSource pool,
       Dialect dialect,
-      Patience patience,
-      Optional<FormerDatabase> former) {
+      Optional<FormerDatabase> former,
+      Optional<Runnable> server) {
+    QueryDatabase database = new QueryDatabase(place, pool, dialect, former, server);
     try {
-      return new QueryDatabase(place, pool, dialect, patience, former);
+      database.writer.open();
+      return database;
     } catch (QueryException e) {
-      pool.close();
+      database.close();
       throw e;
     }
   }
 
+  /** Runs at the start and after each failure, since another server may answer by then. */
+  private void prepare(Optional<Runnable> server) {
+    server.ifPresent(Runnable::run);
+    refresh();
+    long indexed =
+        atOnce(
+            "cannot read the query database",
+            connection -> NamespaceIndex.begin(connection, Extent.read(connection).height()));
+    hasOpened = true;
+    indexer.resume(indexed);
+  }
+
+  /** Finds out which blocks the database has now. */
+  Extent refresh() {
+    return update("cannot read the query database", (connection, there) -> there);
+  }
+
+  private Connection toRead() throws SQLException {
+    if (writer.isRemote() && (!hasOpened || chain.mismatch().isPresent())) {
+      String why = trouble().orElse("the query database at " + place + " is not open yet");
+      throw new QueryException(why, new SQLException(why), true);
+    }
+    return pool.getConnection();
+  }
+
   /**
-   * Binds the database to a network; a new one gets the genesis block.
+   * Binds the database to a network; a new one gets the genesis block. A server that is unavailable
+   * is bound later.
    *
    * @throws QueryException if it holds the chain of another network
    */
-  public void bind(Genesis genesis) {
-    String hash = genesis.hash().toString();
-    String found = patience.insist(() -> bound(genesis, hash));
-    if (!found.equals(hash)) {
-      throw new QueryException(
-          "the query database in "
-              + place
-              + " holds the chain of another network (genesis "
-              + found
-              + ", this network has "
-              + hash
-              + "): use "
-              + dialect.elsewhere());
+  public void bind(Genesis network) {
+    Genesis before = genesis;
+    if (network.equals(before)) {
+      return;
+    }
+    genesis = network;
+    try {
+      writer.attempt(this::refresh);
+    } catch (QueryException e) {
+      genesis = before;
+      throw e;
     }
     arrivals.tellListeners();
-  }
-
-  /** The hash of the genesis that the database belongs to from now on. */
-  private String bound(Genesis genesis, String hash) {
-    return atOnce(
-        "cannot write to the query database",
-        connection -> {
-          Optional<String> found = Schema.setting(connection, "genesis");
-          if (found.isEmpty()) {
-            ChainWriter.insert(connection, genesis.block(), Optional.empty());
-            ChainWriter.fill(connection, genesis.block(), Payload.EMPTY);
-            Schema.putSetting(connection, "genesis", hash);
-          }
-          return found.orElse(hash);
-        });
-  }
-
-  private long readIndexed() {
-    return atOnce(
-        "cannot read the query database",
-        connection -> NamespaceIndex.begin(connection, Extent.read(connection).height()));
   }
 
   /** From now on only these blocks are kept. */
@@ -220,7 +215,8 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   /** From now on this one is asked, and nobody else. */
   public void beforeForgetting(Forgetting asked) {
-    housekeeping.beforeForgetting(asked);
+    housekeeping.beforeForgetting(
+        (until, latest) -> writer.unwatched(() -> asked.allows(until, latest)));
   }
 
   /** The lowest height above genesis that is kept. */
@@ -228,9 +224,24 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return oldest;
   }
 
-  /** What the database is waited for, if it does not do its work now. */
+  /** Returns why a database on a server cannot be used now, if it cannot. */
   public Optional<String> trouble() {
-    return patience.trouble();
+    return writer.trouble().or(chain::mismatch);
+  }
+
+  /** Returns whether the last attempt to use the database succeeded. */
+  boolean isAvailable() {
+    return writer.trouble().isEmpty();
+  }
+
+  /** Returns the result of a read, unless it fails or the server does not answer in time. */
+  <T> Optional<T> ifAvailable(Supplier<T> read) {
+    try {
+      return writer.attempt(read);
+    } catch (QueryException e) {
+      LOG.debug("continuing without the query database: {}", e.getMessage());
+      return Optional.empty();
+    }
   }
 
   /** How many wait for a block that is still to come. */
@@ -295,12 +306,12 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   @Override
   public long resumeFrom(long lastDecided) {
     long known = Math.min(height, lastDecided);
-    return patience.insist(() -> reader.hasTreeBelow(known)) ? known : 0;
+    return reader.hasTreeBelow(known) ? known : 0;
   }
 
   @Override
   public void expect(long lastDecided) {
-    writer.execute(
+    run(
         () -> {
           former.ifPresent(old -> old.expect(lastDecided));
           former.ifPresent(old -> old.replacedBy(height, reader));
@@ -309,115 +320,102 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   @Override
   public List<Long> missingPayloads(int most) {
-    return patience.insist(() -> reader.missingPayloads(most));
+    return reader.missingPayloads(most);
   }
 
   @Override
   public BlockTree treeBelow(long height) {
-    return patience.insist(() -> reader.treeBelow(height));
+    return reader.treeBelow(height);
   }
 
   @Override
   public CompletionStage<Void> begin(Block at, BlockTree below) {
+    return begin(at, below, stored -> true);
+  }
+
+  /** The same, but does nothing unless the height that the transaction finds passes a test. */
+  CompletionStage<Void> begin(Block at, BlockTree below, LongPredicate stored) {
     return run(
         () -> {
           if (!housekeeping.forgetting().allows(height + 1, height)) {
             throw new QueryException(
                 "cannot prune the blocks up to " + height + " yet: they are still needed");
           }
-          adopt(atOnce(writing(at.height().value()), connection -> begun(connection, at, below)));
-          tree = below;
-          arrivals.announce(height);
+          update(
+              writing(at.height().value()),
+              (connection, there) ->
+                  stored.test(there.height()) ? chain.begin(connection, there, at, below) : there);
         });
-  }
-
-  /** Another sequencer may have gone on from there: what it has written stays. */
-  private Extent begun(Connection connection, Block at, BlockTree below) throws SQLException {
-    Extent there = Extent.read(connection);
-    if (there.height() >= at.height().value()) {
-      requireSame(connection, at, there);
-      return there;
-    }
-    Pruning.begin(connection, at, below);
-    return Extent.read(connection);
   }
 
   @Override
   public CompletionStage<Void> add(DecidedBlock block) {
-    return write(block.block(), block.proof(), Optional.of(block.payload()));
+    return write(List.of(new Entry(block.block(), block.proof(), Optional.of(block.payload()))));
   }
 
-  /** A block without transactions has its payload at once. */
   @Override
   public CompletionStage<Void> addHeader(Block block, CommitProof proof) {
-    boolean empty = block.header().payloadLength() == 0;
-    return write(block, proof, empty ? Optional.of(Payload.EMPTY) : Optional.empty());
+    return write(List.of(new Entry(block, proof, Optional.empty())));
   }
 
   @Override
   public CompletionStage<Void> addPayload(long at, Payload payload) {
     return run(
         () -> {
-          atOnce(writing(at), connection -> fill(connection, at, payload));
+          update(writing(at), (connection, there) -> chain.fill(connection, there, at, payload));
           arrivals.tellListeners();
           former.ifPresent(old -> old.replacedBy(height, reader));
         });
   }
 
-  private static boolean fill(Connection connection, long at, Payload payload) throws SQLException {
-    Extent there = Extent.read(connection);
-    if (at > there.height()) {
-      throw new QueryException(
-          "cannot store the payload of block " + at + ": the latest block is " + there.height());
-    }
-    Optional<Block> block = ChainWriter.read(connection, at);
-    return block.isPresent() && ChainWriter.fill(connection, block.get(), payload);
-  }
-
-  private CompletionStage<Void> write(Block block, CommitProof proof, Optional<Payload> payload) {
+  /** Writes consecutive blocks in one transaction. */
+  CompletionStage<Void> write(List<Entry> blocks) {
+    long first = blocks.get(0).block().height().value();
     return run(
         () -> {
-          long at = block.height().value();
-          Grown grown = Grown.of(tree, block);
-          adopt(
-              atOnce(writing(at), connection -> written(connection, block, proof, payload, grown)));
-          if (at == tree.size() + 1) {
-            tree = grown.tree();
-          }
-          arrivals.announce(at);
-          if (at % PRUNE_EVERY == 0) {
+          update(writing(first), (connection, there) -> chain.write(connection, there, blocks));
+          arrivals.tellListeners();
+          if ((first - 1) / PRUNE_EVERY != (first - 1 + blocks.size()) / PRUNE_EVERY) {
             housekeeping.pruneInSteps();
           }
           former.ifPresent(old -> old.replacedBy(height, reader));
         });
   }
 
-  /** Writes what is not there; what was forgotten already is not missed. */
-  private Extent written(
-      Connection connection, Block block, CommitProof proof, Optional<Payload> payload, Grown grown)
-      throws SQLException {
-    Extent there = Extent.read(connection);
-    long at = block.height().value();
-    if (at > there.height()) {
-      if (at != there.height() + 1) {
-        throw new QueryException(
-            "cannot store block " + at + " after block " + there.height() + ": blocks are missing");
-      }
-      Bytes encoded = proof.write(new CanonicalWriter(1024)).toBytes();
-      ChainWriter.insert(connection, block, Optional.of(encoded));
-      grown.insert(connection);
-    } else {
-      requireSame(connection, block, there);
-    }
-    if (payload.isPresent() && at >= there.oldest()) {
-      ChainWriter.fill(connection, block, payload.get());
-    }
-    return new Extent(there.oldest(), Math.max(at, there.height()));
+  private interface Update {
+    Extent make(Connection connection, Extent there) throws SQLException;
   }
 
-  private void adopt(Extent now) {
+  /** One transaction. What it finds is remembered even if it then fails. */
+  private Extent update(String what, Update update) {
+    Extent after =
+        atOnce(
+            what,
+            connection -> {
+              Genesis network = genesis;
+              if (network != null) {
+                chain.bind(connection, network);
+              }
+              return update.make(connection, adopt(Extent.read(connection)));
+            });
+    return adopt(after);
+  }
+
+  private Extent adopt(Extent now) {
+    if (now.height() < height) {
+      LOG.warn(
+          "the query database at {} went back from block {} to {}; refilling it from the log",
+          place,
+          height,
+          now.height());
+    }
+    boolean isHigher = now.height() > height;
     oldest = now.oldest();
     height = now.height();
+    if (isHigher) {
+      arrivals.announce(height);
+    }
+    return now;
   }
 
   /** Makes changes that may move the oldest height. On the writer. */
@@ -427,16 +425,9 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return result;
   }
 
-  /** One after the other, each until it is done; what fails on the way is done again as a whole. */
+  /** Makes a change after all earlier ones, and repeats it while the server is unavailable. */
   CompletableFuture<Void> run(Runnable change) {
-    return CompletableFuture.runAsync(
-        () ->
-            patience.insist(
-                () -> {
-                  change.run();
-                  return place;
-                }),
-        writer);
+    return writer.insist(change);
   }
 
   private static String writing(long at) {
@@ -447,31 +438,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return atOnce.make(what, changes);
   }
 
-  private void requireSame(Connection connection, Block block, Extent there) throws SQLException {
-    long at = block.height().value();
-    Optional<Block> kept = ChainWriter.read(connection, at);
-    if (kept.isEmpty() && there.contains(at)) {
-      throw new QueryException("block " + at + " is missing");
-    }
-    if (kept.isPresent() && !kept.get().commitment().equals(block.commitment())) {
-      throw new QueryException(
-          "the query database in "
-              + place
-              + " holds block "
-              + kept.get().commitment()
-              + " at height "
-              + at
-              + ", but the network decided "
-              + block.commitment()
-              + "; delete the database to rebuild it from the chain");
-    }
-  }
-
   @Override
   public void close() {
-    patience.close();
     indexer.close();
-    MoreExecutors.shutdownAndAwaitTermination(writer, Duration.ofSeconds(10));
+    writer.close();
     pool.close();
   }
 }

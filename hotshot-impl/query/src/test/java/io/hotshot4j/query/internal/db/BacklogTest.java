@@ -1,113 +1,224 @@
 package io.hotshot4j.query.internal.db;
 
 import static io.hotshot4j.query.SampleChain.GENESIS;
+import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.DecidedBlock;
-import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.CommitProof;
-import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.SampleChain;
-import io.hotshot4j.query.internal.app.BlockArchive;
-import java.util.ArrayList;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/** The database follows the log from whatever height it has. The test is the copying thread. */
 class BacklogTest {
-  private final SampleChain chain = new SampleChain();
-  private final List<DecidedBlock> decided = new ArrayList<>();
-  private final SlowArchive archive = new SlowArchive();
-  private final Backlog backlog = new Backlog(archive);
+  private final SampleLog log = new SampleLog();
+  private final QueryDatabase database = QueryDatabase.inMemory();
+  private long nanos;
+  private final Backlog backlog = backlog();
 
-  /** Takes one block at a time, and as long as it likes. */
-  private static final class SlowArchive implements BlockArchive {
-    final List<Long> begun = new ArrayList<>();
-    CompletableFuture<Void> current = new CompletableFuture<>();
+  private Backlog backlog() {
+    database.bind(GENESIS);
+    return new Backlog(database, log, true, () -> nanos);
+  }
 
-    void finish() {
-      CompletableFuture<Void> done = current;
-      current = new CompletableFuture<>();
-      done.complete(null);
-    }
+  @AfterEach
+  void close() {
+    database.close();
+  }
 
-    @Override
-    public long height() {
-      return 0;
-    }
-
-    @Override
-    public BlockTree treeBelow(long height) {
-      return BlockTree.EMPTY;
-    }
-
-    @Override
-    public List<Long> missingPayloads(int most) {
-      return List.of();
-    }
-
-    @Override
-    public CompletionStage<Void> add(DecidedBlock block) {
-      begun.add(block.height().value());
-      return current;
-    }
-
-    @Override
-    public CompletionStage<Void> addHeader(Block block, CommitProof proof) {
-      return current;
-    }
-
-    @Override
-    public CompletionStage<Void> addPayload(long height, Payload payload) {
-      return current;
+  private void work() {
+    for (int steps = 0; backlog.step(); steps++) {
+      assertTrue(steps < 10_000, "the work ends");
     }
   }
 
-  private CompletableFuture<Void> decide() {
-    decided.add(chain.next());
-    return backlog.add(decided.get(decided.size() - 1)).toCompletableFuture();
+  private void pass(Duration time) {
+    nanos += time.toNanos();
+    work();
   }
 
-  private Optional<DecidedBlock> log(long height) {
-    return height <= decided.size() ? Optional.of(decided.get((int) height - 1)) : Optional.empty();
+  private void forEachTable(String sql) throws SQLException {
+    try (Connection connection = database.pool.getConnection();
+        Statement statement = connection.createStatement()) {
+      for (String table : Schema.tables()) {
+        statement.execute(sql.replace("@", table));
+      }
+    }
+  }
+
+  private void dump() throws SQLException {
+    forEachTable("CREATE TABLE dump_@ AS SELECT * FROM @");
+  }
+
+  private void restore() throws SQLException {
+    forEachTable("DELETE FROM @");
+    forEachTable("INSERT INTO @ SELECT * FROM dump_@");
+  }
+
+  private void requireTrouble(String part) {
+    assertTrue(backlog.trouble().orElse("").contains(part), backlog.trouble().toString());
   }
 
   @Test
-  void theArchiveIsWaitedForWhileThereIsNoLog() {
-    assertEquals(GENESIS, chain.genesis());
-    CompletableFuture<Void> first = decide();
-    assertFalse(first.isDone());
-    archive.finish();
-    assertTrue(first.isDone());
+  void refillsADatabaseThatLostBlocks() throws SQLException {
+    log.decide(7, backlog);
+    work();
+    dump();
+    log.decide(13, backlog);
+    work();
+    restore();
+    log.decide(1, backlog);
+    assertTrue(backlog.step());
+    requireTrouble("it has block 7 of 21");
+    work();
+    log.requireAllIn(database);
+    assertEquals(Optional.empty(), backlog.trouble());
   }
 
   @Test
-  void theChainGoesOnAndNoBlockIsLeftOut() {
-    backlog.readFrom(this::log);
+  void refillsAnEmptiedDatabaseOnAnIdleChain() throws SQLException {
+    log.decide(9, backlog);
+    work();
+    forEachTable("DELETE FROM @");
+    database.refresh();
+    requireTrouble("it has block 0 of 9");
+    work();
+    log.requireAllIn(database);
+  }
+
+  @Test
+  void isNotReadyFromFallingBehindUntilItHasCaughtUp() {
+    log.decide(3, backlog);
+    assertEquals(Optional.empty(), backlog.trouble());
+    nanos += Lag.LIMIT.toNanos() + 1;
+    log.decide(3 * Backlog.BLOCKS_AT_ONCE - 3, backlog);
+    for (int step = 0; step < 3; step++) {
+      requireTrouble("it has block " + step * Backlog.BLOCKS_AT_ONCE + " of");
+      backlog.step();
+    }
+    assertEquals(Optional.empty(), backlog.trouble());
+  }
+
+  @Test
+  void anotherChainInTheDatabaseIsReportedAndStopsNothing() throws SQLException {
+    database.add(new SampleChain().next(transaction(1, "fork"))).toCompletableFuture().join();
+    log.decide(3, backlog);
+    work();
+    requireTrouble("but the network decided");
+    assertEquals(1, database.reader().height());
+    log.decide(3, backlog);
+    forEachTable("DELETE FROM @");
+    work();
+    log.requireAllIn(database);
+    assertEquals(Optional.empty(), backlog.trouble());
+  }
+
+  @Test
+  void payloadsThatDidNotFitInMemoryOrWereLostComeFromTheLog() throws SQLException {
+    log.hasPayloads = false;
     for (int i = 0; i < 5; i++) {
-      assertTrue(decide().isDone());
+      DecidedBlock block = log.decide();
+      backlog.addHeader(block.block(), block.proof());
     }
-    assertEquals(List.of(1L), archive.begun);
-    for (int i = 0; i < 5; i++) {
-      archive.finish();
-    }
-    assertEquals(List.of(1L, 2L, 3L, 4L, 5L), archive.begun);
-    decide();
-    assertEquals(6, archive.begun.size());
+    work();
+    dump();
+    backlog.addPayload(2, log.blocks.get(1).payload());
+    work();
+    assertEquals(List.of(1L, 3L, 4L, 5L), backlog.missingPayloads(10));
+    restore();
+    log.hasPayloads = true;
+    pass(Duration.ofSeconds(10));
+    log.requireAllIn(database);
   }
 
   @Test
-  void aFailureForGoodStopsTheNextBlock() {
-    backlog.readFrom(this::log);
-    assertFalse(decide().isCompletedExceptionally());
-    archive.current.completeExceptionally(new QueryException("another block is there"));
-    assertTrue(decide().isCompletedExceptionally());
-    assertEquals(1, archive.begun.size());
+  void aGapThatTheLogCannotFillIsFirstLeftToOthers() {
+    log.decide(2, backlog);
+    work();
+    log.decide(8, backlog);
+    log.lowest = 6;
+    work();
+    pass(Duration.ofNanos(Backlog.GAP_PATIENCE - 1));
+    assertEquals(2, database.height());
+    database.add(log.blocks.get(2)).toCompletableFuture().join();
+    pass(Duration.ofNanos(1));
+    assertEquals(1, database.oldest());
+    pass(Duration.ofNanos(Backlog.GAP_PATIENCE));
+    log.decide(1, backlog);
+    work();
+    assertEquals(11, database.oldest());
+    assertEquals(
+        log.blocks.get(10).block().header().stateCommitment(), database.treeBelow(11).root());
+  }
+
+  @Test
+  void blocksAreNotDiscardedOnAnOutdatedHeight() throws SQLException {
+    log.decide(6, backlog);
+    work();
+    dump();
+    forEachTable("DELETE FROM @");
+    database.refresh();
+    log.lowest = 5;
+    log.decide(2, backlog);
+    work();
+    restore();
+    pass(Duration.ofNanos(Backlog.GAP_PATIENCE));
+    log.lowest = 1;
+    log.requireAllIn(database);
+  }
+
+  @Test
+  void resumesFromTheSavedTreeIfTheLogConfirmsIt() {
+    log.decide(5, backlog);
+    pass(Duration.ofSeconds(10));
+    log.decide(2, backlog);
+    pass(Duration.ofSeconds(10));
+    assertEquals(7, backlog().resumeFrom(7));
+    try (QueryDatabase empty = QueryDatabase.inMemory()) {
+      Backlog restarted = new Backlog(empty, log, true, () -> nanos);
+      assertEquals(5, restarted.resumeFrom(7));
+      assertEquals(database.treeBelow(5).root(), restarted.treeBelow(5).root());
+      assertEquals(0, restarted.resumeFrom(4));
+      log.saved = Optional.of(BlockTree.ofPeaks(4, List.of(Hash.ZERO)));
+      assertEquals(0, restarted.resumeFrom(7));
+    }
+  }
+
+  @Test
+  void noTreeIsSavedAboveAMissingPayload() {
+    log.hasPayloads = false;
+    DecidedBlock block = log.decide();
+    backlog.addHeader(block.block(), block.proof());
+    pass(Duration.ofSeconds(10));
+    pass(Duration.ofSeconds(10));
+    assertEquals(Optional.empty(), log.saved);
+    backlog.addPayload(1, block.payload());
+    pass(Duration.ofSeconds(10));
+    assertEquals(1, log.saved.orElseThrow().size());
+  }
+
+  @Test
+  void aStepThatTakesTooLongIsOverdueUntilItEnds() {
+    Patience patience = new Patience(0, () -> nanos);
+    long tooLong = Patience.SILENCE.toNanos() + 1;
+    patience.once(
+        () -> {
+          patience.unwatched(() -> nanos += tooLong);
+          assertFalse(patience.isOverdue());
+          nanos += tooLong;
+          assertTrue(patience.isOverdue());
+          return this;
+        });
+    assertFalse(patience.isOverdue());
   }
 }

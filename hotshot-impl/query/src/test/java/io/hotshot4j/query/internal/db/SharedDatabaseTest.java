@@ -8,17 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.DecidedBlock;
-import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.query.ArchivedBlock;
 import io.hotshot4j.query.PostgresServer;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Relay;
 import io.hotshot4j.query.SampleChain;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,8 +28,8 @@ import org.junit.jupiter.api.Timeout;
 class SharedDatabaseTest {
   private static final int BLOCKS = 200;
 
-  private final SampleChain chain = new SampleChain();
-  private final List<DecidedBlock> blocks = new ArrayList<>();
+  private final SampleLog log = new SampleLog();
+  private final List<DecidedBlock> blocks = log.blocks;
 
   private static QueryDatabase open(DatabaseAddress address) {
     QueryDatabase database = QueryDatabase.onServer(address);
@@ -39,12 +38,23 @@ class SharedDatabaseTest {
   }
 
   private void decide(int count) {
-    for (int i = 0; i < count; i++) {
-      int number = blocks.size();
-      // Each transaction stands in two blocks: the first one counts, whoever writes it.
-      Transaction[] some = {transaction(1, "t" + number / 2), transaction(2, "u" + number)};
-      blocks.add(chain.next(some));
+    log.decide(count);
+  }
+
+  private static void await(BooleanSupplier condition) {
+    while (!condition.getAsBoolean()) {
+      LockSupport.parkNanos(1_000_000);
+      assertFalse(Thread.interrupted(), "timed out");
     }
+  }
+
+  private static void awaitTrouble(Backlog backlog, String part) {
+    await(() -> backlog.trouble().orElse("").contains(part));
+  }
+
+  private void awaitAll(QueryDatabase database, Backlog backlog) {
+    await(() -> database.height() == blocks.size() && backlog.trouble().isEmpty());
+    log.requireAllIn(database);
   }
 
   private CompletableFuture<Void> addAll(QueryDatabase database, int from) {
@@ -52,29 +62,6 @@ class SharedDatabaseTest {
         blocks.subList(from, blocks.size()).stream()
             .map(block -> database.add(block).toCompletableFuture())
             .toArray(CompletableFuture<?>[]::new));
-  }
-
-  /** Every height once, and the same answers as of a database that one has written alone. */
-  private void requireAll(QueryDatabase database) {
-    try (QueryDatabase alone = QueryDatabase.inMemory()) {
-      alone.bind(GENESIS);
-      addAll(alone, 0).join();
-      assertEquals(blocks.size(), database.reader().height());
-      for (DecidedBlock block : blocks) {
-        long height = block.height().value();
-        ArchivedBlock kept = database.reader().blockAt(height).orElseThrow();
-        assertEquals(block.block(), kept.block());
-        assertEquals(block.payload(), kept.payload().orElseThrow());
-        assertEquals(alone.reader().totals(height), database.reader().totals(height));
-        for (Transaction each : block.transactions()) {
-          assertEquals(
-              alone.reader().transaction(each.hash()), database.reader().transaction(each.hash()));
-        }
-      }
-      long top = blocks.size();
-      assertEquals(alone.reader().treeBelow(top).root(), database.reader().treeBelow(top).root());
-      assertEquals(0, database.reader().syncState().missing());
-    }
   }
 
   @Test
@@ -89,7 +76,7 @@ class SharedDatabaseTest {
       }
       decide(10);
       addAll(first, BLOCKS).join();
-      requireAll(first);
+      log.requireAllIn(first);
       assertEquals(BLOCKS + 20, first.height());
     }
   }
@@ -126,35 +113,64 @@ class SharedDatabaseTest {
     DatabaseAddress address = Kind.address("t_fork");
     try (QueryDatabase first = open(address);
         QueryDatabase second = open(address)) {
-      first.add(chain.next()).toCompletableFuture().join();
+      first.add(log.decide()).toCompletableFuture().join();
       DecidedBlock fork = new SampleChain().next(transaction(1, "fork"));
       CompletableFuture<Void> refused = second.add(fork).toCompletableFuture();
       assertThrows(CompletionException.class, refused::join);
     }
   }
 
-  /** Blocks wait for the server, those who ask do not. */
+  /** Down at the start, then frozen: the engine waits for neither, and the cause is reported. */
   @Test
-  void aServerThatIsAwayIsWaitedFor() {
+  void anOutageIsReportedAndCostsNoBlock() {
     PostgresServer server = PostgresServer.shared();
     try (Relay relay = server.relay()) {
       String url = relay.instead(server.schema("t_cut"));
-      decide(BLOCKS);
-      try (QueryDatabase database = open(DatabaseAddress.parse(url, Optional.empty()))) {
-        blocks.subList(0, 20).forEach(each -> database.add(each).toCompletableFuture().join());
-        relay.cut();
-        CompletableFuture<Void> rest = addAll(database, 20);
+      relay.cut();
+      try (QueryDatabase database = open(DatabaseAddress.parse(url, Optional.empty()));
+          Backlog backlog = Backlog.start(database, log, true)) {
+        assertEquals(0, backlog.resumeFrom(0));
+        assertEquals(List.of(), backlog.missingPayloads(1));
+        log.decide(20, backlog);
+        assertTrue(backlog.trouble().orElseThrow().startsWith("cannot use the query database"));
         QueryException e = assertThrows(QueryException.class, () -> database.reader().blockAt(1));
         assertTrue(e.isTransient());
-        while (database.trouble().isEmpty()) {
-          Thread.onSpinWait();
-        }
-        assertFalse(rest.isDone());
         relay.mend();
-        rest.join();
-        assertEquals(Optional.empty(), database.trouble());
-        requireAll(database);
+        awaitAll(database, backlog);
+
+        relay.freeze();
+        log.decide(20, backlog);
+        await(() -> database.trouble().isPresent());
+        relay.mend();
+        awaitAll(database, backlog);
       }
+    }
+  }
+
+  @Test
+  void severalRefillADroppedSchemaButNoneUsesAnotherNetworks() {
+    PostgresServer server = PostgresServer.shared();
+    DatabaseAddress address = Kind.address("t_dropped");
+    try (QueryDatabase other = QueryDatabase.onServer(Kind.address("t_other"))) {
+      other.bind(SampleChain.DISPERSED);
+    }
+    try (QueryDatabase first = open(address);
+        QueryDatabase second = open(address);
+        Backlog one = Backlog.start(first, log, true);
+        Backlog two = Backlog.start(second, log, true)) {
+      log.decide(30, one, two);
+      awaitAll(first, one);
+      server.execute(
+          "ALTER SCHEMA t_dropped RENAME TO t_old; ALTER SCHEMA t_other RENAME TO t_dropped");
+      log.decide(5, one, two);
+      awaitTrouble(one, "another network");
+      assertThrows(QueryException.class, () -> first.reader().blockAt(0));
+      assertEquals(0, server.number("SELECT MAX(height) FROM t_dropped.blocks"));
+
+      server.execute("ALTER SCHEMA t_dropped RENAME TO t_other; CREATE SCHEMA t_dropped");
+      log.decide(5, one, two);
+      awaitAll(first, one);
+      awaitAll(second, two);
     }
   }
 
@@ -168,7 +184,7 @@ class SharedDatabaseTest {
       database.reader().arrival(BLOCKS / 4, java.time.Duration.ofSeconds(30)).join();
       server.crash();
       all.join();
-      requireAll(database);
+      log.requireAllIn(database);
     }
   }
 }

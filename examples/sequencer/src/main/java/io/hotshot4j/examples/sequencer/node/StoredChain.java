@@ -1,0 +1,80 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.internal.app.ForgettingSequencer;
+import io.hotshot4j.query.internal.db.DecidedLog;
+import io.hotshot4j.runtime.StoredRecords;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads decided blocks from the engine's storage, and keeps the block tree in a file. The file is
+ * only a shortcut that is verified before use, so it is not synced. Thread-safe.
+ */
+final class StoredChain implements DecidedLog {
+  private static final Logger LOG = LoggerFactory.getLogger(StoredChain.class);
+
+  private final ConsensusStorage storage;
+  private final Optional<Path> file;
+
+  StoredChain(ConsensusStorage storage, Optional<StateDirectory> state) {
+    this.storage = storage;
+    this.file = state.map(directory -> directory.path().resolve("latest-tree"));
+  }
+
+  @Override
+  public Optional<Entry> at(long height) {
+    Optional<StoredBlock> stored = storage.decided(new BlockHeight(height));
+    try {
+      return stored.isEmpty() ? Optional.empty() : Optional.of(decode(stored.get()));
+    } catch (DecodeException e) {
+      throw new QueryException(
+          "cannot fill the query database: block " + height + " in the log is damaged", e);
+    }
+  }
+
+  private static Entry decode(StoredBlock stored) throws DecodeException {
+    StoredRecords.Kept kept = StoredRecords.block(stored.block());
+    Optional<Payload> payload = Optional.empty();
+    if (kept.payload().isPresent()) {
+      Payload decoded = Payload.decode(kept.payload().get(), Integer.MAX_VALUE);
+      payload = Optional.of(NamespaceTree.orderError(decoded).isEmpty() ? decoded : Payload.EMPTY);
+    }
+    return new Entry(kept.block(), StoredRecords.proof(stored.proof()), payload);
+  }
+
+  @Override
+  public Optional<BlockTree> saved() {
+    try {
+      return file.isEmpty()
+          ? Optional.empty()
+          : Optional.of(ForgettingSequencer.read(Bytes.wrap(Files.readAllBytes(file.get()))));
+    } catch (IOException | DecodeException e) {
+      LOG.debug("no usable block tree in {}: {}", file, e.toString());
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public void save(BlockTree tree) {
+    try {
+      if (file.isPresent()) {
+        Files.write(file.get(), ForgettingSequencer.encode(tree).toByteArray());
+      }
+    } catch (IOException e) {
+      LOG.debug("cannot save the block tree in {}: {}", file, e.toString());
+    }
+  }
+}

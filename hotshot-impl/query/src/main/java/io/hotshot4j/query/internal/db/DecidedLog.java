@@ -1,0 +1,26 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.light.BlockTree;
+import java.util.Optional;
+
+/** The chain on the node's own disk, which a database on a server is filled from. Any thread. */
+public interface DecidedLog {
+  /**
+   * A decided block.
+   *
+   * @param payload the payload that takes effect; empty if the node does not have it
+   */
+  record Entry(Block block, CommitProof proof, Optional<Payload> payload) {}
+
+  /** Returns the block at a height, unless it is undecided or pruned. Throws if it is damaged. */
+  Optional<Entry> at(long height);
+
+  /** Returns the tree that was last {@linkplain #save saved}, which may be stale or damaged. */
+  Optional<BlockTree> saved();
+
+  /** Keeps a tree for the next start, if possible. */
+  void save(BlockTree tree);
+}

@@ -1,0 +1,89 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.types.Payload;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Stores the payloads that arrive after their headers, in a network with a DA committee. A limited
+ * number wait in memory. The others, and those that the database has lost, are found by a scan that
+ * looks up each missing payload in the log. Any thread may offer; one thread calls the rest.
+ */
+final class LatePayloads {
+  static final int MOST_WAITING = 1024;
+  private static final long MOST_BYTES = 32 << 20;
+  private static final long NO_SCAN = Long.MAX_VALUE;
+  private static final long LEAST_PAUSE = TimeUnit.SECONDS.toNanos(10);
+
+  /** A scan takes at most a tenth of the time, since a node may never get some payloads. */
+  private static final int PAUSE_FACTOR = 9;
+
+  private final QueryDatabase database;
+  private final DecidedLog log;
+
+  // Guarded by this.
+  private final TreeMap<Long, Payload> waiting = new TreeMap<>();
+  private long bytes;
+
+  private long scanFrom;
+  private long scanStart;
+  private long nextScan;
+
+  LatePayloads(QueryDatabase database, DecidedLog log, long nanos) {
+    this.database = database;
+    this.log = log;
+    this.scanStart = nanos;
+  }
+
+  /** Keeps a payload until it is stored, if there is capacity. */
+  synchronized void offer(long height, Payload payload) {
+    if (waiting.size() < MOST_WAITING
+        && bytes < MOST_BYTES
+        && waiting.putIfAbsent(height, payload) == null) {
+      bytes += payload.encoded().length();
+    }
+  }
+
+  /** Stores or looks up one payload up to a height. Returns false if there was nothing to do. */
+  boolean step(long top, long nanos) {
+    Optional<Map.Entry<Long, Payload>> first = first().filter(each -> each.getKey() <= top);
+    if (first.isPresent()) {
+      database
+          .addPayload(first.get().getKey(), first.get().getValue())
+          .toCompletableFuture()
+          .join();
+      remove(first.get().getKey(), first.get().getValue());
+      return true;
+    }
+    if (scanFrom == NO_SCAN) {
+      if (nanos - nextScan < 0) {
+        return false;
+      }
+      scanFrom = 0;
+      scanStart = nanos;
+    }
+    Optional<Long> missing = database.reader().firstMissing(scanFrom, top + 1);
+    if (missing.isEmpty()) {
+      scanFrom = NO_SCAN;
+      nextScan = nanos + Math.max(LEAST_PAUSE, PAUSE_FACTOR * (nanos - scanStart));
+      return false;
+    }
+    long height = missing.get();
+    scanFrom = height + 1;
+    log.at(height)
+        .flatMap(DecidedLog.Entry::payload)
+        .ifPresent(payload -> database.addPayload(height, payload).toCompletableFuture().join());
+    return true;
+  }
+
+  private synchronized Optional<Map.Entry<Long, Payload>> first() {
+    return Optional.ofNullable(waiting.firstEntry());
+  }
+
+  private synchronized void remove(long height, Payload payload) {
+    waiting.remove(height);
+    bytes -= payload.encoded().length();
+  }
+}

@@ -1,0 +1,134 @@
+package io.hotshot4j.query.internal.db;
+
+import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.MoreExecutors;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.hotshot4j.query.QueryException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/** The one thread that changes a database, and what it knows about its health. Thread-safe. */
+final class WriterThread implements AutoCloseable {
+  private static final long PAUSE_MILLIS = 1_000;
+
+  /** The first connection also loads the driver. */
+  private static final Duration OPENING = Duration.ofSeconds(10);
+
+  private final String place;
+  private final boolean isRemote;
+  private final Runnable preparation;
+  private final Patience patience = new Patience(PAUSE_MILLIS, System::nanoTime);
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "query-writer"));
+
+  /** Used by the thread only. */
+  private boolean isPrepared;
+
+  /** With what runs before the first step, and again after each transient failure. */
+  WriterThread(String place, boolean isRemote, Runnable preparation) {
+    this.place = place;
+    this.isRemote = isRemote;
+    this.preparation = preparation;
+  }
+
+  boolean isRemote() {
+    return isRemote;
+  }
+
+  /** Tries the preparation once. Throws if it fails permanently. */
+  void open() {
+    attempt(() -> place, OPENING);
+  }
+
+  /** Runs a step every second, so that a failure and a recovery show on an idle chain too. */
+  void probe(Supplier<?> step) {
+    thread.scheduleWithFixedDelay(
+        () -> {
+          try {
+            patience.once(() -> prepared(step));
+          } catch (RuntimeException e) {
+            patience.note(String.valueOf(e.getMessage()));
+          }
+        },
+        PAUSE_MILLIS,
+        PAUSE_MILLIS,
+        TimeUnit.MILLISECONDS);
+  }
+
+  /** Makes a change after all earlier ones, and repeats it while it fails transiently. */
+  CompletableFuture<Void> insist(Runnable change) {
+    Supplier<String> step =
+        () -> {
+          change.run();
+          return place;
+        };
+    return CompletableFuture.runAsync(() -> patience.insist(() -> prepared(step)), thread);
+  }
+
+  /** Tries a step once. Returns empty if a server is unavailable, and throws any other failure. */
+  <T> Optional<T> attempt(Supplier<T> step) {
+    return trouble().isPresent() ? Optional.empty() : attempt(step, Patience.SILENCE);
+  }
+
+  private <T> Optional<T> attempt(Supplier<T> step, Duration most) {
+    Future<T> result = thread.submit(() -> patience.once(() -> prepared(step)));
+    try {
+      return Optional.ofNullable(
+          isRemote
+              ? Uninterruptibles.getUninterruptibly(result, most)
+              : Uninterruptibles.getUninterruptibly(result));
+    } catch (TimeoutException e) {
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      if (cause instanceof QueryException failure && failure.isTransient()) {
+        return Optional.empty();
+      }
+      Throwables.throwIfUnchecked(cause);
+      throw new IllegalStateException(cause);
+    }
+  }
+
+  private <T> T prepared(Supplier<T> step) {
+    try {
+      if (!isPrepared) {
+        preparation.run();
+        isPrepared = true;
+      }
+      return step.get();
+    } catch (QueryException e) {
+      isPrepared &= !e.isTransient();
+      throw e;
+    }
+  }
+
+  /** Runs a part of a step whose duration says nothing about the server. */
+  <T> T unwatched(Supplier<T> part) {
+    return patience.unwatched(part);
+  }
+
+  /** Returns why a server cannot be used now: its last failure, or that it does not answer. */
+  Optional<String> trouble() {
+    if (isRemote && patience.isOverdue() && patience.trouble().isEmpty()) {
+      patience.note(
+          "the query database at %s has not answered for %s s"
+              .formatted(place, Patience.SILENCE.toSeconds()));
+    }
+    return patience.trouble();
+  }
+
+  /** Finishes the pending changes, but retries none. */
+  @Override
+  public void close() {
+    patience.close();
+    MoreExecutors.shutdownAndAwaitTermination(thread, Duration.ofSeconds(10));
+  }
+}
