@@ -50,6 +50,21 @@ class CommitteeTest {
   }
 
   @Test
+  void aThirdOfTheStakeIsInEveryQuorum() {
+    for (int n = 1; n <= 40; n++) {
+      assertEquals(n <= 3, equal(n).isInEveryQuorum(n - 1), n + " members");
+    }
+    for (long own = 1; own <= 20; own++) {
+      for (long others = 1; others <= 40; others++) {
+        assertEquals(
+            3 * own >= own + others,
+            weighted(List.of(others, own)).isInEveryQuorum(1),
+            own + " beside " + others);
+      }
+    }
+  }
+
+  @Test
   void largestTotalStake() {
     Committee committee = weighted(List.of(Long.MAX_VALUE / 2 - 1, 1L));
     assertEquals(Long.MAX_VALUE / 2, committee.totalStake());

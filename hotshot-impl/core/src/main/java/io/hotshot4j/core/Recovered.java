@@ -15,7 +15,8 @@ import java.util.Optional;
  *
  * @param record the durable safety record, or an initial one
  * @param decided the last decided block
- * @param proof its commit proof; empty for the genesis block
+ * @param proof its commit proof; empty for the genesis block, or to build on the decided block
+ *     itself
  * @param undecided the stored blocks above it
  * @param wayBack the nonce for report requests, which must be new at every start; empty unless the
  *     member has lost its safety record

@@ -1,16 +1,27 @@
 package io.hotshot4j.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.storage.MemoryStorage;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -89,6 +100,80 @@ class ForcedRejoinTest {
         force(network, node, Objects.requireNonNull(network.storages.get(node)));
       }
       assertContinues(network, before);
+    }
+  }
+
+  /** The second floor comes from a storage that has seen the first jump, the third from none. */
+  @Test
+  void aWipedMemberRejoinsSoonAfterAnotherWasForcedTwice() {
+    try (TestNetwork network = running(2)) {
+      for (int time = 0; time < 2; time++) {
+        List<String> before = chain(network);
+        force(network, 0, stop(network, 0));
+        assertContinues(network, before);
+      }
+      network.stop(1);
+      force(network, 1, MemoryStorage.create());
+      assertContinues(network, chain(network));
+    }
+  }
+
+  /** An exported chain, or a backup by release 2: it lacks the certified child. */
+  private static MemoryStorage decidedOnly(ConsensusStorage from, long last) throws Exception {
+    MemoryStorage copy = MemoryStorage.create();
+    copy.recover();
+    for (long number = 1; number <= last; number++) {
+      BlockHeight height = new BlockHeight(number);
+      StoredBlock stored = from.decided(height).orElseThrow();
+      StoredRecords.Kept kept = StoredRecords.block(stored.block());
+      Hash leaf = kept.block().commitment();
+      WriteBatch batch =
+          new WriteBatch(
+              Optional.empty(),
+              List.of(new WriteBatch.BlockRecord(leaf, kept.block().view(), kept.common())),
+              List.of(new WriteBatch.DecidedRecord(height, leaf, stored.proof())));
+      copy.append(batch, Durability.SYNCED).toCompletableFuture().join();
+    }
+    copy.close();
+    return copy;
+  }
+
+  @Test
+  void theOnlyMemberContinuesWithoutTheCertifiedBlockEvenAfterARestart() throws Exception {
+    try (TestNetwork network = running(1)) {
+      network.start(1); // An observer, which knows the certified block.
+      Await.until(() -> "blocks", () -> network.node(1).status().decidedHeight().value() > 2);
+      network.stop(1);
+      List<String> before = chain(network);
+      ConsensusStorage original = stop(network, 0);
+      long last = original.recover().lastDecided().orElseThrow().value();
+      assertRefused("its storage lacks block 2", network, 0, decidedOnly(original, 1));
+
+      MemoryStorage restored = decidedOnly(original, last);
+      network.storages.put(0, restored);
+      NodeOptions quick = network.options;
+      Duration hour = Duration.ofHours(1); // It stops before it has proposed.
+      network.options = quick.withTiming(Timing.defaults().withProposeTimes(hour, hour));
+      force(network, 0, restored);
+      assertTrue(network.node(0).status().highQcView().value() < 1_000_000);
+      network.stop(0);
+      network.options = quick;
+      network.start(0, new Ledger());
+      assertContinues(network, before);
+      network.start(1, new Ledger());
+      assertContinues(network, chain(network));
+    }
+  }
+
+  @Test
+  void readinessAsksForForceIfReportsCannotSuffice() {
+    try (TestNetwork network = TestNetwork.of(3)) {
+      HotShotNode fresh = network.start(0);
+      network.options = network.options.withStartMode(StartMode.REJOINING);
+      HotShotNode lost = network.start(1);
+      Await.until(
+          () -> lost.readiness().detail(), () -> lost.readiness().detail().contains("forced"));
+      assertFalse(fresh.readiness().detail().contains("forced"), fresh.readiness().detail());
     }
   }
 

@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
@@ -9,6 +10,7 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.record.BlockLog;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,11 +21,9 @@ import java.util.Optional;
  */
 final class ForcedRejoin {
   /** Covers the views since a backup was taken if the clock is behind. */
-  private static final long LEAST_JUMP = 1_000_000_000L;
+  private static final long JUMP_WITHOUT_CLOCK = 1_000_000_000L;
 
   private final NodeComponents components;
-  private final Committee committee;
-  private final long stake;
 
   /**
    * Checks that this node may be forced, before its record is discarded.
@@ -32,7 +32,7 @@ final class ForcedRejoin {
    */
   ForcedRejoin(NodeComponents components) {
     this.components = components;
-    this.committee = components.genesis().committee();
+    Committee committee = components.genesis().committee();
     if (!components.isMember()) {
       throw new HotShotException(
           "Cannot force a rejoin: the key "
@@ -43,7 +43,6 @@ final class ForcedRejoin {
       throw new HotShotException("A forced rejoin needs StartMode.REJOINING");
     }
     int self = committee.indexOf(components.self()).getAsInt();
-    this.stake = committee.member(self).stake();
     if (!committee.isInEveryQuorum(self)) {
       throw new HotShotException(
           "Cannot force a rejoin: the other members are a quorum, so they would not follow this"
@@ -59,30 +58,77 @@ final class ForcedRejoin {
    * @throws HotShotException if the member could not continue the stored chain
    */
   SafetyRecord record(
+      BlockLog log,
       Optional<CommitProof> proof,
       List<Recovered.Undecided> undecided,
       List<QuorumCertificate> certificates,
       long wallMillis) {
-    if (stake >= committee.quorum() && !proof.map(last -> has(undecided, last)).orElse(false)) {
-      throw new HotShotException(
-          "Cannot force a rejoin: this member decides alone, and its storage lacks "
-              + proof
-                  .map(last -> "block " + last.child().height() + ", which it has certified")
-                  .orElse("the chain")
-              + ". Restore a backup of this node or of an observer; an exported chain and a"
-              + " backup by release 2 (c486f2dc) end with the last decided block");
-    }
     SafetyRecord record = SafetyRecord.initial(components.genesis().quorumCertificate());
     for (QuorumCertificate certificate : certificates) {
       record = record.learning(certificate);
     }
-    // Views take longer than a microsecond, so this is also above an earlier forced rejoin's.
-    View floor = new View(Math.max(1000 * wallMillis, record.highQc().view().value() + LEAST_JUMP));
+    View floor = floor(record.highQc().view(), wallMillis);
+    if (decidesAlone(components) && !proof.map(last -> hasChild(undecided, last)).orElse(false)) {
+      record =
+          SafetyRecord.initial(
+              proof.flatMap(last -> subjectQc(log, last)).orElseThrow(() -> lacks(proof)));
+    }
     return record.withFloor(floor).withTimeout(floor.next());
   }
 
-  private static boolean has(List<Recovered.Undecided> undecided, CommitProof proof) {
+  /**
+   * Views take longer than a microsecond, so the clock stays above the views that follow an earlier
+   * forced rejoin. A floor ahead of the clock would break that for the next one, so it is used only
+   * if the clock is known to be behind.
+   */
+  private static View floor(View stored, long wallMillis) {
+    long micros = 1000 * wallMillis;
+    return new View(micros > stored.value() ? micros : stored.value() + JUMP_WITHOUT_CLOCK);
+  }
+
+  /**
+   * Returns whether a forced rejoin has chosen to build on the last decided block itself, and
+   * nothing has been certified since. The replica must not learn the proof's certificate then: it
+   * would wait forever for that block.
+   */
+  static boolean abandonsChild(NodeComponents components, SafetyRecord record, CommitProof proof) {
+    return decidesAlone(components)
+        && record.floor().isAfter(proof.childQc().view())
+        && proof.isAbout(record.highQc().leaf());
+  }
+
+  private static boolean decidesAlone(NodeComponents components) {
+    Committee committee = components.genesis().committee();
+    return committee.indexOf(components.self()).stream()
+        .anyMatch(self -> committee.member(self).stake() >= committee.quorum());
+  }
+
+  private static boolean hasChild(List<Recovered.Undecided> undecided, CommitProof proof) {
     Hash child = proof.childQc().leaf();
-    return undecided.stream().anyMatch(stored -> stored.block().commitment().equals(child));
+    return undecided.stream()
+        .anyMatch(stored -> stored.available() && stored.block().commitment().equals(child));
+  }
+
+  /**
+   * Returns the certificate of the last decided block, from the proof of its parent. There is none
+   * to build on if the proof makes later blocks final too.
+   */
+  private static Optional<QuorumCertificate> subjectQc(BlockLog log, CommitProof proof) {
+    long height = log.lastDecided().value();
+    if (height < 2 || proof.path().size() > 1 || !proof.isAbout(log.last().commitment())) {
+      return Optional.empty();
+    }
+    return log.readable(new BlockHeight(height - 1))
+        .map(parent -> parent.proof().childQc())
+        .filter(qc -> proof.isAbout(qc.leaf()));
+  }
+
+  private static HotShotException lacks(Optional<CommitProof> proof) {
+    return new HotShotException(
+        "Cannot force a rejoin: this member decides alone, and its storage lacks "
+            + proof
+                .map(last -> "block " + last.child().height() + ", which it has certified")
+                .orElse("the chain")
+            + ". Restore another backup of this node or of an observer");
   }
 }

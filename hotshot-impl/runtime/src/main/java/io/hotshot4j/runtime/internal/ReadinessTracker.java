@@ -4,6 +4,7 @@ import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeReadiness.Reason;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.transport.PeerId;
 import java.util.Optional;
@@ -59,6 +60,12 @@ final class ReadinessTracker {
 
   synchronized NodeReadiness readiness(NodeStatus status) {
     NodeReadiness answer = NodeReadiness.ignoringLag(status);
+    if (answer.reason() == Reason.REJOINING && needsForce()) {
+      return NodeReadiness.of(
+          Reason.REJOINING,
+          "joining: %s; the other members are not a quorum, so restart once with a forced rejoin"
+              .formatted(status.rejoining().orElseThrow()));
+    }
     if (!answer.isReady()) {
       return answer;
     }
@@ -76,6 +83,17 @@ final class ReadinessTracker {
           "catching up: at height " + status.appliedHeight() + " of " + status.certifiedHeight());
     }
     return doubt.get().map(why -> NodeReadiness.of(Reason.STATE_UNCONFIRMED, why)).orElse(answer);
+  }
+
+  /** A member that is known to have lost its record has a floor, and founds no network. */
+  private boolean needsForce() {
+    ReplicaStatus status = replica;
+    return status != null
+        && status.record().floor().isAfter(View.GENESIS)
+        && status
+            .homecoming()
+            .filter(way -> way.floor().isEmpty() && way.reachable() < way.quorum())
+            .isPresent();
   }
 
   private void update() {

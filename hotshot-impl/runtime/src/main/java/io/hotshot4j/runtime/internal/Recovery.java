@@ -124,7 +124,7 @@ final class Recovery {
     StoredSafety safety = found;
     if (forced.isPresent()) {
       long now = node.scheduling.wallMillis();
-      safety = begin(Optional.of(forced.get().record(proof, undecided, certificates, now)));
+      safety = begin(Optional.of(forced.get().record(log, proof, undecided, certificates, now)));
       node.reports.warn(
           "was forced to rejoin and moves the network past view "
               + safety.record().orElseThrow().floor()
@@ -146,7 +146,7 @@ final class Recovery {
         new Recovered(
             durable,
             decided,
-            proof,
+            proof.filter(last -> !ForcedRejoin.abandonsChild(components, durable, last)),
             undecided,
             recordLost ? Optional.of(node.scheduling.nonce()) : Optional.empty()),
         log);

@@ -51,5 +51,13 @@ final class RestoreProgram extends StateProgram {
                 ? "once with --force-rejoin, because the other members are not a quorum. Blocks"
                     + " decided after the backup are lost unless another member has them"
                 : "as usual"));
+    if (restored[0].smallNetwork() && !restored[0].needsForce()) {
+      say(
+          "to replace a member without which the others are not a quorum, use that member's key"
+              + " instead and start once with --force-rejoin");
+    }
+    if (restored[0].smallNetwork()) {
+      say("if no member has its state, stop all observers until the chain grows again");
+    }
   }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,9 +23,14 @@ public final class StateBackup {
    * @param member the node's public key, if known
    * @param hasKey whether the backup included the private key
    * @param needsForce whether the node is a member without which the others are not a quorum
+   * @param smallNetwork whether the network has such a member, which this backup can also replace
    */
   public record Restored(
-      ChainReport chain, Optional<PublicKey> member, boolean hasKey, boolean needsForce) {}
+      ChainReport chain,
+      Optional<PublicKey> member,
+      boolean hasKey,
+      boolean needsForce,
+      boolean smallNetwork) {}
 
   private StateBackup() {}
 
@@ -55,10 +61,10 @@ public final class StateBackup {
               return key.length;
             });
       }
-      boolean needsForce =
-          CertifiedBlocks.indispensable(reader.genesis())
-              .anyMatch(key -> reader.member().equals(Optional.of(key)));
-      return new Restored(chain, reader.member(), reader.key().isPresent(), needsForce);
+      List<PublicKey> indispensable = CertifiedBlocks.indispensable(reader.genesis()).toList();
+      boolean needsForce = reader.member().filter(indispensable::contains).isPresent();
+      return new Restored(
+          chain, reader.member(), reader.key().isPresent(), needsForce, !indispensable.isEmpty());
     } catch (IOException e) {
       throw new SequencerException("cannot read " + file + ": " + e, e);
     }
