@@ -23,6 +23,17 @@ require_build() {
   fi
 }
 
+# Java cannot open files with non-ASCII names in the C locale. It also falls back to that locale if any
+# category names one that is not installed, in which case locale prints a complaint.
+use_usable_locale() {
+  case $(locale charmap 2>&1) in
+    '' | ANSI_X3.4* | *ASCII | *' '*)
+      installed=$(locale -a 2>/dev/null | LC_ALL=C grep -aiE '^(C|en_US)\.utf-?8$' | head -n 1)
+      export LC_ALL="${installed:-C.UTF-8}"
+      ;;
+  esac
+}
+
 # launch CLASS [ARGUMENT...]
 launch() {
   require_build
@@ -34,10 +45,7 @@ launch() {
     say "no java found; install a JDK (17 or later) or set JAVA_HOME"
     exit 1
   fi
-  if [ -z "${LC_ALL:-}${LC_CTYPE:-}${LANG:-}" ]; then
-    # Without a locale Java cannot open files with non-ASCII names.
-    export LC_ALL=C.UTF-8
-  fi
+  use_usable_locale
   # The JVM ignores the class data archive if it does not match.
   archive=$(dirname "$jar")/classes.jsa
   [ -f "$archive" ] || archive=

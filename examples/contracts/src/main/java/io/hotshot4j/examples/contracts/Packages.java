@@ -35,7 +35,10 @@ final class Packages {
    */
   void install(boolean all) throws IOException, InterruptedException {
     synchronized (Packages.class) {
-      Files.createDirectories(directory);
+      if (!Files.isDirectory(directory)) {
+        Files.createDirectories(directory);
+      }
+
       try (FileChannel channel =
               FileChannel.open(
                   directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

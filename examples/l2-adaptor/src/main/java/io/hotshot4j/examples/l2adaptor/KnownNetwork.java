@@ -1,6 +1,8 @@
 package io.hotshot4j.examples.l2adaptor;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.file.Directories;
+import io.hotshot4j.examples.common.text.UserText;
 import io.hotshot4j.examples.ethereum.BoundedHttp;
 import java.io.IOException;
 import java.net.URI;
@@ -49,7 +51,7 @@ public final class KnownNetwork {
 
   private static Hash read(Path file) {
     try {
-      return Hash.parse(Files.readString(file).strip());
+      return Hash.parse(UserText.read(file, MAX_ANSWER).strip());
     } catch (IOException | IllegalArgumentException e) {
       throw new IllegalArgumentException(
           file + " does not contain a genesis hash: " + e.getMessage(), e);
@@ -58,7 +60,7 @@ public final class KnownNetwork {
 
   private static void keep(Path file, Hash genesis) {
     try {
-      Files.createDirectories(file.toAbsolutePath().getParent());
+      Directories.createForState(file.resolveSibling(""));
       Files.writeString(file, genesis + "\n");
     } catch (IOException e) {
       throw new IllegalArgumentException("cannot write " + file + ": " + e, e);

@@ -146,7 +146,9 @@ public final class RestartMatrixProgram implements Callable<Integer> {
     Path place =
         directory == null
             ? Files.createTempDirectory("restart-matrix")
-            : Files.createTempDirectory(Files.createDirectories(directory), "restart-matrix");
+            : Files.createTempDirectory(
+                Files.isDirectory(directory) ? directory : Files.createDirectories(directory),
+                "restart-matrix");
     say(nodes + " nodes, seed " + seed + ", state and logs in " + place);
     long begin = System.nanoTime();
     boolean isMatrix = chosen.isEmpty();

@@ -182,7 +182,10 @@ public final class ProcessNetwork implements AutoCloseable {
   Path copyOfKey(int node) {
     Path copy = directory.resolve("copy-of-" + node);
     try {
-      Files.createDirectories(copy);
+      if (!Files.isDirectory(copy)) {
+        Files.createDirectories(copy);
+      }
+
       Files.copy(state(node).resolve("key.pem"), copy.resolve("key.pem"));
     } catch (IOException e) {
       throw new ScenarioException("cannot copy a key: " + e.getMessage(), e);

@@ -3,8 +3,6 @@ package io.hotshot4j.examples.common.cli;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.text.UserText;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -36,8 +34,8 @@ public final class ConfigFile {
   /** A {@code #} without a space before it belongs to the value. */
   private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)#.*");
 
-  /** A value and the line that sets it. */
-  public record Setting(String value, Path file, int line) {
+  /** A value, whether it was in quotes, and the line that sets it. */
+  public record Setting(String value, boolean isQuoted, Path file, int line) {
     /** The place for a message. */
     String place() {
       return file + " line " + line;
@@ -70,7 +68,8 @@ public final class ConfigFile {
             "%s line %s: '%s' is not followed by = and a value".formatted(file, i + 1, name(line)));
       }
       String name = said.group("name").toLowerCase(Locale.ROOT);
-      Setting setting = new Setting(value(said.group("value").strip()), file, i + 1);
+      String value = said.group("value").strip();
+      Setting setting = new Setting(value(value), QUOTED.matcher(value).matches(), file, i + 1);
       if (!names.contains(name)) {
         throw new ProgramException(
             "%s: unknown setting '%s'; valid settings are %s"
@@ -99,16 +98,12 @@ public final class ConfigFile {
   }
 
   private static String text(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-      if (bytes.length > MAX_BYTES) {
-        throw new ProgramException("the file " + file + " is longer than " + MAX_BYTES + " bytes");
-      }
-      return UserText.decode(bytes);
+    try {
+      return UserText.read(file, MAX_BYTES);
     } catch (NoSuchFileException e) {
       throw new ProgramException("file not found: " + file, e);
     } catch (IOException e) {
-      throw new ProgramException("cannot read " + file + ": " + e.getMessage(), e);
+      throw new ProgramException("cannot read " + file + ": " + e, e);
     }
   }
 

@@ -3,7 +3,6 @@ package io.hotshot4j.examples.common.cli;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.text.UserText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a password or token from the first line of a file, or else from an environment variable.
  */
 public final class Passwords {
-  private static final long MAX_BYTES = 4096;
+  private static final int MAX_BYTES = 4096;
 
   private Passwords() {}
 
@@ -41,10 +40,7 @@ public final class Passwords {
   /** The first line of a file. */
   private static char[] read(String name, Path file) {
     try {
-      if (Files.size(file) > MAX_BYTES) {
-        throw new ProgramException(name + " is longer than " + MAX_BYTES + " bytes");
-      }
-      String line = UserText.decode(Files.readAllBytes(file)).lines().findFirst().orElse("");
+      String line = UserText.read(file, MAX_BYTES).lines().findFirst().orElse("");
       if (line.isEmpty()) {
         throw new ProgramException(name + " has an empty first line");
       }

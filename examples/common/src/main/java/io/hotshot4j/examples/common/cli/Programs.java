@@ -1,7 +1,9 @@
 package io.hotshot4j.examples.common.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.file.FileFaults;
 import io.hotshot4j.examples.common.log.LogOutput;
+import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.transport.TransportException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -42,6 +44,7 @@ public final class Programs {
     Programs programs = new Programs(sources);
     CommandLine program = new CommandLine(command);
     program.getCommandSpec().preprocessor(sources);
+    sources.convertPaths(program);
     VariableNames.describe(program.getCommandSpec(), variables);
     return program
         .setDefaultValueProvider(sources)
@@ -86,11 +89,8 @@ public final class Programs {
    * @param storage the value of {@code --storage}
    * @param name the directory name to use if the option is not set
    */
-  public static Optional<Path> storageDirectory(@Nullable String storage, String name) {
-    if (storage == null) {
-      return Optional.of(stateRoot().resolve(name));
-    }
-    return storage.equals("memory") ? Optional.empty() : Optional.of(Path.of(storage));
+  public static Optional<Path> storageDirectory(@Nullable Storage storage, String name) {
+    return storage == null ? Optional.of(stateRoot().resolve(name)) : storage.directory();
   }
 
   /** Closes a resource when the JVM shuts down. */
@@ -147,13 +147,13 @@ public final class Programs {
   /** Expected failures are one line; anything else is a bug and shows where it happened. */
   private static int fail(CommandLine commandLine, Exception failure) {
     boolean isBug = !(failure instanceof ProgramException);
+    String message = Urls.redact(FileFaults.explain(failure));
     if (LogOutput.isFile() || LogOutput.isJsonOnStandardError()) {
       // Who reads that log wants to know why it ends.
-      LoggerFactory.getLogger(Programs.class)
-          .error("exiting: {}", failure.getMessage(), isBug ? failure : null);
+      LoggerFactory.getLogger(Programs.class).error("exiting: {}", message, isBug ? failure : null);
     }
     if (!LogOutput.isJsonOnStandardError()) {
-      say(commandLine, String.valueOf(failure.getMessage()));
+      say(commandLine, message);
       if (isBug) {
         failure.printStackTrace(commandLine.getErr());
       }
@@ -163,7 +163,7 @@ public final class Programs {
 
   private static void say(CommandLine commandLine, String message) {
     PrintWriter err = commandLine.getErr();
-    err.println(commandLine.getCommandName() + ": " + message);
+    err.println(commandLine.getCommandName() + ": " + Urls.redact(message));
     err.flush();
   }
 }

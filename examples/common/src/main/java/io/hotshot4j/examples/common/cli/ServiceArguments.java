@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -19,6 +20,8 @@ import picocli.CommandLine.Spec;
 public final class ServiceArguments {
   /** {@link Sources} reads the file before the other options are set. */
   public static final String CONFIG = "--config";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceArguments.class);
 
   private static final Map<String, String> VARIABLES =
       Map.ofEntries(
@@ -51,7 +54,7 @@ public final class ServiceArguments {
   @Option(
       names = "--log-file",
       paramLabel = "FILE",
-      description = "File to write the log to. [default: standard error]")
+      description = "File to write the log to. SIGHUP reopens it. [default: standard error]")
   private @Nullable Path logFile;
 
   @Option(
@@ -101,7 +104,18 @@ public final class ServiceArguments {
     } catch (IOException | IllegalArgumentException e) {
       throw new ProgramException("--log-file " + logFile + " cannot be written: " + e, e);
     }
-    LoggerFactory.getLogger(ServiceArguments.class)
-        .info("settings: {}", Sources.inForce(Objects.requireNonNull(program)));
+    LogOutput.reopenOnHangup();
+    CommandSpec spec = Objects.requireNonNull(program);
+    LOG.info("settings: {}", Sources.inForce(spec));
+    Sources.unanchoredStorage(spec)
+        .ifPresent(
+            path ->
+                LOG.warn(
+                    "storage in the configuration file is relative to the working directory, so a"
+                        + " start from elsewhere would not find this state: set it to {}",
+                    path.toAbsolutePath()));
+    for (String place : Sources.emptyPaths(spec)) {
+      LOG.warn("{} is empty, so the default applies", place);
+    }
   }
 }

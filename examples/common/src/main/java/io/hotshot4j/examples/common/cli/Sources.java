@@ -1,6 +1,8 @@
 package io.hotshot4j.examples.common.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.file.FileFaults;
+import io.hotshot4j.examples.common.text.Urls;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.Stack;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
@@ -19,6 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
 
 /**
  * Resolves option values from the command line, environment variables, the {@code --config} file
@@ -28,8 +32,15 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   private static final String COMMAND_LINE = "command line";
   private static final String ENVIRONMENT = "environment";
 
+  /**
+   * Picocli does not tell a converter where a value is from, so a default path begins with the name
+   * of its option between two of these. No argument or path can contain the character.
+   */
+  private static final String TAG = "\0";
+
   private final Map<String, String> variables;
   private final Map<String, String> environment;
+  private final UserPaths paths;
   private ConfigFile file = ConfigFile.NONE;
 
   /**
@@ -40,6 +51,44 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   Sources(Map<String, String> variables, Map<String, String> environment) {
     this.variables = variables;
     this.environment = environment;
+    this.paths = new UserPaths(environment, Path.of(""));
+  }
+
+  /** Makes a program convert all its paths with {@link UserPaths}. */
+  void convertPaths(CommandLine program) {
+    CommandSpec spec = program.getCommandSpec();
+    program.registerConverter(Path.class, value -> paths.path(written(spec, value)));
+    program.registerConverter(Storage.class, value -> paths.storage(written(spec, value)));
+  }
+
+  private UserPaths.Written written(CommandSpec program, String value) {
+    if (!value.startsWith(TAG)) {
+      return UserPaths.Written.argument(value);
+    }
+    String[] parts = value.split(TAG, 3);
+    UserPaths.Written given = written(program.findOption(parts[1])).orElseThrow();
+    // Picocli has replaced each ${NAME} by now, with the word null if the variable is not set.
+    boolean lacksVariable =
+        parts[2].split("null", -1).length > given.text().split("null", -1).length;
+    return lacksVariable
+        ? given
+        : new UserPaths.Written(parts[2], given.mayHaveComment(), given.file());
+  }
+
+  private Optional<UserPaths.Written> written(OptionSpec option) {
+    return fromEnvironment(option)
+        .map(value -> new UserPaths.Written(value, true, Optional.empty()))
+        .or(
+            () ->
+                fromFile(option)
+                    .map(
+                        line ->
+                            new UserPaths.Written(
+                                line.value(), !line.isQuoted(), Optional.of(line.file()))));
+  }
+
+  private static boolean isPath(OptionSpec option) {
+    return option.type().equals(Path.class) || option.type().equals(Storage.class);
   }
 
   /** The variable that stands in for an option; empty if it has none. */
@@ -66,10 +115,14 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
               .toList();
       try {
         given(arguments)
-            .or(() -> fromEnvironment(config))
-            .ifPresent(path -> file = ConfigFile.read(Path.of(path), names));
+            .map(UserPaths.Written::argument)
+            .or(() -> written(config))
+            .ifPresent(path -> file = ConfigFile.read(paths.path(path), names));
+      } catch (TypeConversionException e) {
+        throw new ParameterException(
+            program.commandLine(), "Invalid value for option '--config': " + e.getMessage(), e);
       } catch (ProgramException e) {
-        throw new ParameterException(program.commandLine(), e.getMessage(), e);
+        throw new ParameterException(program.commandLine(), FileFaults.explain(e), e);
       }
       program.options().forEach(option -> refuseEmpty(option, arguments));
     }
@@ -84,15 +137,44 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         || arguments.stream().anyMatch(word -> word.equals(name) || word.startsWith(name + "="))) {
       return;
     }
-    Optional<String> place =
-        environment.containsKey(variable(option))
-            ? Optional.of("the environment variable " + variable(option))
-            : file.findEmpty(name(option)).map(setting -> name(option) + " in " + setting.place());
+    Optional<String> place = emptyPlace(option);
     if (place.isPresent()) {
       throw new ParameterException(
           option.command().commandLine(),
           place.get() + " is empty: name a file, or remove it to run without " + name);
     }
+  }
+
+  /** For an option that has no value, the place that sets it to an empty one. */
+  private Optional<String> emptyPlace(OptionSpec option) {
+    return environment.containsKey(variable(option))
+        ? Optional.of("the environment variable " + variable(option))
+        : file.findEmpty(name(option)).map(setting -> name(option) + " in " + setting.place());
+  }
+
+  /** Returns the places that set a path to an empty value, which counts as unset. */
+  static List<String> emptyPaths(CommandSpec program) {
+    return program.defaultValueProvider() instanceof Sources sources
+        ? program.options().stream()
+            .filter(option -> isPath(option) && option.getValue() == null)
+            .flatMap(option -> sources.emptyPlace(option).stream())
+            .toList()
+        : List.of();
+  }
+
+  /** Returns a state directory that the file names and that only this working directory finds. */
+  static Optional<Path> unanchoredStorage(CommandSpec program) {
+    OptionSpec option = program.findOption("--storage");
+    if (option == null
+        || program.commandLine().getParseResult().hasMatchedOption(option)
+        || !(program.defaultValueProvider() instanceof Sources sources)
+        || !(option.getValue() instanceof Storage storage)) {
+      return Optional.empty();
+    }
+    UserPaths.Written written = sources.written(option).orElseThrow();
+    return storage
+        .directory()
+        .filter(path -> sources.paths.dependsOnWorkingDirectory(written, path));
   }
 
   private static boolean isMarked(OptionSpec option, Class<? extends Annotation> mark) {
@@ -132,6 +214,13 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
 
   @Override
   public @Nullable String defaultValue(ArgSpec argument) {
+    String value = value(argument);
+    return value != null && argument instanceof OptionSpec option && isPath(option)
+        ? TAG + option.longestName() + TAG + value
+        : value;
+  }
+
+  private @Nullable String value(ArgSpec argument) {
     return fromEnvironment(argument)
         .or(() -> fromFile(argument).map(ConfigFile.Setting::value))
         .orElse(null);
@@ -166,7 +255,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     for (OptionSpec option : parsed.commandSpec().options()) {
       @Nullable OptionSpec given = parsed.matchedOption(option.longestName());
       @Nullable String value =
-          given == null ? defaultValue(option) : String.join(",", given.originalStringValues());
+          given == null ? value(option) : String.join(",", given.originalStringValues());
       if (value != null && !value.equals(option.defaultValue())) {
         String source =
             given != null
@@ -187,9 +276,6 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   private static String shown(OptionSpec option, String value) {
     return isMarked(option, Secret.class)
         ? "(secret)"
-        : value
-            .replaceAll("\\p{Cntrl}", " ")
-            .replaceAll("://[^/?#\\s]*@", "://")
-            .replaceAll("(://[^/?#,\\s]+)[/?#][^,\\s]+", "$1/...");
+        : Urls.origins(value.replaceAll("\\p{Cntrl}", " "));
   }
 }

@@ -5,14 +5,15 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
-import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.Duration;
 import ch.qos.logback.core.util.FileSize;
+import io.hotshot4j.examples.common.file.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /** The destination of this process's log. The default is text on standard error. */
 public final class LogOutput {
+  private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(LogOutput.class);
+
   /** So that a full file is put aside at once, not a minute later. */
   private static final Duration BETWEEN_LOOKS = Duration.buildByMilliseconds(0);
 
@@ -61,6 +64,24 @@ public final class LogOutput {
     root(context).addAppender(output);
   }
 
+  /** Makes SIGHUP reopen the log file, if there is one, instead of ending the process. */
+  public static void reopenOnHangup() {
+    if (!Hangup.handle(LogOutput::reopen) && current() instanceof ReopeningAppender file) {
+      file.followName();
+    }
+  }
+
+  static void reopen() {
+    if (current() instanceof ReopeningAppender file) {
+      try {
+        file.reopen();
+        LOG.info("reopened the log file");
+      } catch (IOException e) {
+        LOG.warn("cannot reopen the log file; still writing to the old one: {}", e.getMessage());
+      }
+    }
+  }
+
   /** Sets the node name that appears in JSON log lines. */
   public static void setNode(String name) {
     // A sequencer may run within a program that logs otherwise.
@@ -71,7 +92,7 @@ public final class LogOutput {
 
   /** Returns whether the log goes to a file. */
   public static boolean isFile() {
-    return current() instanceof RollingFileAppender;
+    return current() instanceof FileAppender;
   }
 
   /** Returns whether the log goes to standard error as JSON. */
@@ -96,11 +117,19 @@ public final class LogOutput {
 
   private static OutputStreamAppender<ILoggingEvent> rolling(LogFile file, LoggerContext context)
       throws IOException {
-    Path path = file.path().toAbsolutePath();
-    Files.createDirectories(path.getParent());
+    Path given = file.path().toAbsolutePath();
+    Directories.create(given.resolveSibling(""));
     // Logback itself would say nothing.
-    Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
-    RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
+    Files.newOutputStream(given, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
+    if (!Files.isRegularFile(given)) {
+      // Rotation would rename a device such as /dev/stdout.
+      FileAppender<ILoggingEvent> device = new FileAppender<>();
+      device.setFile(given.toString());
+      return device;
+    }
+    // Rotation would rename a link, and the log would go on in the link's directory.
+    Path path = Files.isSymbolicLink(given) ? given.toRealPath() : given;
+    ReopeningAppender appender = new ReopeningAppender();
     appender.setFile(path.toString());
     FixedWindowRollingPolicy names = new FixedWindowRollingPolicy();
     names.setContext(context);

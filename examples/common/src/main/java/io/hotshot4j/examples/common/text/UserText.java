@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /**
  * Decodes files written in a text editor: UTF-8, or the encoding that a byte order mark indicates.
@@ -27,6 +29,17 @@ public final class UserText {
       reader.transferTo(text);
     }
     return text.toString();
+  }
+
+  /** Reads and decodes a file, which may be a pipe, unless it is longer than a limit. */
+  public static String read(Path file, int maxBytes) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(maxBytes + 1);
+      if (bytes.length > maxBytes) {
+        throw new IOException("it is longer than " + maxBytes + " bytes");
+      }
+      return decode(bytes);
+    }
   }
 
   /** Returns a reader that decodes like {@link #decode}, and throws on reaching invalid bytes. */

@@ -122,6 +122,49 @@ class LogOutputTest {
     assertTrue(LogOutput.isJsonOnStandardError());
   }
 
+  @Test
+  void aMovedFileIsReopened() throws IOException {
+    Path file = open(LogOutput.Format.TEXT, 1);
+    LOG.info("x".repeat(BOUND - 200));
+    Path moved = Files.move(file, directory.resolve("moved"));
+    LogOutput.reopen();
+    LOG.info("y".repeat(500));
+    LOG.info("last");
+    assertEquals(1, Files.readAllLines(moved).size());
+    assertEquals(3, Files.readAllLines(file).size());
+  }
+
+  @Test
+  void ifReopeningFailsTheOldFileStaysInUse() throws IOException {
+    Path file = open(LogOutput.Format.TEXT, 1);
+    Path moved = Files.move(file, directory.resolve("moved"));
+    Files.createDirectory(file);
+    LogOutput.reopen();
+    assertTrue(Files.readString(moved).contains("cannot reopen the log file"));
+  }
+
+  @Test
+  void withoutSignalsAMovedFileIsNoticedAtTheNextLine() throws IOException {
+    Path file = open(LogOutput.Format.TEXT, 1);
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    ((ReopeningAppender) context.getLogger("ROOT").iteratorForAppenders().next()).followName();
+    Files.move(file, directory.resolve("moved"));
+    LOG.info("next");
+    assertTrue(Files.readString(file).contains("next"));
+  }
+
+  @Test
+  void aLinkIsNeverRotated() throws IOException {
+    for (Path target : List.of(Path.of("/dev/null"), directory.resolve("real"))) {
+      Path link = Files.createSymbolicLink(directory.resolve("to-" + target.getFileName()), target);
+      open(LogOutput.Format.TEXT, link);
+      LOG.info("x".repeat(2 * BOUND));
+      LOG.info("next");
+      assertTrue(Files.isSymbolicLink(link), link.toString());
+    }
+    assertTrue(Files.exists(directory.resolve("real.1")));
+  }
+
   private Path open(LogOutput.Format format, int kept) throws IOException {
     Path file = directory.resolve("node.log");
     LogOutput.open(format, Optional.of(new LogFile(file, BOUND, kept)));

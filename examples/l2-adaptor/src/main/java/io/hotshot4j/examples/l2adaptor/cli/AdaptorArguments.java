@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
+import io.hotshot4j.examples.common.cli.Storage;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import java.net.URI;
@@ -153,7 +154,7 @@ final class AdaptorArguments {
       description =
           "Directory for pending transactions, or 'memory' to store nothing. [default: "
               + ".state/l2-adaptor-PORT]")
-  @Nullable String storage;
+  @Nullable Storage storage;
 
   /** Where what waits is kept; absent if in memory. */
   Optional<Path> storageDirectory() {

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.l2adaptor.outbox;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -53,7 +54,7 @@ final class OutboxFile implements AutoCloseable {
   static OutboxFile open(Optional<Path> directory) {
     try {
       if (directory.isPresent()) {
-        Files.createDirectories(directory.get());
+        Directories.createForState(directory.get());
       }
       return new OutboxFile(directory.map(path -> path.resolve("outbox.log")));
     } catch (IOException e) {

@@ -8,6 +8,7 @@ import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Passwords;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.Version;
+import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.ethereum.MemberAddress;
 import java.io.Console;
 import java.io.IOException;
@@ -108,12 +109,16 @@ public final class KeygenProgram implements Callable<Integer> {
   }
 
   private KeyPair make(Path target, Optional<char[]> password) throws KeyFileException {
+    if (Files.isDirectory(target)) {
+      throw new ProgramException(
+          target + " is a directory: name a file, such as " + target.resolve("key.pem"));
+    }
     KeyPair pair = Ed25519.generate();
     password.filter(KeygenProgram::hasSpaceAround).ifPresent(characters -> warn());
     try {
       Path parent = target.toAbsolutePath().getParent();
       if (parent != null) {
-        Files.createDirectories(parent);
+        Directories.create(parent);
       }
     } catch (IOException e) {
       throw new ProgramException("cannot create the directory of " + target + ": " + e, e);

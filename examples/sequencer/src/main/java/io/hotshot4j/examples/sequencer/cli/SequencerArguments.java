@@ -4,6 +4,7 @@ import io.hotshot4j.examples.common.cli.AccessArguments;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
+import io.hotshot4j.examples.common.cli.Storage;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.query.internal.db.Retention;
@@ -126,7 +127,7 @@ final class SequencerArguments {
       description =
           "Directory for the node's state, or 'memory' to store nothing on disk. [default:"
               + " .state/sequencer-PORT]")
-  @Nullable String storage;
+  @Nullable Storage storage;
 
   @Option(
       names = "--genesis",

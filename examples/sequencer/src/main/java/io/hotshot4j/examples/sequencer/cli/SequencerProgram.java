@@ -5,6 +5,7 @@ import io.hotshot4j.examples.common.cli.Passwords;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Version;
+import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.query.QueryException;
@@ -77,6 +78,10 @@ public final class SequencerProgram implements Callable<Integer> {
   public Integer call() {
     SequencerSettings settings = settings();
     service.begin();
+    refuseMisspeltVariables(settings);
+    if (settings.queryServer().isEmpty()) {
+      SqliteLibrary.place(settings.storage());
+    }
     if (settings.host().isEmpty()) {
       LOG.warn(
           "the HTTP API listens on all interfaces, so anyone who can reach port {} can use it: set"
@@ -92,6 +97,30 @@ public final class SequencerProgram implements Callable<Integer> {
     } catch (CompletionException e) {
       throw new ProgramException(Programs.message(e), e);
     }
+  }
+
+  /** Unknown variables are ignored, so one that was meant to name the key would give a new key. */
+  private void refuseMisspeltVariables(SequencerSettings settings) {
+    if (settings.key().isPresent()
+        || settings.storage().filter(Directories::holdsState).isPresent()) {
+      return;
+    }
+    for (String name : environment.keySet()) {
+      if (name.matches("ESPRESSO_SEQUENCER_(KEY_?(FILE|PATH)|PRIVATE_KEY(_FILE|_PATH)?)")) {
+        throw misspelt(name, "ESPRESSO_SEQUENCER_KEY");
+      }
+      if (arguments.storage == null
+          && name.matches("ESPRESSO_SEQUENCER_(STORAGE|STATE|DATA)_?(DIR|PATH)")) {
+        throw misspelt(name, "ESPRESSO_SEQUENCER_STORAGE");
+      }
+    }
+  }
+
+  private ParameterException misspelt(String name, String meant) {
+    return new ParameterException(
+        Objects.requireNonNull(spec).commandLine(),
+        "unknown environment variable %s: the node would generate a new key; set %s instead"
+            .formatted(name, meant));
   }
 
   SequencerSettings settings() {

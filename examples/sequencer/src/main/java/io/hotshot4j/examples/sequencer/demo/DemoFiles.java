@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.demo;
 
+import io.hotshot4j.examples.common.file.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -46,7 +47,7 @@ final class DemoFiles {
 
   void clear() {
     try {
-      Files.createDirectories(directory());
+      Directories.create(directory());
       Files.deleteIfExists(list());
     } catch (IOException e) {
       throw new DemoException("cannot use " + directory() + ": " + e, e);

@@ -18,7 +18,6 @@ import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.examples.sequencer.text.GenesisText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -52,7 +51,7 @@ import java.util.Set;
  * {@code application}.
  */
 public final class GenesisFile {
-  private static final long MAX_LENGTH = 4 << 20;
+  private static final int MAX_LENGTH = 4 << 20;
   private static final Set<String> FIELDS =
       Set.of(
           "chainId",
@@ -80,10 +79,7 @@ public final class GenesisFile {
    */
   public static Genesis read(Path file) {
     try {
-      if (Files.size(file) > MAX_LENGTH) {
-        throw new SequencerException("it is longer than " + MAX_LENGTH + " bytes");
-      }
-      return parse(UserText.decode(Files.readAllBytes(file)));
+      return parse(UserText.read(file, MAX_LENGTH));
     } catch (IOException e) {
       throw new SequencerException("cannot read the genesis file " + file + ": " + e, e);
     } catch (SequencerException | IllegalArgumentException | ArithmeticException e) {

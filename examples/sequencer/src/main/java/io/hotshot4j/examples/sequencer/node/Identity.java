@@ -1,12 +1,18 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.ethereum.MemberAddress;
+import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.transport.cdn.CdnClientOptions;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -56,7 +62,8 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
                   stored.isPresent() ? "the state directory " + state.get().path() : "the genesis",
                   genesis.get().chainId()));
     }
-    return new Identity(key(settings, state), genesis, hasRun, state.isPresent());
+    return new Identity(
+        key(settings, state, genesis.isPresent()), genesis, hasRun, state.isPresent());
   }
 
   CdnClientOptions clientOptions(SequencerSettings settings) {
@@ -73,7 +80,8 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
         : options.withConfiguredGenesis(genesis.get());
   }
 
-  private static KeyPair key(SequencerSettings settings, Optional<StateDirectory> state) {
+  private static KeyPair key(
+      SequencerSettings settings, Optional<StateDirectory> state, boolean knowsMembers) {
     try {
       if (settings.key().isPresent()) {
         return KeyFiles.read(settings.key().get(), settings.keyPassword());
@@ -83,13 +91,55 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
         return Ed25519.generate();
       }
       Path file = state.get().key();
-      if (!Files.exists(file)) {
+      if (Files.notExists(file)) {
+        requireNewNode(settings, state.get());
         KeyFiles.write(file, Ed25519.generate(), settings.keyPassword());
         LOG.info("generated a key in {}", file);
+        if (knowsMembers) {
+          LOG.warn(
+              "the new key in {} is not in the genesis, so this node is an observer; if it should"
+                  + " be a member, check --key and --storage, and that the disk is mounted",
+              file);
+        }
       }
       return KeyFiles.read(file, settings.keyPassword());
     } catch (KeyFileException e) {
       throw new SequencerException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** A new key would turn a node that had one into an observer. An imported chain has no owner. */
+  private static void requireNewNode(SequencerSettings settings, StateDirectory state) {
+    Optional<PublicKey> owner = owner(state);
+    String why;
+    if (owner.isPresent()) {
+      why = "the directory holds the state of node " + owner.get();
+    } else if (Files.exists(state.accepted()) || !StateDirectory.isUnused(state.query())) {
+      why = "a node has already run in the directory";
+    } else if (settings.rejoin()) {
+      why = "--rejoin is for a member";
+    } else {
+      return;
+    }
+    throw new SequencerException(
+        ("%1$s is missing, but %2$s: copy the node's key there or pass it with --key; to run a new"
+                + " observer instead, create a key with 'keygen %1$s'")
+            .formatted(state.key(), why));
+  }
+
+  /** The key that the safety record names. */
+  private static Optional<PublicKey> owner(StateDirectory state) {
+    if (StateDirectory.isUnused(state.consensus())) {
+      return Optional.empty();
+    }
+    try (StorageView storage = StorageView.open(state.consensus())) {
+      Optional<Bytes> record = storage.state().safetyRecord();
+      return record.isEmpty() ? Optional.empty() : StoredRecords.signed(record.get()).key();
+    } catch (IOException | DecodeException e) {
+      throw new SequencerException(
+          "%s is missing, and %s cannot be read: %s"
+              .formatted(state.key(), state.consensus(), e.getMessage()),
+          e);
     }
   }
 }

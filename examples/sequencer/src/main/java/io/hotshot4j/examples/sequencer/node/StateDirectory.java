@@ -1,6 +1,8 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.examples.common.file.Directories;
+import io.hotshot4j.examples.common.file.FileFaults;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class StateDirectory implements AutoCloseable {
   /** Who only looks whether a directory is in use holds its lock for a moment. */
   private static final int ATTEMPTS = 20;
+
+  private static final List<String> PARTS =
+      List.of("key.pem", "genesis.json", "consensus", "query", "accepted.log");
+  private static final List<String> NO_CONTENTS = List.of("lost+found", "lock");
 
   private final Path directory;
   private final @Nullable FileChannel lockChannel;
@@ -42,7 +50,8 @@ public final class StateDirectory implements AutoCloseable {
   /** The same; between two attempts to lock it something passes the time. */
   static StateDirectory open(Path directory, Runnable pause) {
     try {
-      Files.createDirectories(directory);
+      requireNoObstacle(directory);
+      Directories.createForState(directory);
       FileChannel channel =
           FileChannel.open(
               directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -62,10 +71,45 @@ public final class StateDirectory implements AutoCloseable {
 
   /** Returns a read-only view of a directory, without creating or locking anything. */
   public static StateDirectory look(Path directory) {
-    if (!Files.isDirectory(directory)) {
+    requireNoObstacle(directory);
+    if (Files.notExists(directory)) {
       throw new SequencerException("directory not found: " + directory);
     }
+    // Without permission to read it, every file in it would seem to be missing.
+    names(directory);
     return new StateDirectory(directory, null);
+  }
+
+  /**
+   * Returns whether a directory is missing or has no contents. What a new file system, a new user's
+   * home directory or a refused start leaves in it does not count.
+   *
+   * @throws SequencerException if the path cannot be used as a directory
+   */
+  public static boolean isUnused(Path directory) {
+    requireNoObstacle(directory);
+    return Files.notExists(directory)
+        || names(directory).stream()
+            .allMatch(name -> name.startsWith(".") || NO_CONTENTS.contains(name));
+  }
+
+  private static List<String> names(Path directory) {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.map(file -> file.getFileName().toString()).toList();
+    } catch (IOException e) {
+      throw new SequencerException("cannot use the state directory " + directory + ": " + e, e);
+    }
+  }
+
+  /** A part behind a dangling link is on a disk that is not there; it must not count as missing. */
+  private static void requireNoObstacle(Path directory) {
+    for (String part : PARTS) {
+      Optional<String> obstacle = FileFaults.obstacle(directory.toAbsolutePath().resolve(part));
+      if (obstacle.isPresent()) {
+        throw new SequencerException(
+            "cannot use the state directory " + directory + ": " + obstacle.get());
+      }
+    }
   }
 
   /**
@@ -122,7 +166,8 @@ public final class StateDirectory implements AutoCloseable {
 
   /** Returns whether the engine has stored anything here. */
   public boolean hasRun() {
-    return Files.exists(consensus());
+    boolean isNewDisk = Files.exists(consensus().resolve("lost+found")) && isUnused(consensus());
+    return Files.exists(consensus()) && (Files.exists(genesisFile()) || !isNewDisk);
   }
 
   /** Returns the path of the query database. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.state;
 
+import io.hotshot4j.examples.common.file.FileFaults;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.Set;
 
 /** Creates files atomically. */
@@ -31,6 +33,13 @@ public final class NewFile {
    * @throws SequencerException if the file exists or cannot be written
    */
   public static <T> T write(Path file, Content<T> content) {
+    if (Files.isDirectory(file)) {
+      throw new SequencerException(file + " is a directory: specify a new file in it");
+    }
+    Optional<String> obstacle = FileFaults.obstacle(file.toAbsolutePath());
+    if (obstacle.isPresent()) {
+      throw new SequencerException("cannot write " + file + ": " + obstacle.get());
+    }
     if (Files.exists(file)) {
       throw new SequencerException(file + " already exists: specify a new file");
     }

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Backs up and restores a node's state. A backup never includes the safety record, because the node
@@ -71,16 +70,9 @@ public final class StateBackup {
   }
 
   private static void requireEmpty(Path directory) {
-    if (!Files.exists(directory)) {
-      return;
-    }
-    try (Stream<Path> files = Files.list(directory)) {
-      if (files.findAny().isPresent()) {
-        throw new SequencerException(
-            directory + " is not empty: specify a new directory, or move its contents away");
-      }
-    } catch (IOException e) {
-      throw new SequencerException("cannot use " + directory + " as a directory: " + e, e);
+    if (!StateDirectory.isUnused(directory)) {
+      throw new SequencerException(
+          directory + " is not empty: specify a new directory, or move its contents away");
     }
   }
 

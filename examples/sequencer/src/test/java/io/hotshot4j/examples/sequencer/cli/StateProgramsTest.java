@@ -189,6 +189,21 @@ class StateProgramsTest {
   }
 
   @Test
+  void aNewDiskBehindALinkTakesABackupOrAChain() throws Exception {
+    for (String[] commands : new String[][] {{"backup", "restore"}, {"export", "import"}}) {
+      Path found = Files.createDirectories(temporary.resolve(commands[0] + "-disk/lost+found"));
+      Path link = Files.createSymbolicLink(temporary.resolve(commands[1]), found.getParent());
+      Path file = temporary.resolve(commands[0]);
+      fails("is a directory", commands[0], state, link);
+      good(commands[0], state, file);
+      fails("is a file, not a directory", commands[1], file, file);
+      good(commands[1], file, link + "/");
+      good("check", found.resolveSibling(""));
+      assertTrue(Files.isDirectory(found) && Files.isSymbolicLink(link));
+    }
+  }
+
+  @Test
   void aBackupSaysWhichKeyToKeep() throws Exception {
     assertTrue(good("backup", state, temporary.resolve("a")).contains("the file given with --key"));
     Path key = state.resolve("key.pem");

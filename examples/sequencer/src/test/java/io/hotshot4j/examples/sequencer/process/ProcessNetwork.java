@@ -75,6 +75,10 @@ final class ProcessNetwork implements AutoCloseable {
     return "sequencer-" + number;
   }
 
+  long pid(String name) {
+    return Optional.ofNullable(processes.get(name)).orElseThrow().pid();
+  }
+
   /** Kill -9. */
   void kill(String name) {
     end(name, true);

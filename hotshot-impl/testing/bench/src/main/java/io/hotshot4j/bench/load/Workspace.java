@@ -27,8 +27,13 @@ public final class Workspace implements AutoCloseable {
   public Path directory(int replica) throws IOException {
     Path root = disk;
     if (root == null) {
-      String parent = System.getProperty("bench.workspace", System.getProperty("java.io.tmpdir"));
-      root = Files.createTempDirectory(Files.createDirectories(Path.of(parent)), "bench-");
+      Path parent =
+          Path.of(System.getProperty("bench.workspace", System.getProperty("java.io.tmpdir")));
+      if (!Files.isDirectory(parent)) {
+        Files.createDirectories(parent);
+      }
+
+      root = Files.createTempDirectory(parent, "bench-");
       disk = root;
       roots.add(root);
     }

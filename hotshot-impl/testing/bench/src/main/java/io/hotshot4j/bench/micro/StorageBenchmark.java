@@ -40,7 +40,10 @@ public class StorageBenchmark extends Microbenchmark {
   public void open() throws IOException {
     members = new Members(4);
     Path root = Path.of(System.getProperty("bench.workspace", "target/workspace"));
-    directory = Files.createTempDirectory(Files.createDirectories(root), "micro-");
+    if (!Files.isDirectory(root)) {
+      Files.createDirectories(root);
+    }
+    directory = Files.createTempDirectory(root, "micro-");
     storage = FileStorage.open(directory);
     storage.recover();
     payloadBytes = Bytes.wrap(new byte[payload]);

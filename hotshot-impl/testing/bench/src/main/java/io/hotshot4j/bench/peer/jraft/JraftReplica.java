@@ -49,7 +49,11 @@ public final class JraftReplica implements Loaded {
 
   private static NodeOptions options(PeerSetup setup, EchoStateMachine stateMachine)
       throws IOException {
-    Path directory = Files.createDirectories(setup.directory());
+    Path directory = setup.directory();
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory);
+    }
+
     List<PeerId> peers = new ArrayList<>();
     for (int i = 0; i < setup.nodes(); i++) {
       peers.add(peer(setup, i));

@@ -1,0 +1,103 @@
+package io.hotshot4j.examples.common.file;
+
+import com.google.common.base.Throwables;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+
+/** Finds the cause of a file error, for which Java often reports only a class name and a path. */
+public final class FileFaults {
+  private FileFaults() {}
+
+  /** Returns the message of a failure, with the cause of any file error behind it in words. */
+  public static String explain(Throwable failure) {
+    String message = String.valueOf(failure.getMessage());
+    for (Throwable cause : Throwables.getCausalChain(failure)) {
+      if (cause instanceof FileSystemException fault && fault.getFile() != null) {
+        String why = describe(fault);
+        String named = fault.getClass().getSimpleName() + " " + fault.getMessage();
+        message = message.replace(fault.toString(), why).replace(named, why);
+        boolean isSaid =
+            message.contains(why)
+                || why.endsWith(" does not exist") && message.matches(".*not (exist|found).*");
+        return isSaid ? message : message + " (" + why + ")";
+      }
+      if (cause instanceof IOException && cause.getMessage() != null) {
+        message = message.replace(cause.toString(), cause.getMessage());
+      }
+    }
+    return message;
+  }
+
+  /** Returns a dangling link or a file that is in the way of a path, if there is one. */
+  public static Optional<String> obstacle(Path path) {
+    for (Path part = path; part != null; part = part.getParent()) {
+      if (Files.isSymbolicLink(part) && !Files.exists(part)) {
+        return Optional.of(
+            "%s is a link to %s, which cannot be reached: mount its disk or correct the link"
+                .formatted(part, target(part)));
+      }
+      if (Files.exists(part)) {
+        return part.equals(path) || Files.isDirectory(part)
+            ? Optional.empty()
+            : Optional.of(part + " is a file, not a directory");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String describe(FileSystemException fault) {
+    Path path = Path.of(fault.getFile()).toAbsolutePath();
+    return obstacle(path)
+        .orElseGet(
+            () -> {
+              if (fault instanceof AccessDeniedException) {
+                return denied(path);
+              }
+              if (fault instanceof NoSuchFileException) {
+                return path + " does not exist";
+              }
+              if (fault.getReason() != null) {
+                return String.valueOf(fault.getMessage());
+              }
+              return path
+                  + (Files.isDirectory(path)
+                      ? " already exists"
+                      : " is a file that already exists");
+            });
+  }
+
+  /** The permissions that count are those of the last part of the path that can be seen. */
+  private static String denied(Path path) {
+    String denied = "permission denied for user " + System.getProperty("user.name");
+    Path part = path;
+    while (part.getParent() != null && !Files.exists(part)) {
+      part = part.getParent();
+    }
+    try {
+      PosixFileAttributes found = Files.readAttributes(part, PosixFileAttributes.class);
+      return "%s: %s belongs to %s and has mode %s; change its owner or mode"
+          .formatted(
+              denied,
+              part,
+              found.owner().getName(),
+              PosixFilePermissions.toString(found.permissions()));
+    } catch (IOException | UnsupportedOperationException e) {
+      return denied + ": " + path;
+    }
+  }
+
+  private static String target(Path link) {
+    try {
+      return Files.readSymbolicLink(link).toString();
+    } catch (IOException e) {
+      return "a path";
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.hotshot4j.examples.common.file;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Recognizes a path on a disk that is not mounted. Both tables have the format of {@code fstab}.
+ *
+ * @param configured the table of file systems that should be mounted
+ * @param mounted the table of those that are
+ */
+record Mounts(Path configured, Path mounted) {
+  static final Mounts SYSTEM = new Mounts(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
+
+  /** Does nothing on a system without these tables. */
+  void requireMounted(Path directory) throws IOException {
+    List<Path> present = mountPoints(mounted);
+    if (present.isEmpty()) {
+      return;
+    }
+    Path real = real(directory.toAbsolutePath());
+    for (Path listed : mountPoints(configured)) {
+      Path point = real(listed);
+      if (point.getParent() != null
+          && real.startsWith(point)
+          && present.stream().noneMatch(at -> at.startsWith(point) && real.startsWith(at))) {
+        throw new IOException(
+            "%s is not mounted: mount it, or remove it from %s".formatted(listed, configured));
+      }
+    }
+  }
+
+  /** Resolves the links in the part of a path that exists. */
+  private static Path real(Path path) {
+    try {
+      return path.toRealPath();
+    } catch (IOException e) {
+      Path parent = path.getParent();
+      return parent == null ? path : real(parent).resolve(path.getFileName());
+    }
+  }
+
+  private static List<Path> mountPoints(Path table) {
+    List<Path> points = new ArrayList<>();
+    try {
+      for (String line :
+          new String(Files.readAllBytes(table), StandardCharsets.UTF_8).lines().toList()) {
+        String[] fields = line.strip().split("\\s+");
+        if (fields.length > 1 && !fields[0].startsWith("#") && fields[1].startsWith("/")) {
+          points.add(Path.of(fields[1].replace("\\040", " ")));
+        }
+      }
+      return points;
+    } catch (IOException | InvalidPathException e) {
+      return List.of();
+    }
+  }
+}

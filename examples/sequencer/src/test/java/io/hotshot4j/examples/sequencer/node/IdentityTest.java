@@ -1,0 +1,111 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.examples.common.http.PageOrigins;
+import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.query.internal.db.Retention;
+import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.storage.FileStorage;
+import io.hotshot4j.transport.cdn.CdnAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A key is generated only for a node that cannot have had one. */
+class IdentityTest {
+  private static final KeyPair MEMBER = Ed25519.insecureKeyPair(1);
+  private static final Genesis GENESIS =
+      Genesis.of(Committee.of(List.of(new Member(MEMBER.publicKey(), 1))));
+
+  @TempDir Path directory;
+
+  @Test
+  void aNewDiskGetsAKeyAndKeepsIt() throws IOException {
+    Files.createDirectories(directory.resolve("lost+found"));
+    Files.createDirectories(directory.resolve("consensus/lost+found"));
+    Files.createDirectories(directory.resolve("query/lost+found"));
+    assertEquals(start(false), start(true));
+  }
+
+  @Test
+  void anImportedChainGetsAKey() throws IOException {
+    store(Optional.empty());
+    assertEquals(start(false), start(false));
+  }
+
+  @Test
+  void aRestoredMemberNeedsItsKey() throws IOException {
+    store(Optional.of(MEMBER.publicKey()));
+    assertRefused(false, "the state of node " + MEMBER.publicKey());
+    KeyFiles.write(directory.resolve("key.pem"), MEMBER, Optional.empty());
+    assertEquals(MEMBER.publicKey(), start(false));
+  }
+
+  @Test
+  void aNodeThatHasRunNeedsItsKey() throws IOException {
+    Files.createFile(directory.resolve("accepted.log"));
+    assertRefused(false, "has already run");
+  }
+
+  @Test
+  void rejoiningNeedsAKey() {
+    assertRefused(true, "--rejoin is for a member");
+  }
+
+  private void store(Optional<PublicKey> owner) throws IOException {
+    try (StateDirectory state = StateDirectory.open(directory);
+        FileStorage storage = FileStorage.open(state.consensus())) {
+      state.store(GENESIS);
+      storage.recover();
+      storage
+          .append(StoredRecords.withoutMemory(GENESIS, owner), Durability.SYNCED)
+          .toCompletableFuture()
+          .join();
+    }
+  }
+
+  private void assertRefused(boolean rejoin, String why) {
+    String message =
+        String.valueOf(assertThrows(SequencerException.class, () -> start(rejoin)).getMessage());
+    assertTrue(message.contains(why) && message.contains("--key"), message);
+    assertFalse(Files.exists(directory.resolve("key.pem")));
+  }
+
+  private PublicKey start(boolean rejoin) {
+    SequencerSettings settings =
+        new SequencerSettings(
+            0,
+            Optional.empty(),
+            0,
+            TrustedProxies.NONE,
+            PageOrigins.OWN,
+            CdnAddress.parse("tcp://localhost:1"),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(directory),
+            Optional.empty(),
+            rejoin,
+            true,
+            Retention.ALL,
+            "test");
+    try (StateDirectory state = StateDirectory.open(directory)) {
+      return Identity.of(settings, Optional.of(state)).key().publicKey();
+    }
+  }
+}

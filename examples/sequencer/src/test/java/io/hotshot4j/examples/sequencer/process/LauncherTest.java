@@ -1,0 +1,54 @@
+package io.hotshot4j.examples.sequencer.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The launchers in the environments that services and cron jobs have. */
+@Timeout(60)
+class LauncherTest {
+  @TempDir Path directory;
+
+  /** The shell spells the name, because this JVM may itself run in the C locale. */
+  @ParameterizedTest
+  @ValueSource(strings = {"LC_ALL=C", "LC_ALL= LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8"})
+  void aNameWithAnUmlautWorksInAnyLocale(String locale) throws Exception {
+    shell(
+        "key=$1/$(printf 'schl\\303\\274ssel'); cd ..; CDPATH=. %s bin/keygen \"$key\" && rm \"$key\""
+            .formatted(locale));
+  }
+
+  @Test
+  void sighupReopensTheLogFile() throws Exception {
+    Path log = directory.resolve("cdn-server.log");
+    try (ProcessNetwork network = new ProcessNetwork(directory, "--log-file=" + log)) {
+      network.startCdn(1);
+      Eventually.until("it listens", () -> network.log("cdn-server").contains("listening"));
+      Files.move(log, directory.resolve("rotated"));
+      shell("kill -HUP " + network.pid("cdn-server"));
+      // If the build runs under nohup, the signal is ignored, and the next line opens the file.
+      network.startSequencer(1);
+      Eventually.until("there is a new file", () -> Files.exists(log));
+      assertTrue(Files.readString(directory.resolve("rotated")).contains("listening"));
+      assertEquals(143, network.stop("cdn-server"));
+    }
+  }
+
+  private void shell(String script) throws IOException, InterruptedException {
+    Process shell =
+        new ProcessBuilder("sh", "-c", script, "sh", directory.toString())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, shell.waitFor(), output);
+  }
+}
