@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.http;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.sequencer.text.GenesisText;
 import io.hotshot4j.query.TransactionPlace;
@@ -64,8 +65,15 @@ final class Following {
     // In this order, or one that is decided between the two questions would be unknown.
     boolean pending = node.isPending(hash);
     Optional<Long> height = height(hash);
-    if (height.isEmpty() && !pending && isBehind()) {
+    long decided = node.status().map(status -> status.decidedHeight().value()).orElse(0L);
+    if (height.isEmpty() && !pending && isBehind(decided)) {
+      boolean mayBeMissing = chain.height() < decided && !node.readiness().ready();
       height = height(hash);
+      if (height.isEmpty() && mayBeMissing) {
+        throw ApiError.unavailable(
+            "database",
+            "the query database lacks decided blocks; try again later or ask another node");
+      }
     }
     Progress progress =
         height.isPresent() ? Progress.DECIDED : pending ? Progress.PENDING : Progress.UNKNOWN;
@@ -87,8 +95,7 @@ final class Following {
    * Whether the node has decided more than can be queried. What has just left its pool is there in
    * a moment, for which this waits.
    */
-  private boolean isBehind() throws InterruptedException {
-    long decided = node.status().map(status -> status.decidedHeight().value()).orElse(0L);
+  private boolean isBehind(long decided) throws InterruptedException {
     if (chain.height() >= decided) {
       return false;
     }

@@ -45,6 +45,9 @@ final class StreamHub {
   /** A round takes at most a fifth of the time, so that many readers do not slow down the node. */
   private static final int PAUSE_FACTOR = 4;
 
+  /** A very long round has waited for the database, which costs the node nothing. */
+  private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(2);
+
   private final LongSupplier height;
   private final SharedMessages messages;
   private final StreamTurns turns;
@@ -114,7 +117,7 @@ final class StreamHub {
       List.copyOf(readers).forEach(this::serve);
     }
     long end = turns.nanoTime();
-    nextRound = end + PAUSE_FACTOR * (end - begin);
+    nextRound = end + Math.min(LONGEST_PAUSE, PAUSE_FACTOR * (end - begin));
   }
 
   /** If the database fails the readers are told so when they are served. */

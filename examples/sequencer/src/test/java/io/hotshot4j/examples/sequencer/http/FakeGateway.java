@@ -30,6 +30,9 @@ final class FakeGateway implements NodeGateway {
   volatile SubmitResult result = SubmitResult.ACCEPTED;
   volatile boolean running = true;
 
+  /** Whether block 1 is decided, and the node is unready because its database lacks it. */
+  volatile boolean refilling;
+
   volatile OptionalInt member = OptionalInt.of(0);
 
   /** Of block 1. */
@@ -49,6 +52,7 @@ final class FakeGateway implements NodeGateway {
     submitters.clear();
     result = SubmitResult.ACCEPTED;
     running = true;
+    refilling = false;
     member = OptionalInt.of(0);
   }
 
@@ -73,7 +77,7 @@ final class FakeGateway implements NodeGateway {
 
   @Override
   public Optional<NodeStatus> status() {
-    return running ? Optional.of(status(10, 9)) : Optional.empty();
+    return running ? Optional.of(status(10, 9, refilling ? 1 : 0)) : Optional.empty();
   }
 
   @Override
@@ -113,11 +117,18 @@ final class FakeGateway implements NodeGateway {
 
   @Override
   public Readiness readiness() {
+    if (refilling) {
+      return new Readiness(false, "the query database is being filled");
+    }
     return new Readiness(running, running ? "member in view 10" : "3/5 nodes connected");
   }
 
   /** A running member's status. */
   static NodeStatus status(long view, long highQcView) {
+    return status(view, highQcView, 0);
+  }
+
+  private static NodeStatus status(long view, long highQcView, long decided) {
     return new NodeStatus(
         NodeState.RUNNING,
         Role.MEMBER,
@@ -125,7 +136,7 @@ final class FakeGateway implements NodeGateway {
         SampleChain.GENESIS.committee().member(0).key(),
         new View(highQcView),
         View.GENESIS,
-        BlockHeight.GENESIS,
+        new BlockHeight(decided),
         Hash.ZERO,
         BlockHeight.GENESIS,
         3,

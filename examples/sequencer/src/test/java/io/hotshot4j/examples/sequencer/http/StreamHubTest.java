@@ -153,6 +153,24 @@ class StreamHubTest {
   }
 
   @Test
+  void streamsResumePromptlyAfterTheDatabaseWasFrozen() {
+    StreamFeed frozenOnce =
+        new StreamFeed(
+            "frozen",
+            true,
+            height -> {
+              turns.now += height == 1 ? 30 * SECOND : 0;
+              return Optional.of(Bytes.wrap(new byte[1]));
+            });
+    Line line = open(frozenOnce, true);
+    decide(1);
+    long thawed = turns.now;
+    decide(2);
+    assertEquals(3, line.messages);
+    assertEquals(2 * SECOND, turns.now - thawed);
+  }
+
+  @Test
   void aMessageIsMadeOnceForAllWhoReadItTogether() {
     List<Line> lines = new ArrayList<>();
     for (int i = 0; i < 50; i++) {

@@ -42,6 +42,15 @@ class SubmitApiTest {
     api.close();
   }
 
+  /** A client that is told "unknown" submits again, and the transaction is decided twice. */
+  @Test
+  void noTransactionIsCalledUnknownWhileTheDatabaseIsRefilled() throws Exception {
+    String path = "/v0/submit/status/" + SampleChain.transaction(1, "lost").hash();
+    assertEquals("unknown", api.get(path).path("status").asText());
+    api.node.refilling = true;
+    api.error(503, "database", api.send(api.request(path)));
+  }
+
   @Test
   void answersTheHash() throws Exception {
     Transaction expected = SampleChain.transaction(1, "hello");
