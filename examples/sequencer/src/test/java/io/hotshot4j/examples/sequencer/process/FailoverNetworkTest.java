@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.query.PostgresServer;
 import io.hotshot4j.query.Relay;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FailoverNetworkTest {
   private static final int MEMBERS = 4;
+  private static final int OWN = 4;
+  private static final int AT_ONCE = 100;
   private static final int LAG = 20;
   private static final String HEIGHT = "SELECT MAX(height) FROM t.blocks";
 
@@ -72,8 +75,14 @@ class FailoverNetworkTest {
       replica.promote();
       awaitReady(network);
 
+      // Kill -9 under load. One member returns with a database of its own, filled from its log.
+      network.kill(ProcessNetwork.name(1));
+      network.kill(ProcessNetwork.name(OWN));
+      network.startSequencer(1, "--query-db=" + url);
+      network.startSequencer(OWN);
       isOver.set(true);
       load.join();
+      awaitReady(network);
       String rows = "SELECT COUNT(*) FROM t.transactions";
       Eventually.until("all are stored", () -> replica.number(rows) == submitted.size());
       requireWhole(network, replica);
@@ -92,7 +101,7 @@ class FailoverNetworkTest {
   private void submit(ProcessNetwork network) {
     while (!isOver.get()) {
       int number = submitted.size();
-      submitted.add(network.node(1 + number % MEMBERS).submit(1, "number " + number));
+      submitted.add(network.node(2 + number % 2).submit(1, "number " + number));
       LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
     }
   }
@@ -120,6 +129,7 @@ class FailoverNetworkTest {
                   .isPresent());
       assertEquals(200, node.get("/healthz").orElseThrow().status());
     }
+    assertEquals(503, network.node(1).get("/v0/availability/header/1").orElseThrow().status());
   }
 
   private static void awaitDecisions(ProcessNetwork network) {
@@ -143,8 +153,26 @@ class FailoverNetworkTest {
     assertEquals(0, server.number("SELECT COUNT(*) FROM t.missing_payloads"));
     assertEquals(
         submitted.size(), server.number("SELECT SUM(transactions) FROM t.totals WHERE level = 0"));
-    for (int i = 0; i < submitted.size(); i += 10) {
-      network.awaitTransaction(1 + i / 10 % MEMBERS, submitted.get(i));
+    submitted.forEach(hash -> network.awaitTransaction(1, hash));
+    long top = server.number(HEIGHT);
+    for (long height = 0; height <= top; height += AT_ONCE) {
+      String range = height + "/" + Math.min(height + AT_ONCE, top + 1);
+      for (String what : List.of("/v0/availability/header/", "/v0/availability/payload/")) {
+        JsonNode expected = found(network, OWN, what + range);
+        assertEquals(expected, found(network, 1, what + range));
+        assertEquals(expected, found(network, 2, what + range));
+      }
     }
+  }
+
+  private static JsonNode found(ProcessNetwork network, int node, String path) {
+    return Eventually.value(
+        "node " + node + " has " + path,
+        () ->
+            network
+                .node(node)
+                .get(path)
+                .filter(each -> each.status() == 200)
+                .map(NodeClient.Answer::body));
   }
 }
