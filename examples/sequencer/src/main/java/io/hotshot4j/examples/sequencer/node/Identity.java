@@ -62,8 +62,9 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
                   stored.isPresent() ? "the state directory " + state.get().path() : "the genesis",
                   genesis.get().chainId()));
     }
-    return new Identity(
-        key(settings, state, genesis.isPresent()), genesis, hasRun, state.isPresent());
+    KeyPair key = key(settings, state, genesis.isPresent());
+    state.ifPresent(directory -> warnIfRestoredForAnother(directory, key.publicKey()));
+    return new Identity(key, genesis, hasRun, state.isPresent());
   }
 
   CdnClientOptions clientOptions(SequencerSettings settings) {
@@ -110,7 +111,8 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
 
   /** A new key would turn a node that had one into an observer. An imported chain has no owner. */
   private static void requireNewNode(SequencerSettings settings, StateDirectory state) {
-    Optional<PublicKey> owner = owner(state);
+    Optional<StoredRecords.Signed> signed = signed(state);
+    Optional<PublicKey> owner = signed.flatMap(StoredRecords.Signed::key);
     String why;
     if (owner.isPresent()) {
       why = "the directory holds the state of node " + owner.get();
@@ -121,20 +123,44 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
     } else {
       return;
     }
+    // The engine refuses any other key on the votes of a member.
+    String otherwise =
+        signed.flatMap(StoredRecords.Signed::votes).isPresent()
+            ? "use an empty directory"
+            : "create a key with 'keygen " + state.key() + "'";
     throw new SequencerException(
-        ("%1$s is missing, but %2$s: copy the node's key there or pass it with --key; to run a new"
-                + " observer instead, create a key with 'keygen %1$s'")
-            .formatted(state.key(), why));
+        ("%s is missing, but %s: copy the node's key there or pass it with --key; to run a new"
+                + " observer instead, %s")
+            .formatted(state.key(), why, otherwise));
   }
 
-  /** The key that the safety record names. */
-  private static Optional<PublicKey> owner(StateDirectory state) {
+  /** At the first start after a restore, the engine accepts any key. */
+  private static void warnIfRestoredForAnother(StateDirectory state, PublicKey key) {
+    if (Files.exists(state.accepted())) {
+      return;
+    }
+    try {
+      signed(state)
+          .filter(signed -> signed.votes().isEmpty())
+          .flatMap(StoredRecords.Signed::key)
+          .filter(owner -> !owner.equals(key))
+          .ifPresent(
+              owner ->
+                  LOG.warn(
+                      "this directory was restored for node {}, but the key is {}", owner, key));
+    } catch (SequencerException e) {
+      // Damage is for the engine to repair or report.
+    }
+  }
+
+  /** The safety record, if there is one. */
+  private static Optional<StoredRecords.Signed> signed(StateDirectory state) {
     if (StateDirectory.isUnused(state.consensus())) {
       return Optional.empty();
     }
     try (StorageView storage = StorageView.open(state.consensus())) {
       Optional<Bytes> record = storage.state().safetyRecord();
-      return record.isEmpty() ? Optional.empty() : StoredRecords.signed(record.get()).key();
+      return record.isEmpty() ? Optional.empty() : Optional.of(StoredRecords.signed(record.get()));
     } catch (IOException | DecodeException e) {
       throw new SequencerException(
           "%s is missing, and %s cannot be read: %s"
