@@ -129,7 +129,9 @@ class ServerSessionsTest {
 
   @Test
   void waitsForAReadOnlyServerAndForAFreeConnection() {
-    String url = role("t_fenced", "default_transaction_read_only = on");
+    String url = role("t_fenced");
+    DatabaseServer.prepare(address(url), DIALECT);
+    server.execute("ALTER ROLE t_fenced SET default_transaction_read_only = on");
     assertWaits(url, "default_transaction_read_only must be off");
     assertWaits(url.replaceFirst("//([^/]+)", "//$1,$1"), "every host is read-only");
     server.execute("ALTER ROLE t_fenced RESET ALL; ALTER ROLE t_fenced CONNECTION LIMIT 0");
