@@ -75,12 +75,9 @@ final class Reclaim {
   /** A pruned log is of no use to a new database or a backup without a snapshot within it. */
   private boolean hasSnapshot(ConsensusStorage storage, long cutoff, long last)
       throws IOException, DecodeException {
-    Optional<Bytes> stored = storage.snapshot();
-    if (stored.isPresent()) {
-      long height = StoredRecords.snapshot(stored.get()).block().height().value();
-      if (height >= cutoff) {
-        return height <= last;
-      }
+    long stored = snapshotHeight(storage);
+    if (stored >= cutoff) {
+      return stored <= last;
     }
     long lowest = Math.max(cutoff, database.reader().provableFrom());
     for (long height = Math.min(last, database.height()); height >= lowest; height--) {
@@ -98,6 +95,16 @@ final class Reclaim {
       }
     }
     return false;
+  }
+
+  /** Returns 0 if there is no usable snapshot. */
+  private static long snapshotHeight(ConsensusStorage storage) {
+    try {
+      Optional<Bytes> stored = storage.snapshot();
+      return stored.isEmpty() ? 0 : StoredRecords.snapshot(stored.get()).block().height().value();
+    } catch (IOException | DecodeException e) {
+      return 0; // A new one replaces it.
+    }
   }
 
   /** Stops once space is no longer scarce, because the running node prunes the rest. */

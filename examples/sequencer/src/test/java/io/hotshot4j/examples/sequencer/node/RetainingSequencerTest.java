@@ -75,6 +75,7 @@ class RetainingSequencerTest {
       database.bind(GENESIS);
       SampleChains.blocks(100).forEach(block -> database.add(block).toCompletableFuture().join());
     }
+    Files.writeString(old.resolve("consensus").resolve("snapshot"), "damaged");
     try (CdnServer server = CdnServer.start(CdnServerOptions.of(0, 4), Ed25519.verifier())) {
       try (Sequencer full = start(old, server, Retention.ofBlocks(30), 0)) {
         await(full, "availability/block/70", 404);
