@@ -107,10 +107,17 @@ final class Retainer implements AutoCloseable {
   private void release(long needed) throws IOException {
     // Right after a snapshot the database has no block at that height yet.
     if (needed != floor && needed <= database.height()) {
-      if (directory.isPresent()) {
-        keepTree(directory.get(), database, needed);
+      try {
+        if (directory.isPresent()) {
+          keepTree(directory.get(), database, needed);
+        }
+        floor = needed;
+      } catch (QueryException e) {
+        // If that height was pruned meanwhile, the next run has a later one.
+        if (database.reader().headerAt(needed).isPresent()) {
+          throw e;
+        }
       }
-      floor = needed;
     }
   }
 
