@@ -41,9 +41,9 @@ final class NodeConverters {
       if (text.equals("all")) {
         return Retention.ALL;
       }
-      if (text.matches("[0-9.]+\\s*m")) {
+      if (value.trim().matches("[0-9.]+\\s*M")) {
         throw new TypeConversionException(
-            ("'%s' is ambiguous, because m could mean million, megabytes, months or minutes: write"
+            ("'%s' is ambiguous, because M could mean million, megabytes, months or minutes: write"
                     + " a block count such as 1000000, or a duration such as 30d, 12h or 90min")
                 .formatted(value));
       }

@@ -65,6 +65,13 @@ final class Retainer implements AutoCloseable {
 
   /** Starts the work for a node that has started. */
   Retainer begin(HotShotNode node) {
+    if (settings.retention().isByAge()) {
+      Duration age = settings.retention().age();
+      LOG.info(
+          "keeping the blocks of the last {} hours and {} minutes",
+          age.toHours(),
+          age.toMinutesPart());
+    }
     Backfill backfill =
         new Backfill(
             database, height -> read(node, height), () -> directory.flatMap(BlockTreeFile::read));

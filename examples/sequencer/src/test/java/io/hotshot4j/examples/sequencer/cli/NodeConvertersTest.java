@@ -18,7 +18,6 @@ class NodeConvertersTest {
   @ValueSource(
       strings = {
         "100M",
-        "100m",
         "100 M",
         "1M",
         "1.5m",
@@ -43,6 +42,7 @@ class NodeConvertersTest {
     "30D, P30D",
     "12H, PT12H",
     "100min, PT100M",
+    "100m, PT100M",
     "1h30m, PT90M",
     "7200s, PT2H"
   })
