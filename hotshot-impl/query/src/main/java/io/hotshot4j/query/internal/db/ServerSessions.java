@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * PgBouncer each transaction may run in another session, so nothing is stored in the session.
  */
 final class ServerSessions implements DataSource {
-  /** By name, because the driver is a run-time dependency. */
-  private static final String DRIVER_API = "org.postgresql.PGConnection";
 
   private static final String FACTS =
       "SELECT pg_is_in_recovery(), current_setting('transaction_read_only')::boolean,"
@@ -96,10 +94,10 @@ final class ServerSessions implements DataSource {
     }
   }
 
-  /** A pooler announces a process id of its own to the driver. */
+  /** A pooler announces a process id of its own. The driver is optional, hence the reflection. */
   private static boolean isPooled(Connection connection, Facts facts) throws SQLException {
     try {
-      Object announced = Class.forName(DRIVER_API).getMethod("getBackendPID").invoke(connection);
+      Object announced = connection.getClass().getMethod("getBackendPID").invoke(connection);
       return !announced.equals(facts.process());
     } catch (ReflectiveOperationException e) {
       throw new SQLException("unsupported PostgreSQL driver", e);
@@ -108,7 +106,7 @@ final class ServerSessions implements DataSource {
 
   private static void disablePreparedStatements(Connection connection) throws SQLException {
     try {
-      Class.forName(DRIVER_API).getMethod("setPrepareThreshold", int.class).invoke(connection, 0);
+      connection.getClass().getMethod("setPrepareThreshold", int.class).invoke(connection, 0);
     } catch (ReflectiveOperationException e) {
       throw new SQLException("unsupported PostgreSQL driver", e);
     }
