@@ -41,6 +41,12 @@ public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress
     return address;
   }
 
+  /** Returns the address of the contract that this account deploys with a nonce. */
+  public EthereumAddress created(long nonce) {
+    Bytes encoded = new RlpWriter().list(items -> items.bytes(bytes).number(nonce)).toBytes();
+    return new EthereumAddress(Bytes.wrap(Keccak.hash(encoded).toByteArray()).slice(12, LENGTH));
+  }
+
   /** The address that belongs to the uncompressed coordinates of a public key. */
   static EthereumAddress ofPublicKey(Bytes coordinates) {
     byte[] hash = Keccak.hash(coordinates).toByteArray();

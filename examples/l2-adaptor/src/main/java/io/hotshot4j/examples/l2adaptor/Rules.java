@@ -16,12 +16,20 @@ public record Rules(long chainId) {
   public static final int MAX_BYTES = 96 * 1024 - 4;
 
   /**
-   * Decodes and validates an ordered transaction.
+   * Decodes and validates an envelope of version 1 under rules 1.
    *
    * @throws DecodeException if the transaction can never be executed
    */
   public SignedTransaction read(Bytes ordered) throws DecodeException {
-    Bytes raw = Envelope.decode(ordered).transaction();
+    return check(Envelope.decode(ordered).transaction());
+  }
+
+  /**
+   * Decodes and validates a transaction under rules 2.
+   *
+   * @throws DecodeException if the transaction can never be executed
+   */
+  public SignedTransaction check(Bytes raw) throws DecodeException {
     if (raw.length() > MAX_BYTES) {
       throw new DecodeException("the transaction exceeds " + MAX_BYTES + " bytes");
     }
