@@ -9,14 +9,17 @@ import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.ethereum.JsonRpcException;
+import io.hotshot4j.examples.l2adaptor.chain.RollupId;
+import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.Feed;
+import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import io.hotshot4j.examples.l2adaptor.outbox.Hotshot;
-import io.hotshot4j.examples.l2adaptor.outbox.Nonces;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
-import io.hotshot4j.examples.l2adaptor.rpc.Methods;
+import io.hotshot4j.examples.l2adaptor.rpc.Backend;
 import io.hotshot4j.examples.l2adaptor.rpc.RpcServer;
 import io.hotshot4j.examples.l2adaptor.writer.BatchWriter;
+import io.hotshot4j.examples.l2adaptor.writer.Settlement;
 import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
 import io.hotshot4j.light.NamespacedTransaction;
@@ -25,7 +28,6 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,20 +59,28 @@ public final class Adaptor implements AutoCloseable {
       JsonRpcClient rollup = new JsonRpcClient(settings.rollup(), PATIENCE);
       Rules rules = new Rules(chainId(rollup));
       long namespace = settings.namespace().orElse(rules.chainId());
-      Nonces nonces = nonces(rollup);
-      Outbox outbox = add(Outbox.open(submitting(hotshot, namespace), nonces, settings.storage()));
-      resume(outbox, nonces);
-      Feed feed = add(Feed.start(hotshot, namespace, rules, new AnvilNode(rollup), outbox));
+      Optional<EthereumAddress> contract = settings.writer().map(WriterSettings::rollup);
+      RollupId id = new RollupId(genesis, namespace, rules.chainId(), 1, contract);
+      Optional<Terms> opening =
+          contract.isPresent()
+              ? Optional.empty()
+              : Optional.of(
+                  new Terms(
+                      settings.key().map(EthereumKey::address).orElse(EthereumAddress.ZERO),
+                      Terms.DEFAULT_BLOCK_SECONDS));
+      Feed feed = new Feed(hotshot, id, rules, new AnvilNode(rollup), opening);
+      Outbox outbox =
+          add(Outbox.open(submitting(hotshot, namespace), rollup, feed, settings.storage()));
+      add(feed).start(outbox);
       Optional<BatchWriter> writer =
-          settings.writer().map(how -> add(write(how, settings, hotshot, namespace, rules)));
+          settings.writer().map(how -> add(write(how, settings, hotshot, id, rules, feed)));
+      Optional<Settlement> settlement =
+          settings
+              .writer()
+              .map(how -> add(new Settlement(how.providers(), how.rollup(), how.interval())));
+      Backend backend = new Backend(rollup, rules, outbox, feed, writer, settlement);
       server =
-          add(
-              new RpcServer(
-                  settings.host(),
-                  settings.port(),
-                  settings.trustedProxies(),
-                  new Methods(rollup, rules, outbox),
-                  () -> problem(feed, writer)));
+          add(new RpcServer(settings.host(), settings.port(), settings.trustedProxies(), backend));
       LOG.info(
           "rollup chain {} uses namespace {} of network {}; serving wallets on port {}",
           rules.chainId(),
@@ -118,39 +128,13 @@ public final class Adaptor implements AutoCloseable {
     };
   }
 
-  private static Nonces nonces(JsonRpcClient rollup) {
-    return account -> {
-      try {
-        String nonce =
-            rollup.call("eth_getTransactionCount", account.toString(), "latest").asText();
-        return Long.parseLong(nonce.replaceFirst("0x", ""), 16);
-      } catch (JsonRpcException | NumberFormatException e) {
-        throw new IOException("cannot get a nonce from " + rollup.server() + ": " + e, e);
-      }
-    };
-  }
-
-  /** What was accepted before the last end goes on from where its accounts are now. */
-  private static void resume(Outbox outbox, Nonces nonces) {
-    List<EthereumAddress> accounts = outbox.unfinished();
-    if (!accounts.isEmpty()) {
-      LOG.info("recovered {} pending transactions from the previous run", outbox.size());
-    }
-    for (EthereumAddress account : accounts) {
-      try {
-        outbox.resume(account, nonces.of(account));
-      } catch (IOException e) {
-        throw new IllegalArgumentException(e.getMessage(), e);
-      }
-    }
-  }
-
   private static BatchWriter write(
       WriterSettings how,
       AdaptorSettings settings,
       HotShotClient hotshot,
-      long namespace,
-      Rules rules) {
+      RollupId id,
+      Rules rules,
+      Progress progress) {
     EthereumKey key =
         settings
             .key()
@@ -162,14 +146,10 @@ public final class Adaptor implements AutoCloseable {
         how,
         key,
         hotshot,
-        namespace,
+        id,
         rules,
+        progress,
         () -> new StateSignatures(hotshot.genesis(), settings.sequencers()));
-  }
-
-  private static String problem(Feed feed, Optional<BatchWriter> writer) {
-    String fed = feed.problem();
-    return fed.isEmpty() ? writer.map(BatchWriter::problem).orElse("") : fed;
   }
 
   @Override

@@ -36,6 +36,7 @@ final class AdaptorArguments {
               Map.entry("--rollup-address", "ESPRESSO_ZKEVM_ROLLUP_ADDRESS"),
               Map.entry("--sequencer-mnemonic", "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC"),
               Map.entry("--batch-interval", "ESPRESSO_ZKEVM_BATCH_INTERVAL"),
+              Map.entry("--max-state-age", "ESPRESSO_ZKEVM_MAX_STATE_AGE"),
               Map.entry("--gas-per-day", "ESPRESSO_ZKEVM_GAS_PER_DAY"),
               Map.entry("--max-gas-price", "ESPRESSO_ZKEVM_MAX_GAS_PRICE"),
               Map.entry("--port", "ESPRESSO_ZKEVM_ADAPTOR_PORT"),
@@ -106,6 +107,15 @@ final class AdaptorArguments {
       description =
           "How often to check for a new batch once the contract is up to date. [default: 1m]")
   Duration interval = Duration.ZERO;
+
+  @Option(
+      names = "--max-state-age",
+      paramLabel = "DURATION",
+      converter = Converters.Wait.class,
+      description =
+          "Update the light client when its newest state is this old, even without a batch, so "
+              + "that an idle rollup does not open the escape hatch. 0s means never. [default: 5 batch intervals]")
+  @Nullable Duration maxStateAge;
 
   @Option(
       names = "--gas-per-day",

@@ -11,6 +11,7 @@ import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -111,6 +112,7 @@ public final class L2AdaptorProgram implements Callable<Integer> {
             arguments.interval,
             PATIENCE,
             arguments.gasPerDay,
-            arguments.maxGasPrice * WEI_PER_GWEI));
+            arguments.maxGasPrice * WEI_PER_GWEI,
+            Objects.requireNonNullElse(arguments.maxStateAge, arguments.interval.multipliedBy(5))));
   }
 }

@@ -10,6 +10,9 @@ import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Worker;
+import io.hotshot4j.examples.l2adaptor.chain.RollupId;
+import io.hotshot4j.examples.l2adaptor.chain.Stage;
+import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Feeds a rollup node the transactions that HotShot has ordered for it, starting after the node's
  * current position. Runs on its own thread until it is closed.
  */
-public final class Feed implements AutoCloseable {
+public final class Feed implements Progress, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
@@ -29,29 +32,63 @@ public final class Feed implements AutoCloseable {
   private final long namespace;
   private final Rules rules;
   private final RollupNode node;
-  private final FeedListener listener;
+
+  @SuppressWarnings("NullAway.Init")
+  private FeedListener listener;
+
   private final Worker worker = new Worker("rollup-feed", this::round, this::failed);
   private volatile String problem = "the rollup node has not been contacted yet";
   private Duration pause = FIRST_PAUSE;
 
-  /** Starts a feed. */
-  public static Feed start(
-      HotShotClient hotshot, long namespace, Rules rules, RollupNode node, FeedListener listener) {
-    Feed feed = new Feed(hotshot, namespace, rules, node, listener);
-    feed.worker.start();
-    return feed;
-  }
-
-  private Feed(
-      HotShotClient hotshot, long namespace, Rules rules, RollupNode node, FeedListener listener) {
+  /** Creates a feed. */
+  public Feed(
+      HotShotClient hotshot, RollupId id, Rules rules, RollupNode node, Optional<Terms> opening) {
     this.hotshot = hotshot;
-    this.namespace = namespace;
+    this.namespace = id.namespace();
     this.rules = rules;
     this.node = node;
-    this.listener = listener;
   }
 
-  /** Returns why the feed is stalled, or an empty string if it is not. */
+  /** Starts feeding. */
+  public void start(FeedListener listener) {
+    this.listener = listener;
+    worker.start();
+  }
+
+  @Override
+  public Optional<Stage> stage() {
+    return Optional.of(Stage.USED);
+  }
+
+  @Override
+  public long reached() {
+    return 0;
+  }
+
+  @Override
+  public long networkHeight() {
+    return 0;
+  }
+
+  @Override
+  public long head() {
+    return 0;
+  }
+
+  @Override
+  public long lastBlockBelow(long height) {
+    return 0;
+  }
+
+  @Override
+  public boolean activate() {
+    return false;
+  }
+
+  @Override
+  public void onHead(Runnable listener) {}
+
+  @Override
   public String problem() {
     return problem;
   }

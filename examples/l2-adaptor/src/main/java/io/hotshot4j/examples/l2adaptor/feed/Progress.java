@@ -24,6 +24,13 @@ public interface Progress {
   /** Returns the last L2 block that has no transaction from this HotShot height or a later one. */
   long lastBlockBelow(long height) throws IOException;
 
+  /**
+   * Asks HotShot to activate rules 2 on a new rollup. Does not block, and may be called repeatedly.
+   *
+   * @return false if this adaptor does not activate them, so that rules 1 apply for now
+   */
+  boolean activate();
+
   /** Calls the listener on the feed's thread whenever {@link #head} changes. It must not block. */
   void onHead(Runnable listener);
 }

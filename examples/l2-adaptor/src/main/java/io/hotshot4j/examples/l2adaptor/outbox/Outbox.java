@@ -5,8 +5,11 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.TransactionStatus;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
 import io.hotshot4j.examples.l2adaptor.feed.FeedListener;
+import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import io.hotshot4j.examples.l2adaptor.feed.Skip;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -80,6 +83,41 @@ public final class Outbox implements FeedListener, AutoCloseable {
             System::nanoTime);
     sender.scheduleWithFixedDelay(outbox::tick, 1, 1, TimeUnit.SECONDS);
     return outbox;
+  }
+
+  /** Opens an outbox for a rollup node, and resumes the stored transactions. */
+  public static Outbox open(
+      Hotshot hotshot, JsonRpcClient rollup, Progress progress, Optional<Path> directory) {
+    Outbox outbox = open(hotshot, nonces(rollup), directory);
+    resume(outbox, nonces(rollup));
+    return outbox;
+  }
+
+  private static Nonces nonces(JsonRpcClient rollup) {
+    return account -> {
+      try {
+        String nonce =
+            rollup.call("eth_getTransactionCount", account.toString(), "latest").asText();
+        return Long.parseLong(nonce.replaceFirst("0x", ""), 16);
+      } catch (JsonRpcException | NumberFormatException e) {
+        throw new IOException("cannot get a nonce from " + rollup.server() + ": " + e, e);
+      }
+    };
+  }
+
+  /** What was accepted before the last end goes on from where its accounts are now. */
+  private static void resume(Outbox outbox, Nonces nonces) {
+    List<EthereumAddress> accounts = outbox.unfinished();
+    if (!accounts.isEmpty()) {
+      LOG.info("recovered {} pending transactions from the previous run", outbox.size());
+    }
+    for (EthereumAddress account : accounts) {
+      try {
+        outbox.resume(account, nonces.of(account));
+      } catch (IOException e) {
+        throw new IllegalArgumentException(e.getMessage(), e);
+      }
+    }
   }
 
   /**

@@ -71,6 +71,16 @@ public final class RpcServer implements AutoCloseable {
     }
   }
 
+  /** Starts the server of an adaptor. */
+  public RpcServer(Optional<String> host, int port, TrustedProxies proxies, Backend backend) {
+    this(
+        host,
+        port,
+        proxies,
+        new Methods(backend.rollup(), backend.rules(), backend.outbox()),
+        backend.progress()::problem);
+  }
+
   /** The port it listens on. */
   public int port() {
     return server.port();

@@ -10,6 +10,8 @@ import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Worker;
+import io.hotshot4j.examples.l2adaptor.chain.RollupId;
+import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -44,10 +46,11 @@ public final class BatchWriter implements AutoCloseable {
       WriterSettings settings,
       EthereumKey key,
       HotShotClient hotshot,
-      long namespace,
+      RollupId id,
       Rules rules,
+      Progress progress,
       Supplier<StateSignatures> signatures) {
-    BatchWriter writer = new BatchWriter(settings, key, hotshot, namespace, rules, signatures);
+    BatchWriter writer = new BatchWriter(settings, key, hotshot, id.namespace(), rules, signatures);
     LOG.info("writing batches to {} from account {}", settings.rollup(), writer.account.address());
     writer.worker.start();
     return writer;

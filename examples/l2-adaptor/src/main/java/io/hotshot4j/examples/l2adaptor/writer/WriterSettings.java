@@ -14,6 +14,7 @@ import java.util.List;
  * @param patience the provider timeout, and how long to wait before raising a transaction's fee
  * @param gasPerDay the maximum gas to spend in 24 hours
  * @param maxGasPrice the maximum gas price, in wei
+ * @param maxStateAge the age at which the light client gets a new state; zero for never
  */
 public record WriterSettings(
     List<URI> providers,
@@ -21,7 +22,8 @@ public record WriterSettings(
     Duration interval,
     Duration patience,
     long gasPerDay,
-    long maxGasPrice) {
+    long maxGasPrice,
+    Duration maxStateAge) {
   /** Copies the list. */
   public WriterSettings {
     providers = List.copyOf(providers);

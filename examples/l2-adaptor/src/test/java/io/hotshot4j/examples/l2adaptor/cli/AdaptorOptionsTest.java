@@ -25,6 +25,7 @@ class AdaptorOptionsTest {
   private static final Map<String, String> VALUES =
       Map.ofEntries(
           Map.entry("--batch-interval", "7s"),
+          Map.entry("--max-state-age", "9s"),
           Map.entry("--gas-per-day", "7"),
           Map.entry("--genesis", "0x" + "7".repeat(64)),
           Map.entry("--host", "a"),

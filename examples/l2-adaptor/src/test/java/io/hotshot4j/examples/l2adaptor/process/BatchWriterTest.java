@@ -10,10 +10,14 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.ethereum.Mnemonic;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
+import io.hotshot4j.examples.l2adaptor.chain.RollupId;
+import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
+import io.hotshot4j.examples.l2adaptor.feed.Feed;
 import io.hotshot4j.examples.l2adaptor.process.FaultyProvider.Fault;
 import io.hotshot4j.examples.l2adaptor.writer.BatchWriter;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
@@ -81,6 +85,9 @@ class BatchWriterTest {
   }
 
   private BatchWriter writer(int account, URI... providers) {
+    RollupId id =
+        new RollupId(hotshot.genesis().hash(), Wallet.CHAIN, Wallet.CHAIN, 1, Optional.of(rollup));
+    Rules rules = new Rules(Wallet.CHAIN);
     return BatchWriter.start(
         new WriterSettings(
             List.of(providers),
@@ -88,11 +95,18 @@ class BatchWriterTest {
             Duration.ofMillis(100),
             Duration.ofSeconds(2),
             1_000_000_000,
-            500_000_000_000L),
+            500_000_000_000L,
+            Duration.ZERO),
         account(account),
         client,
-        Wallet.CHAIN,
-        new Rules(Wallet.CHAIN),
+        id,
+        rules,
+        new Feed(
+            client,
+            id,
+            rules,
+            new AnvilNode(new JsonRpcClient(providers[0], Duration.ofSeconds(2))),
+            Optional.empty()),
         this::signatures);
   }
 

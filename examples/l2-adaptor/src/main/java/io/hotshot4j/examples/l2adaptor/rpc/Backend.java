@@ -1,0 +1,18 @@
+package io.hotshot4j.examples.l2adaptor.rpc;
+
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.examples.l2adaptor.Rules;
+import io.hotshot4j.examples.l2adaptor.feed.Progress;
+import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
+import io.hotshot4j.examples.l2adaptor.writer.BatchWriter;
+import io.hotshot4j.examples.l2adaptor.writer.Settlement;
+import java.util.Optional;
+
+/** The parts of the adaptor that its server answers from. */
+public record Backend(
+    JsonRpcClient rollup,
+    Rules rules,
+    Outbox outbox,
+    Progress progress,
+    Optional<BatchWriter> writer,
+    Optional<Settlement> settlement) {}
