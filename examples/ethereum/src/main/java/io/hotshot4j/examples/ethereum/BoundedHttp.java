@@ -2,17 +2,23 @@ package io.hotshot4j.examples.ethereum;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * An HTTP client for slow or hostile servers. Limits a response's size and the time until its last
@@ -28,6 +34,15 @@ public final class BoundedHttp {
   /** A response's HTTP status and complete body. */
   public record Answer(int status, byte[] body) {}
 
+  /** Thrown when a response exceeds the size limit. */
+  public static final class TooLargeException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private TooLargeException(int limit) {
+      super("the response exceeds " + limit + " bytes");
+    }
+  }
+
   /**
    * Creates a client.
    *
@@ -41,6 +56,8 @@ public final class BoundedHttp {
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(patience)
+            // Handing each step to a pool costs more than a call on loopback does.
+            .executor(Runnable::run)
             .build();
   }
 
@@ -52,11 +69,9 @@ public final class BoundedHttp {
   public Answer send(HttpRequest.Builder request) throws IOException {
     long end = System.nanoTime() + patience.toNanos();
     try {
-      HttpResponse<InputStream> response =
-          http.send(request.timeout(patience).build(), HttpResponse.BodyHandlers.ofInputStream());
-      try (InputStream body = response.body()) {
-        return new Answer(response.statusCode(), read(body, end - System.nanoTime()));
-      }
+      HttpResponse<Body> response =
+          http.send(request.timeout(patience).build(), head -> new Body());
+      return new Answer(response.statusCode(), response.body().await(end - System.nanoTime()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for a response");
@@ -74,34 +89,60 @@ public final class BoundedHttp {
     return body;
   }
 
-  /** Closing the stream at the end of patience wakes up who reads it. */
-  private byte[] read(InputStream body, long nanos) throws IOException {
-    CompletableFuture<Boolean> late =
-        new CompletableFuture<Boolean>().completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS);
-    late.thenAccept(isLate -> closeIf(isLate, body));
-    try {
-      byte[] read = body.readNBytes(most + 1);
-      if (late.complete(false)) {
-        if (read.length > most) {
-          throw new IOException("the response exceeds " + most + " bytes");
+  /** Collects a body up to the size limit. The client's thread calls it, so it never blocks. */
+  private final class Body implements HttpResponse.BodySubscriber<Body> {
+    private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
+    private final CompletableFuture<byte[]> whole = new CompletableFuture<>();
+    private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+
+    /** Completes with the headers, so that the caller can limit the wait for the rest. */
+    @Override
+    public CompletionStage<Body> getBody() {
+      return CompletableFuture.completedFuture(this);
+    }
+
+    @Override
+    public void onSubscribe(Flow.Subscription source) {
+      subscription.complete(source);
+      source.request(Long.MAX_VALUE);
+    }
+
+    @Override
+    public void onNext(List<ByteBuffer> buffers) {
+      for (ByteBuffer buffer : buffers) {
+        if (buffer.remaining() > most - received.size()) {
+          whole.completeExceptionally(new TooLargeException(most));
+          return;
         }
-        return read;
-      }
-    } catch (IOException e) {
-      if (late.complete(false)) {
-        throw e;
+        byte[] part = new byte[buffer.remaining()];
+        buffer.get(part);
+        received.writeBytes(part);
       }
     }
-    throw new HttpTimeoutException("no complete response within " + patience.toMillis() + " ms");
-  }
 
-  private static void closeIf(boolean isLate, InputStream body) {
-    try {
-      if (isLate) {
-        body.close();
+    @Override
+    public void onError(Throwable failure) {
+      whole.completeExceptionally(failure);
+    }
+
+    @Override
+    public void onComplete() {
+      whole.complete(received.toByteArray());
+    }
+
+    byte[] await(long nanos) throws IOException, InterruptedException {
+      try {
+        return whole.get(nanos, TimeUnit.NANOSECONDS);
+      } catch (ExecutionException e) {
+        throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+      } catch (TimeoutException e) {
+        throw new HttpTimeoutException(
+            "no complete response within " + patience.toMillis() + " ms");
+      } finally {
+        if (!whole.isDone() || whole.isCompletedExceptionally()) {
+          subscription.thenAccept(Flow.Subscription::cancel);
+        }
       }
-    } catch (IOException e) {
-      // It is closed for whoever reads it.
     }
   }
 }

@@ -14,27 +14,39 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 
-/** Calls a JSON-RPC server over HTTP. Thread-safe. */
+/**
+ * Calls a JSON-RPC server over persistent HTTP connections. Hosted providers put an API key in the
+ * URL, so errors show only its scheme, host and port, even if the server quotes more. Thread-safe.
+ */
 public final class JsonRpcClient {
   /** Longest answer that is read. */
   private static final int MAX_ANSWER = 16 << 20;
 
+  private static final Pattern QUANTITY = Pattern.compile("0x[0-9a-fA-F]{1,64}");
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final URI server;
+  private final URI url;
+  private final UrlSecrets secrets;
   private final BoundedHttp http;
   private final AtomicLong calls = new AtomicLong();
 
   /** Creates a client; {@code patience} is the timeout for connecting and for a response. */
   public JsonRpcClient(URI server, Duration patience) {
-    this.server = server;
+    this.url = server;
+    this.secrets = new UrlSecrets(server);
     this.http = new BoundedHttp(patience, MAX_ANSWER);
   }
 
-  /** Returns the server's URL. */
+  /** Returns the scheme, host and port of the server's URL, which are safe to print. */
   public URI server() {
-    return server;
+    return secrets.origin();
+  }
+
+  @Override
+  public String toString() {
+    return server().toString();
   }
 
   /**
@@ -73,14 +85,17 @@ public final class JsonRpcClient {
   /** Parses a hex quantity; {@code source} names the server in the exception's message. */
   public static BigInteger quantity(JsonNode quantity, String source) throws IOException {
     String text = quantity.asText();
-    if (!text.matches("0x[0-9a-fA-F]{1,64}")) {
-      throw new IOException(source + " returned '" + text + "' instead of a number");
+    if (!QUANTITY.matcher(text).matches()) {
+      throw new IOException(source + " returned something other than a hex number");
     }
     return new BigInteger(text.substring(2), 16);
   }
 
   /** A server may answer in another order. */
   private static JsonNode answerTo(JsonNode request, JsonNode answers) {
+    if (answers.has("error")) {
+      return answers; // The server refused the whole batch.
+    }
     for (JsonNode answer : answers) {
       if (answer.path("id").equals(request.path("id"))) {
         return answer;
@@ -99,22 +114,40 @@ public final class JsonRpcClient {
   private JsonNode result(String method, JsonNode answer) throws IOException {
     JsonNode error = answer.path("error");
     if (error.isObject()) {
-      throw new JsonRpcException(error.path("code").asInt(), error.path("message").asText());
+      throw new JsonRpcException(
+          error.path("code").asInt(), error.path("message").asText(), error.path("data"));
     }
     if (!answer.has("result")) {
-      throw new IOException(server + " responded to " + method + " with neither result nor error");
+      throw new IOException(
+          server() + " responded to " + method + " with neither result nor error");
     }
     return answer.get("result");
   }
 
   /** Sends a raw request and returns the whole response. */
   public JsonNode post(JsonNode request) throws IOException {
-    HttpRequest.Builder call =
-        HttpRequest.newBuilder(server)
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(request)));
-    BoundedHttp.Answer answer = http.send(call);
-    return read(answer.status(), answer.body());
+    BoundedHttp.Answer answer = send(JSON.writeValueAsBytes(request));
+    JsonNode response = read(answer.status(), answer.body());
+    for (JsonNode each : response.isArray() ? response : List.of(response)) {
+      if (each instanceof ObjectNode object && object.has("error")) {
+        object.set("error", secrets.hide(object.path("error")));
+      }
+    }
+    return response;
+  }
+
+  private BoundedHttp.Answer send(byte[] body) throws IOException {
+    try {
+      return http.send(
+          HttpRequest.newBuilder(url)
+              .header("Content-Type", "application/json")
+              .POST(HttpRequest.BodyPublishers.ofByteArray(body)));
+    } catch (IOException e) {
+      throw secrets.hide(e);
+    } catch (IllegalArgumentException e) {
+      // The JDK's answer to an unusable URL or response header, which it quotes.
+      throw secrets.hide(new IOException("cannot call " + server() + ": " + e.getMessage()));
+    }
   }
 
   private JsonNode read(int status, byte[] body) throws IOException {
@@ -126,6 +159,6 @@ public final class JsonRpcClient {
     } catch (JacksonException e) {
       // Said below, with the status, which tells more.
     }
-    throw new IOException(server + " returned status " + status + " without a JSON-RPC body");
+    throw new IOException(server() + " returned status " + status + " without a JSON-RPC body");
   }
 }

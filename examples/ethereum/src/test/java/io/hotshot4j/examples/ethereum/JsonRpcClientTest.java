@@ -12,6 +12,9 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +37,9 @@ class JsonRpcClientTest {
   private JsonRpcClient client(HttpHandler handler, Duration patience) {
     server.createContext("/", handler);
     server.start();
-    URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    URI address =
+        URI.create(
+            "http://127.0.0.1:" + server.getAddress().getPort() + "/v2/made-up-key?token=s%33cret");
     return new JsonRpcClient(address, patience);
   }
 
@@ -68,6 +73,59 @@ class JsonRpcClientTest {
             Duration.ofMillis(300));
     IOException failure = assertThrows(IOException.class, () -> client.call("eth_chainId"));
     assertEquals("no complete response within 300 ms", failure.getMessage());
+  }
+
+  private static void reply(HttpExchange exchange, int status, String body) throws IOException {
+    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+    exchange.getRequestBody().readAllBytes();
+    exchange.sendResponseHeaders(status, bytes.length);
+    exchange.getResponseBody().write(bytes);
+    exchange.close();
+  }
+
+  @Test
+  void errorsKeepCodeAndDataButNoSecretOfTheUrl() {
+    String error =
+        """
+        {"error":{"code":-32005,"message":"%s: MADE-UP-KEY or s3cret is over its limit",
+         "data":{"see":["made-up-key"],"output":"0x12"}}}""";
+    JsonRpcClient client =
+        client(
+            exchange -> reply(exchange, 429, error.formatted(exchange.getRequestURI())),
+            Duration.ofSeconds(30));
+    JsonRpcException failure =
+        assertThrows(
+            JsonRpcException.class, () -> client.call(List.of(new JsonRpcClient.Call("a"))));
+    assertEquals(-32005, failure.code());
+    assertEquals("/.../...?...=...: ... or ... is over its limit", failure.getMessage());
+    assertEquals("{\"see\":[\"...\"],\"output\":\"0x12\"}", failure.data().toString());
+  }
+
+  @Test
+  void failuresNameOnlyTheOriginAndKeepTheConnection() {
+    Set<Integer> ports = new HashSet<>();
+    JsonRpcClient client =
+        client(
+            exchange -> {
+              ports.add(exchange.getRemoteAddress().getPort());
+              reply(exchange, 429, "Too Many Requests");
+            },
+            Duration.ofSeconds(30));
+    String origin = "http://127.0.0.1:" + server.getAddress().getPort();
+    assertEquals(origin, client.toString());
+    for (int i = 0; i < 3; i++) {
+      assertEquals(
+          origin + " returned status 429 without a JSON-RPC body",
+          assertThrows(IOException.class, () -> client.call("a")).getMessage());
+    }
+    assertEquals(1, ports.size());
+  }
+
+  @Test
+  void aResponseAboveTheLimitIsRefused() {
+    JsonRpcClient client =
+        client(exchange -> reply(exchange, 200, " ".repeat(17 << 20)), Duration.ofSeconds(30));
+    assertThrows(BoundedHttp.TooLargeException.class, () -> client.call("a"));
   }
 
   private static void begin(HttpExchange exchange) throws IOException {
