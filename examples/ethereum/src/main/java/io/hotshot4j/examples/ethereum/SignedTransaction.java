@@ -3,6 +3,7 @@ package io.hotshot4j.examples.ethereum;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import java.util.Optional;
 
 /**
  * A signed Ethereum transaction.
@@ -23,7 +24,18 @@ public record SignedTransaction(
    * @throws DecodeException if it is malformed or of an unsupported type
    */
   public static SignedTransaction decode(Bytes encoded) throws DecodeException {
-    return new TransactionDecoder(encoded).decode();
+    return decode(encoded, Optional.empty());
+  }
+
+  /**
+   * Decodes a raw transaction, and saves the costly recovery of its sender if that is known.
+   *
+   * @param sender the sender that was recovered from the same bytes earlier; it is not verified
+   * @throws DecodeException if it is malformed or of an unsupported type
+   */
+  public static SignedTransaction decode(Bytes encoded, Optional<EthereumAddress> sender)
+      throws DecodeException {
+    return new TransactionDecoder(encoded, sender).decode();
   }
 
   /** Returns the transaction hash. */

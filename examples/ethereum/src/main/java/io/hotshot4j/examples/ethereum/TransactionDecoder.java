@@ -16,8 +16,10 @@ final class TransactionDecoder {
       ": supported types are 0 with a chain id (EIP-155), 1 (EIP-2930) and 2 (EIP-1559)";
 
   private final Bytes encoded;
+  private final Optional<EthereumAddress> knownSender;
 
-  TransactionDecoder(Bytes encoded) {
+  TransactionDecoder(Bytes encoded, Optional<EthereumAddress> knownSender) {
+    this.knownSender = knownSender;
     this.encoded = encoded;
   }
 
@@ -33,10 +35,14 @@ final class TransactionDecoder {
     return switch (first) {
       case 1 -> read(Type.ACCESS_LIST, list);
       case 2 -> read(Type.DYNAMIC_FEE, list);
-      case 3 -> throw new DecodeException("blob transactions are not supported" + ALLOWED);
-      case 4 -> throw new DecodeException("set-code transactions are not supported" + ALLOWED);
-      default -> throw new DecodeException("unknown transaction type " + first + ALLOWED);
+      case 3 -> throw unsupported("blob transaction");
+      case 4 -> throw unsupported("set-code transaction");
+      default -> throw unsupported("type " + first);
     };
+  }
+
+  private static DecodeException unsupported(String what) {
+    return new DecodeException("transaction type not supported (" + what + ")" + ALLOWED);
   }
 
   private SignedTransaction read(Type type, Bytes list) throws DecodeException {
@@ -88,12 +94,13 @@ final class TransactionDecoder {
     try {
       signature = new EthereumSignature(r, s, parity);
     } catch (IllegalArgumentException e) {
-      throw new DecodeException(String.valueOf(e.getMessage()));
+      throw new DecodeException("invalid sender: " + e.getMessage());
     }
     EthereumAddress sender =
-        signature
-            .signer(transaction.signingHash())
-            .orElseThrow(() -> new DecodeException("cannot recover the sender from the signature"));
+        knownSender
+            .or(() -> signature.signer(transaction.signingHash()))
+            .orElseThrow(
+                () -> new DecodeException("invalid sender: cannot recover it from the signature"));
     return new SignedTransaction(transaction, signature, encoded, sender);
   }
 
@@ -101,7 +108,7 @@ final class TransactionDecoder {
   private static long protectedChain(BigInteger last) throws DecodeException {
     if (last.equals(BigInteger.valueOf(27)) || last.equals(BigInteger.valueOf(28))) {
       throw new DecodeException(
-          "the transaction has no chain id, so it could be replayed on any chain" + ALLOWED);
+          "only replay-protected (EIP-155) transactions allowed: this one has no chain id");
     }
     BigInteger chainId = last.subtract(BigInteger.valueOf(35)).shiftRight(1);
     if (chainId.signum() < 0 || chainId.bitLength() > 63) {
