@@ -1,0 +1,16 @@
+package io.hotshot4j.examples.l2adaptor.writer;
+
+/** Formats failures for the log and for status pages. */
+final class Problems {
+  private static final int MAX_LENGTH = 500;
+
+  private Problems() {}
+
+  /** Returns one line of limited length. A refused connection has no message of its own. */
+  static String text(Exception failure) {
+    String message = failure.getMessage();
+    String text = message == null ? failure.getClass().getSimpleName() : message;
+    String cut = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text;
+    return cut.replaceAll("\\p{Cntrl}", " ");
+  }
+}
