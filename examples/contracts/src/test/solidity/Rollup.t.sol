@@ -10,6 +10,7 @@ import {VM} from "./Vm.sol";
 /// Both phases: what is fixed, in which order, and by whom.
 contract RollupTest is Network {
     address private constant OPERATOR = address(0xbeef);
+    address private constant NEXT = address(0xcafe);
 
     Members private members;
     bytes private committee;
@@ -21,8 +22,8 @@ contract RollupTest is Network {
         members = found(4, 1);
         committee = encode(members);
         client = new LightClient(GENESIS, 1, keccak256(committee));
-        rollup = new Rollup(7, client, address(0), 3);
-        forced = new Rollup(7, LightClient(address(0)), OPERATOR, 3);
+        rollup = new Rollup(7, client, address(0), 3, GENESIS);
+        forced = new Rollup(7, LightClient(address(0)), OPERATOR, 3, GENESIS);
     }
 
     function test_statesFixRangesWithoutGaps() public {
@@ -141,7 +142,80 @@ contract RollupTest is Network {
 
     function test_phaseTwoNeedsALightClient() public {
         VM.expectRevert(abi.encodeWithSelector(Rollup.NoLightClient.selector, OPERATOR));
-        new Rollup(7, LightClient(OPERATOR), address(0), 3);
+        new Rollup(7, LightClient(OPERATOR), address(0), 3, GENESIS);
+    }
+
+    function test_phaseTwoNeedsALightClientOfItsNetwork() public {
+        VM.expectRevert(abi.encodeWithSelector(Rollup.WrongNetwork.selector, bytes32("other"), GENESIS));
+        new Rollup(7, client, address(0), 3, "other");
+    }
+
+    function test_theIdentityOutlastsBatches() public {
+        _sequence(stateAt(10, committee));
+        _tryOne(9, 0, true, 3, 0);
+        Rollup[2] memory both = [rollup, forced];
+        for (uint256 i = 0; i < 2; i++) {
+            VM.assertEq(both[i].firstHeight(), 3, "first height");
+            VM.assertEq(both[i].genesis(), GENESIS, "genesis");
+            VM.assertEq(both[i].deployedAt(), block.number, "block");
+        }
+    }
+
+    function test_theOperatorIsReplacedInTwoSteps() public {
+        VM.expectEmit();
+        emit Rollup.OperatorProposed(NEXT);
+        _propose(NEXT);
+        _tryOne(5, 0, true, 3, 0);
+        _notOperator(NEXT, OPERATOR);
+
+        VM.expectEmit();
+        emit Rollup.OperatorChanged(OPERATOR, NEXT);
+        VM.prank(NEXT);
+        forced.acceptOperator();
+        _notOperator(OPERATOR, NEXT);
+        _notProposed(NEXT, address(0));
+        Rollup.Batch[] memory one = new Rollup.Batch[](1);
+        one[0] = Rollup.Batch(5, 1, "a");
+        VM.prank(NEXT);
+        forced.forceBatches(5, 1, one);
+        _assertNext(5, 2);
+    }
+
+    function test_onlyTheLatestProposalCanBeAccepted() public {
+        _notProposed(NEXT, address(0));
+        _propose(NEXT);
+        _notProposed(address(this), NEXT);
+        _propose(address(0));
+        _notProposed(NEXT, address(0));
+        VM.assertTrue(forced.operator() == OPERATOR, "operator");
+    }
+
+    function test_phaseTwoNeverGetsAnOperator() public {
+        VM.expectRevert(abi.encodeWithSelector(Rollup.PhaseTwo.selector));
+        rollup.proposeOperator(NEXT);
+        VM.expectRevert(abi.encodeWithSelector(Rollup.PhaseTwo.selector));
+        rollup.acceptOperator();
+    }
+
+    function _propose(address proposed) private {
+        VM.prank(OPERATOR);
+        forced.proposeOperator(proposed);
+    }
+
+    function _notOperator(address caller, address operator) private {
+        bytes memory reason = abi.encodeWithSelector(Rollup.NotOperator.selector, caller, operator);
+        VM.expectRevert(reason);
+        VM.prank(caller);
+        forced.forceBatches(5, 1, new Rollup.Batch[](0));
+        VM.expectRevert(reason);
+        VM.prank(caller);
+        forced.proposeOperator(caller);
+    }
+
+    function _notProposed(address caller, address proposed) private {
+        VM.expectRevert(abi.encodeWithSelector(Rollup.NotProposed.selector, caller, proposed));
+        VM.prank(caller);
+        forced.acceptOperator();
     }
 
     function _sequence(FinalizedState memory state) private {

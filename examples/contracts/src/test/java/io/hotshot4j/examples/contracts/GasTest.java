@@ -85,7 +85,8 @@ class GasTest {
                     .number(7)
                     .address(EthereumAddress.parse(client))
                     .address(EthereumAddress.ZERO)
-                    .number(1)));
+                    .number(1)
+                    .word(GENESIS)));
     long[] gas = new long[3];
     for (int i = 0; i < gas.length; i++) {
       if (i == 2) {
