@@ -19,8 +19,8 @@ public final class Contracts {
   }
 
   /**
-   * {@code Rollup(uint64 namespace, address lightClient, address operator, uint64 firstHeight, bytes32 genesis)};
-   * without an operator, which is address zero, it is one of phase II.
+   * {@code Rollup(uint64 namespace, address lightClient, address operator, uint64 firstHeight,
+   * bytes32 genesis)}; without an operator, which is address zero, it is one of phase II.
    */
   public static Bytes rollup() {
     return bytecode("Rollup");

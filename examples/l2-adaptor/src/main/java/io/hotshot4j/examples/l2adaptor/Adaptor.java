@@ -18,7 +18,10 @@ import io.hotshot4j.examples.l2adaptor.outbox.Hotshot;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
 import io.hotshot4j.examples.l2adaptor.rpc.Backend;
 import io.hotshot4j.examples.l2adaptor.rpc.RpcServer;
+import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
+import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
 import io.hotshot4j.examples.l2adaptor.writer.BatchWriter;
+import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import io.hotshot4j.examples.l2adaptor.writer.Settlement;
 import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
@@ -39,6 +42,7 @@ import org.slf4j.LoggerFactory;
 public final class Adaptor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Adaptor.class);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
 
   /** Closed in the opposite order. */
   private final Deque<AutoCloseable> parts = new ArrayDeque<>();
@@ -59,15 +63,13 @@ public final class Adaptor implements AutoCloseable {
       JsonRpcClient rollup = new JsonRpcClient(settings.rollup(), PATIENCE);
       Rules rules = new Rules(chainId(rollup));
       long namespace = settings.namespace().orElse(rules.chainId());
-      Optional<EthereumAddress> contract = settings.writer().map(WriterSettings::rollup);
-      RollupId id = new RollupId(genesis, namespace, rules.chainId(), 1, contract);
+      Optional<EthereumAddress> contract = settings.contract().map(ContractSettings::address);
+      Optional<ContractFacts> facts =
+          settings.contract().flatMap(where -> check(where, settings, genesis, namespace));
+      long firstHeight = facts.map(ContractFacts::start).or(settings::firstHeight).orElse(1L);
+      RollupId id = new RollupId(genesis, namespace, rules.chainId(), firstHeight, contract);
       Optional<Terms> opening =
-          contract.isPresent()
-              ? Optional.empty()
-              : Optional.of(
-                  new Terms(
-                      settings.key().map(EthereumKey::address).orElse(EthereumAddress.ZERO),
-                      Terms.DEFAULT_BLOCK_SECONDS));
+          contract.isPresent() ? Optional.empty() : Optional.of(settings.opening());
       Feed feed = new Feed(hotshot, id, rules, new AnvilNode(rollup), opening);
       Outbox outbox =
           add(Outbox.open(submitting(hotshot, namespace), rollup, feed, settings.storage()));
@@ -76,8 +78,14 @@ public final class Adaptor implements AutoCloseable {
           settings.writer().map(how -> add(write(how, settings, hotshot, id, rules, feed)));
       Optional<Settlement> settlement =
           settings
-              .writer()
-              .map(how -> add(new Settlement(how.providers(), how.rollup(), how.interval())));
+              .contract()
+              .filter(where -> !where.providers().isEmpty())
+              .map(
+                  where ->
+                      add(new Settlement(where.providers(), where.address(), where.interval())));
+      if (contract.isPresent() && writer.isEmpty()) {
+        LOG.info("following {} without writing batches: no --sequencer-mnemonic", contract.get());
+      }
       Backend backend = new Backend(rollup, rules, outbox, feed, writer, settlement);
       server =
           add(new RpcServer(settings.host(), settings.port(), settings.trustedProxies(), backend));
@@ -101,6 +109,15 @@ public final class Adaptor implements AutoCloseable {
   private <T extends AutoCloseable> T add(T part) {
     parts.push(part);
     return part;
+  }
+
+  private static Optional<ContractFacts> check(
+      ContractSettings where, AdaptorSettings settings, Hash genesis, long namespace) {
+    return KnownContract.check(
+        where.providers().stream().map(url -> new JsonRpcClient(url, CHECK_TIMEOUT)).toList(),
+        where.address(),
+        settings.storage(),
+        new KnownContract.Expected(genesis, namespace, settings.firstHeight()));
   }
 
   private static long chainId(JsonRpcClient rollup) {

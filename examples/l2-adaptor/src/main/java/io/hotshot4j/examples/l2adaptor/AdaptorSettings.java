@@ -2,7 +2,10 @@ package io.hotshot4j.examples.l2adaptor;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.l2adaptor.chain.Terms;
+import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
 import java.net.URI;
 import java.nio.file.Path;
@@ -23,6 +26,9 @@ import java.util.Optional;
  * @param storage the directory for pending transactions; empty to keep them in memory
  * @param writer the L1 batch writer's settings; empty to write nothing to L1
  * @param key the account that pays for L1 transactions
+ * @param contract the rollup's contract, if it has one; the same as the writer's
+ * @param firstHeight the first HotShot block of the rollup; empty to use the contract's, or else 1
+ * @param opening the terms with which an adaptor without a contract activates a new rollup
  */
 public record AdaptorSettings(
     Optional<String> host,
@@ -35,13 +41,16 @@ public record AdaptorSettings(
     Optional<Long> namespace,
     Optional<Path> storage,
     Optional<WriterSettings> writer,
-    Optional<EthereumKey> key) {
+    Optional<EthereumKey> key,
+    Optional<ContractSettings> contract,
+    Optional<Long> firstHeight,
+    Terms opening) {
   /** Copies the list. */
   public AdaptorSettings {
     sequencers = List.copyOf(sequencers);
   }
 
-  /** Creates settings for nodes that require no token. */
+  /** Creates settings with no token, the writer's contract and the default terms. */
   public AdaptorSettings(
       Optional<String> host,
       int port,
@@ -64,6 +73,11 @@ public record AdaptorSettings(
         namespace,
         storage,
         writer,
-        key);
+        key,
+        writer.map(how -> new ContractSettings(how.rollup(), how.providers(), how.interval())),
+        Optional.empty(),
+        new Terms(
+            key.map(EthereumKey::address).orElse(EthereumAddress.ZERO),
+            Terms.DEFAULT_BLOCK_SECONDS));
   }
 }

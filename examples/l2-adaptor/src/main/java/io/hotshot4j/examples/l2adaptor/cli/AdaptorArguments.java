@@ -2,6 +2,7 @@ package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.Passwords;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Storage;
@@ -22,6 +23,11 @@ final class AdaptorArguments {
   /** The environment variable that holds the token for submitting. */
   static final String TOKEN_VARIABLE = "ESPRESSO_ZKEVM_SUBMIT_TOKEN";
 
+  static final String TOKEN_HELP =
+      "File with the bearer token for submitting transactions. Alternatively, set "
+          + TOKEN_VARIABLE
+          + ". [default: none]";
+
   /** Options and their environment variables. */
   static final Map<String, String> VARIABLES =
       ServiceArguments.variables(
@@ -32,6 +38,9 @@ final class AdaptorArguments {
               Map.entry("--genesis", "ESPRESSO_ZKEVM_GENESIS"),
               Map.entry("--l2-provider", "ESPRESSO_ZKEVM_L2_PROVIDER"),
               Map.entry("--namespace", "ESPRESSO_ZKEVM_NAMESPACE"),
+              Map.entry("--first-height", "ESPRESSO_ZKEVM_FIRST_HEIGHT"),
+              Map.entry("--fee-recipient", "ESPRESSO_ZKEVM_FEE_RECIPIENT"),
+              Map.entry("--block-time", "ESPRESSO_ZKEVM_BLOCK_TIME"),
               Map.entry("--l1-provider", "ESPRESSO_ZKEVM_L1_PROVIDER"),
               Map.entry("--rollup-address", "ESPRESSO_ZKEVM_ROLLUP_ADDRESS"),
               Map.entry("--sequencer-mnemonic", "ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC"),
@@ -55,13 +64,7 @@ final class AdaptorArguments {
               + "L1, list members that hold more than two thirds of the stake. Required.")
   List<URI> sequencers = new ArrayList<>();
 
-  @Option(
-      names = "--submit-token-file",
-      paramLabel = "FILE",
-      description =
-          "File with the bearer token for submitting transactions. Alternatively, set "
-              + TOKEN_VARIABLE
-              + ". [default: none]")
+  @Option(names = "--submit-token-file", paramLabel = "FILE", description = TOKEN_HELP)
   @Nullable Path tokenFile;
 
   @Option(
@@ -91,12 +94,21 @@ final class AdaptorArguments {
   @Nullable Long namespace;
 
   @Option(
+      names = "--first-height",
+      paramLabel = "HEIGHT",
+      converter = Converters.Height.class,
+      description =
+          "Height of the first HotShot block that the rollup uses. [default: the contract's, or "
+              + "1 without access to L1]")
+  @Nullable Long firstHeight;
+
+  @Option(
       names = "--rollup-address",
       paramLabel = "ADDRESS",
       converter = Values.Address.class,
       description =
-          "Address of the L1 rollup contract, from 'l2-adaptor deploy'. If omitted, nothing "
-              + "is written to L1.")
+          "Address of the L1 rollup contract, from 'l2-adaptor deploy'. Every adaptor of a "
+              + "rollup should have it. Batches are written only with --sequencer-mnemonic.")
   @Nullable EthereumAddress contract;
 
   @Option(
@@ -165,6 +177,12 @@ final class AdaptorArguments {
           "Directory for pending transactions, or 'memory' to store nothing. [default: "
               + ".state/l2-adaptor-PORT]")
   @Nullable Storage storage;
+
+  /** Returns the token for submitting, from its file or its environment variable. */
+  static Optional<String> token(@Nullable Path file, Map<String, String> environment) {
+    return Passwords.find("token", file, TOKEN_VARIABLE, environment)
+        .map(token -> new String(token).strip());
+  }
 
   /** Where what waits is kept; absent if in memory. */
   Optional<Path> storageDirectory() {

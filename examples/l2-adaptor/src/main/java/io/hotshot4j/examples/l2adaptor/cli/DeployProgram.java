@@ -1,74 +1,37 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
-import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.ethereum.EthereumKey;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
-import io.hotshot4j.examples.l2adaptor.KnownNetwork;
+import io.hotshot4j.examples.l2adaptor.chain.Activation;
+import io.hotshot4j.examples.l2adaptor.chain.Stage;
+import io.hotshot4j.examples.l2adaptor.chain.Terms;
+import io.hotshot4j.examples.l2adaptor.setup.Activator;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.net.URI;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/** Makes the contracts of a rollup on L1 and prints where they are. */
+/** Deploys a rollup's contracts on L1, prints their addresses and activates rules 2. */
 @Command(
-    name = "l2-adaptor " + DeployProgram.NAME,
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
-    usageHelpAutoWidth = true,
-    versionProvider = Version.class,
+    name = "l2-adaptor deploy",
     description =
         "Deploys the rollup contract on L1 and, for phase 2, its light client. Prints their"
-            + " addresses.")
-final class DeployProgram implements Callable<Integer> {
-  /** What makes it of l2-adaptor. */
-  static final String NAME = "deploy";
+            + " addresses. If the rollup is new, also activates rules 2 in its namespace.")
+final class DeployProgram extends Subcommand {
+  private static final String OTHER_TERMS =
+      "Omit --fee-recipient and --block-time to adopt them, or deploy a new rollup with another"
+          + " --namespace or a --first-height above that height.";
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-  @Spec private @Nullable CommandSpec spec;
   @Mixin private L1Arguments l1 = new L1Arguments();
-
-  @Option(
-      names = "--sequencer-url",
-      required = true,
-      split = ",",
-      paramLabel = "URL",
-      converter = Values.Http.class,
-      description = "API URL of a HotShot node. Required.")
-  private List<URI> sequencers = new ArrayList<>();
-
-  @Option(
-      names = "--genesis",
-      paramLabel = "HASH",
-      converter = Converters.HashValue.class,
-      description =
-          "Genesis hash of the network. Verify it: the contract trusts its committee. "
-              + "[default: the hash that the first node reports]")
-  private @Nullable Hash genesis;
+  @Mixin private NetworkArguments network = new NetworkArguments();
 
   @Option(
       names = "--namespace",
@@ -95,47 +58,85 @@ final class DeployProgram implements Callable<Integer> {
               + "states signed by the members. [default: 2]")
   private int phase;
 
-  static CommandLine commandLine(Map<String, String> environment) {
-    return Programs.commandLine(new DeployProgram(), AdaptorArguments.VARIABLES, environment);
+  @Mixin private TermsArguments chosen = new TermsArguments();
+
+  private final Map<String, String> environment;
+
+  DeployProgram(Map<String, String> environment) {
+    this.environment = environment;
   }
 
   @Override
-  public Integer call() throws InterruptedException {
-    EthereumKey key =
-        l1.key().orElseThrow(() -> new ProgramException("--sequencer-mnemonic is required"));
-    if (l1.providers.isEmpty()) {
-      throw new ProgramException("--l1-provider is required: the JSON-RPC URL of L1");
-    }
+  void run() throws IOException, InterruptedException {
+    Terms terms = chosen.terms(l1.requiredKey().address());
+    Deployment deployment = new Deployment(l1.clients().get(0), l1.requiredKey());
     if (phase != 1 && phase != 2) {
       throw new ProgramException("--phase is " + phase + "; must be 1 or 2");
     }
-    Deployment deployment = new Deployment(new JsonRpcClient(l1.providers.get(0), PATIENCE), key);
-    try {
-      if (phase == 1) {
-        say("rollup", deployment.operatedRollup(namespace, firstHeight));
-        return 0;
+    try (HotShotClient hotshot = network.connect(Optional.empty(), environment)) {
+      Activator activator =
+          new Activator(
+              hotshot,
+              namespace,
+              Optional.ofNullable(network.chainId),
+              firstHeight,
+              Optional.empty());
+      // Check before paying for the contracts, and activate after: an activation is permanent.
+      Stage stage = activator.stage();
+      stage.activation().ifPresent(existing -> chosen.requireSame(existing, OTHER_TERMS));
+      boolean activates = stage.equals(Stage.NEW) && activator.isWithinReach();
+      if (activates) {
+        activator.checkAccess();
       }
-      Genesis network = network();
+      String upgrade =
+          "'l2-adaptor upgrade --rollup-address " + deploy(deployment, hotshot.genesis()) + "'";
+      try {
+        report(activates ? activator.activate(terms, Optional.empty()) : stage, terms, upgrade);
+      } catch (IOException | ClientException e) {
+        throw new IOException(
+            "the contract is deployed, but rules 2 are not active: %s. To finish, run %s"
+                .formatted(e.getMessage(), upgrade),
+            e);
+      }
+    }
+  }
+
+  private EthereumAddress deploy(Deployment deployment, Genesis genesis)
+      throws IOException, InterruptedException {
+    EthereumAddress rollup;
+    if (phase == 1) {
+      rollup = deployment.operatedRollup(namespace, firstHeight, genesis.hash());
+    } else {
       EthereumAddress lightClient =
-          deployment.lightClient(network, new StateSignatures(network, sequencers).committee());
-      say("light client", lightClient);
-      say("rollup", deployment.rollup(namespace, lightClient, firstHeight));
-      return 0;
-    } catch (IOException | JsonRpcException | ClientException | IllegalArgumentException e) {
-      throw new ProgramException(String.valueOf(e.getMessage()), e);
+          deployment.lightClient(
+              genesis, new StateSignatures(genesis, network.sequencers).committee());
+      say("light client " + lightClient);
+      rollup = deployment.rollup(namespace, lightClient, firstHeight, genesis.hash());
     }
+    say("rollup " + rollup);
+    return rollup;
   }
 
-  private Genesis network() {
-    Hash hash = KnownNetwork.genesis(Optional.ofNullable(genesis), Optional.empty(), sequencers);
-    try (HotShotClient client = HotShotClient.connect(hash, sequencers)) {
-      return client.genesis();
+  private void report(Stage stage, Terms wanted, String upgrade) {
+    if (stage.activation().isPresent()) {
+      Activation activation = stage.activation().get();
+      chosen.requireSame(activation, OTHER_TERMS);
+      note("The rollup has " + TermsArguments.describe(activation) + ".");
+      if (!activation.terms().equals(wanted)) {
+        note(
+            "These terms are from an earlier activation in this namespace. If they are not yours,"
+                + " deploy again with another --namespace or a --first-height above that height.");
+      }
+    } else if (stage.used()) {
+      note(
+          "The namespace already has transactions, so the rollup keeps rules 1. To move it to"
+              + " rules 2, run "
+              + upgrade
+              + ".");
+    } else {
+      note(
+          "HotShot is still far from height %d, so rules 2 are not active. Once it is there, run %s."
+              .formatted(firstHeight, upgrade));
     }
-  }
-
-  private void say(String what, EthereumAddress address) {
-    PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-    out.println(what + " " + address);
-    out.flush();
   }
 }

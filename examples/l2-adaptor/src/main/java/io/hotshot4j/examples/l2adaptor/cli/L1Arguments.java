@@ -3,8 +3,10 @@ package io.hotshot4j.examples.l2adaptor.cli;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Secret;
 import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.ethereum.Mnemonic;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +15,8 @@ import picocli.CommandLine.Option;
 
 /** How to reach L1 and who pays there. */
 final class L1Arguments {
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
+
   @Option(
       names = "--l1-provider",
       split = ",",
@@ -29,6 +33,18 @@ final class L1Arguments {
           "Mnemonic of the wallet whose first account pays on L1. Prefer the environment "
               + "variable: other users of this machine can read options.")
   private @Nullable String mnemonic;
+
+  /** Returns a client for each provider, of which there must be at least one. */
+  List<JsonRpcClient> clients() {
+    if (providers.isEmpty()) {
+      throw new ProgramException("--l1-provider is required: the JSON-RPC URL of L1");
+    }
+    return providers.stream().map(provider -> new JsonRpcClient(provider, TIMEOUT)).toList();
+  }
+
+  EthereumKey requiredKey() {
+    return key().orElseThrow(() -> new ProgramException("--sequencer-mnemonic is required"));
+  }
 
   Optional<EthereumKey> key() {
     try {

@@ -1,20 +1,22 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Passwords;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Version;
+import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
+import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -33,13 +35,23 @@ import picocli.CommandLine.Mixin;
             + "wallets, feeds them to the rollup node in the decided order and, with "
             + "--rollup-address, records that order on L1. Options override environment "
             + "variables.",
-    footer = "%nTo deploy the contracts, see 'l2-adaptor deploy --help'.")
+    footer = {
+      "%nSubcommands (see 'l2-adaptor SUBCOMMAND --help'):",
+      "  deploy     Deploy a rollup's contracts.",
+      "  upgrade    Move an existing rollup to rules 2.",
+      "  operator   Show or replace the operator of a phase 1 contract."
+    })
 public final class L2AdaptorProgram implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(L2AdaptorProgram.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final long WEI_PER_GWEI = 1_000_000_000;
+  private static final Map<String, Function<Map<String, String>, Subcommand>> SUBCOMMANDS =
+      Map.of(
+          "deploy", DeployProgram::new,
+          "upgrade", UpgradeProgram::new,
+          "operator", environment -> new OperatorProgram());
 
   @Mixin private AdaptorArguments arguments = new AdaptorArguments();
+  @Mixin private TermsArguments opening = new TermsArguments();
   @Mixin private ServiceArguments service = new ServiceArguments();
   @Mixin private L1Arguments l1 = new L1Arguments();
 
@@ -49,14 +61,23 @@ public final class L2AdaptorProgram implements Callable<Integer> {
     this.environment = environment;
   }
 
-  /** The program, and with {@code deploy} as its first argument the one that makes contracts. */
+  /** Runs the adaptor, or the subcommand that the first argument names. */
   public static void main(String[] arguments) {
-    boolean deploys = arguments.length > 0 && arguments[0].equals(DeployProgram.NAME);
+    Optional<CommandLine> subcommand =
+        Arrays.stream(arguments).findFirst().flatMap(name -> subcommand(name, System.getenv()));
     System.exit(
-        deploys
-            ? DeployProgram.commandLine(System.getenv())
-                .execute(Arrays.copyOfRange(arguments, 1, arguments.length))
+        subcommand.isPresent()
+            ? subcommand.get().execute(Arrays.copyOfRange(arguments, 1, arguments.length))
             : commandLine(System.getenv()).execute(arguments));
+  }
+
+  /** Returns the subcommand with this name. */
+  public static Optional<CommandLine> subcommand(String name, Map<String, String> environment) {
+    return Optional.ofNullable(SUBCOMMANDS.get(name))
+        .map(
+            it ->
+                Programs.commandLine(
+                    it.apply(environment), AdaptorArguments.VARIABLES, environment));
   }
 
   static CommandLine commandLine(Map<String, String> environment) {
@@ -87,30 +108,34 @@ public final class L2AdaptorProgram implements Callable<Integer> {
         arguments.port,
         arguments.trustedProxies,
         arguments.sequencers,
-        Passwords.find("token", arguments.tokenFile, AdaptorArguments.TOKEN_VARIABLE, environment)
-            .map(token -> new String(token).strip()),
+        AdaptorArguments.token(arguments.tokenFile, environment),
         Optional.ofNullable(arguments.genesis),
         arguments.rollup,
         Optional.ofNullable(arguments.namespace),
         arguments.storageDirectory(),
         writer(),
-        l1.key());
+        l1.key(),
+        Optional.ofNullable(arguments.contract)
+            .map(address -> new ContractSettings(address, l1.providers, arguments.interval)),
+        Optional.ofNullable(arguments.firstHeight),
+        opening.terms(l1.key().map(EthereumKey::address).orElse(EthereumAddress.ZERO)));
   }
 
   private Optional<WriterSettings> writer() {
-    if (arguments.contract == null) {
+    if (arguments.contract == null || l1.key().isEmpty()) {
       return Optional.empty();
     }
-    if (l1.providers.isEmpty() || l1.key().isEmpty()) {
+    if (l1.providers.isEmpty()) {
       throw new ProgramException(
-          "--rollup-address requires --l1-provider and --sequencer-mnemonic");
+          "writing to --rollup-address requires --l1-provider; to follow the rollup without"
+              + " writing, omit --sequencer-mnemonic");
     }
     return Optional.of(
         new WriterSettings(
             l1.providers,
             arguments.contract,
             arguments.interval,
-            PATIENCE,
+            L1Arguments.TIMEOUT,
             arguments.gasPerDay,
             arguments.maxGasPrice * WEI_PER_GWEI,
             Objects.requireNonNullElse(arguments.maxStateAge, arguments.interval.multipliedBy(5))));

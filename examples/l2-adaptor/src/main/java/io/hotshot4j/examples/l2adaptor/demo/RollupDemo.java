@@ -5,11 +5,14 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.ethereum.Mnemonic;
+import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.Position;
+import io.hotshot4j.examples.l2adaptor.setup.Activator;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.l2adaptor.writer.FixedBlocks;
 import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
@@ -139,19 +142,23 @@ public final class RollupDemo {
 
   private EthereumAddress deploy(JsonRpcClient chain, Hash genesis, List<URI> sequencers)
       throws IOException, InterruptedException {
-    Deployment deployment = new Deployment(chain, Mnemonic.account(MNEMONIC, 0));
-    if (phase == 1) {
-      EthereumAddress rollup = deployment.operatedRollup(CHAIN, 1);
-      demo.say("deployed the rollup contract " + rollup + " on L1; one operator posts to it");
-      return rollup;
-    }
+    EthereumKey key = Mnemonic.account(MNEMONIC, 0);
+    Deployment deployment = new Deployment(chain, key);
     try (HotShotClient client = HotShotClient.connect(genesis, sequencers)) {
-      StateSignatures signatures = new StateSignatures(client.genesis(), sequencers);
-      EthereumAddress lightClient =
-          deployment.lightClient(client.genesis(), signatures.committee());
-      EthereumAddress rollup = deployment.rollup(CHAIN, lightClient, 1);
-      demo.say(
-          "deployed the rollup contract " + rollup + " on L1, with light client " + lightClient);
+      EthereumAddress rollup;
+      if (phase == 1) {
+        rollup = deployment.operatedRollup(CHAIN, 1, genesis);
+        demo.say("deployed the rollup contract " + rollup + " on L1; one operator posts to it");
+      } else {
+        StateSignatures signatures = new StateSignatures(client.genesis(), sequencers);
+        EthereumAddress lightClient =
+            deployment.lightClient(client.genesis(), signatures.committee());
+        rollup = deployment.rollup(CHAIN, lightClient, 1, genesis);
+        demo.say(
+            "deployed the rollup contract " + rollup + " on L1, with light client " + lightClient);
+      }
+      new Activator(client, CHAIN, Optional.of(CHAIN), 1, Optional.of(rollup))
+          .activate(new Terms(key.address(), Terms.DEFAULT_BLOCK_SECONDS), Optional.empty());
       return rollup;
     }
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.contracts.Contracts;
 import io.hotshot4j.examples.ethereum.AbiWriter;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
@@ -38,19 +39,24 @@ public final class Deployment {
   }
 
   /** A rollup of phase II, fixed by finalized states that anybody brings. */
-  public EthereumAddress rollup(long namespace, EthereumAddress lightClient, long firstHeight)
+  public EthereumAddress rollup(
+      long namespace, EthereumAddress lightClient, long firstHeight, Hash genesis)
       throws IOException, InterruptedException {
-    return rollup(namespace, lightClient, EthereumAddress.ZERO, firstHeight);
+    return rollup(namespace, lightClient, EthereumAddress.ZERO, firstHeight, genesis);
   }
 
   /** A rollup of phase I, whose transactions this account brings. */
-  public EthereumAddress operatedRollup(long namespace, long firstHeight)
+  public EthereumAddress operatedRollup(long namespace, long firstHeight, Hash genesis)
       throws IOException, InterruptedException {
-    return rollup(namespace, EthereumAddress.ZERO, account.address(), firstHeight);
+    return rollup(namespace, EthereumAddress.ZERO, account.address(), firstHeight, genesis);
   }
 
   private EthereumAddress rollup(
-      long namespace, EthereumAddress lightClient, EthereumAddress operator, long firstHeight)
+      long namespace,
+      EthereumAddress lightClient,
+      EthereumAddress operator,
+      long firstHeight,
+      Hash genesis)
       throws IOException, InterruptedException {
     return create(
         Contracts.rollup(),
@@ -58,20 +64,25 @@ public final class Deployment {
             .number(namespace)
             .address(lightClient)
             .address(operator)
-            .number(firstHeight));
+            .number(firstHeight)
+            .word(genesis));
   }
 
   private EthereumAddress create(Bytes code, AbiWriter arguments)
       throws IOException, InterruptedException {
     Bytes data =
         new CanonicalWriter(code.length() + 128).raw(code).raw(arguments.toBytes()).toBytes();
-    long gas = account.estimate(provider, Optional.empty(), data);
-    JsonNode receipt = account.send(provider, Optional.empty(), data, gas);
+    return EthereumAddress.parse(transact(Optional.empty(), data).path("contractAddress").asText());
+  }
+
+  /** Sends a transaction and returns its receipt, if it succeeds. */
+  JsonNode transact(Optional<EthereumAddress> to, Bytes data)
+      throws IOException, InterruptedException {
+    JsonNode receipt = account.send(provider, to, data, account.estimate(provider, to, data));
     if (!receipt.path("status").asText().equals("0x1")) {
       throw new IOException(
-          "contract deployment failed in L1 transaction "
-              + receipt.path("transactionHash").asText());
+          "L1 transaction " + receipt.path("transactionHash").asText() + " reverted");
     }
-    return EthereumAddress.parse(receipt.path("contractAddress").asText());
+    return receipt;
   }
 }

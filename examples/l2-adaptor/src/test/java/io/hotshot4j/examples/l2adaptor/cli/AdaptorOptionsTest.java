@@ -26,6 +26,9 @@ class AdaptorOptionsTest {
       Map.ofEntries(
           Map.entry("--batch-interval", "7s"),
           Map.entry("--max-state-age", "9s"),
+          Map.entry("--block-time", "7s"),
+          Map.entry("--fee-recipient", ADDRESS),
+          Map.entry("--first-height", "7"),
           Map.entry("--gas-per-day", "7"),
           Map.entry("--genesis", "0x" + "7".repeat(64)),
           Map.entry("--host", "a"),

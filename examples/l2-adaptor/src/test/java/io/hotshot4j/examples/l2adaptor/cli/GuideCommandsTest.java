@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -14,9 +15,9 @@ class GuideCommandsTest {
   void optionsAreParsed() throws Exception {
     Map<String, String> environment = Map.of("ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC", "sample");
     for (List<String> call : calls("l2-adaptor")) {
-      if (call.get(0).equals(DeployProgram.NAME)) {
-        DeployProgram.commandLine(environment)
-            .parseArgs(call.stream().skip(1).toArray(String[]::new));
+      Optional<CommandLine> subcommand = L2AdaptorProgram.subcommand(call.get(0), environment);
+      if (subcommand.isPresent()) {
+        subcommand.get().parseArgs(call.stream().skip(1).toArray(String[]::new));
       } else {
         L2AdaptorProgram.commandLine(environment).parseArgs(call.toArray(String[]::new));
       }

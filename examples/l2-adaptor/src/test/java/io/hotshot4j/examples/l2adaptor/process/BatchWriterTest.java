@@ -141,7 +141,7 @@ class BatchWriterTest {
     Deployment deployment = new Deployment(chain.rpc(), account(0));
     EthereumAddress lightClient =
         deployment.lightClient(hotshot.genesis(), signatures().committee());
-    rollup = deployment.rollup(Wallet.CHAIN, lightClient, 1);
+    rollup = deployment.rollup(Wallet.CHAIN, lightClient, 1, hotshot.genesis().hash());
     BatchWriter other = writer(1, chain.address());
     tryEverything(writer(0, provider.address(), chain.address()), 0);
     other.close();
@@ -158,7 +158,9 @@ class BatchWriterTest {
 
   @Test
   void transactionsOfAnOperator() throws Exception {
-    rollup = new Deployment(chain.rpc(), account(0)).operatedRollup(Wallet.CHAIN, 1);
+    rollup =
+        new Deployment(chain.rpc(), account(0))
+            .operatedRollup(Wallet.CHAIN, 1, hotshot.genesis().hash());
     tryEverything(writer(0, provider.address(), chain.address()), 0);
     order();
     long last = order();

@@ -1,0 +1,15 @@
+package io.hotshot4j.examples.l2adaptor.cli;
+
+import io.hotshot4j.examples.ethereum.EthereumAddress;
+import picocli.CommandLine.Option;
+
+/** The contract that a subcommand works on. */
+final class ContractArgument {
+  @Option(
+      names = "--rollup-address",
+      required = true,
+      paramLabel = "ADDRESS",
+      converter = Values.Address.class,
+      description = "Address of the L1 rollup contract. Required.")
+  EthereumAddress address = EthereumAddress.ZERO;
+}

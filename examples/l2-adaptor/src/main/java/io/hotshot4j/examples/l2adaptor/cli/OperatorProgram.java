@@ -1,0 +1,50 @@
+package io.hotshot4j.examples.l2adaptor.cli;
+
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.l2adaptor.writer.OperatorRole;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Shows or replaces the operator of a phase 1 contract. */
+@Command(
+    name = "l2-adaptor operator",
+    description =
+        "Prints the operator of a phase 1 contract, or replaces it in two steps: the operator "
+            + "proposes an account, and that account accepts.")
+final class OperatorProgram extends Subcommand {
+  @Mixin private ContractArgument contract = new ContractArgument();
+  @Mixin private L1Arguments l1 = new L1Arguments();
+
+  @Option(
+      names = "--propose",
+      paramLabel = "ADDRESS",
+      converter = Values.Address.class,
+      description =
+          "Propose the next operator, with the current operator's mnemonic. The zero address "
+              + "withdraws a proposal.")
+  private @Nullable EthereumAddress proposed;
+
+  @Option(
+      names = "--accept",
+      description = "Become the operator, with the proposed account's mnemonic.")
+  private boolean accept;
+
+  @Override
+  void run() throws IOException, InterruptedException {
+    if (proposed != null && accept) {
+      throw new ProgramException("--propose and --accept need different accounts; use one of them");
+    }
+    OperatorRole role = OperatorRole.of(l1.clients().get(0), contract.address);
+    if (proposed != null) {
+      role.propose(l1.requiredKey(), proposed);
+    } else if (accept) {
+      role.accept(l1.requiredKey());
+    }
+    say("operator " + role.operator());
+    role.proposed().ifPresent(next -> say("proposed " + next));
+  }
+}

@@ -1,0 +1,51 @@
+package io.hotshot4j.examples.l2adaptor.cli;
+
+import io.hotshot4j.client.ClientException;
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Version;
+import io.hotshot4j.examples.ethereum.JsonRpcException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** A subcommand of {@code l2-adaptor}: it does one job and exits. */
+@Command(
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    usageHelpAutoWidth = true,
+    versionProvider = Version.class)
+abstract class Subcommand implements Callable<Integer> {
+  @Spec private @Nullable CommandSpec spec;
+
+  abstract void run() throws IOException, InterruptedException;
+
+  @Override
+  public final Integer call() throws InterruptedException {
+    try {
+      run();
+      return 0;
+    } catch (IOException | JsonRpcException | ClientException | IllegalArgumentException e) {
+      throw new ProgramException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Prints a result to standard output. */
+  final void say(String line) {
+    print(Objects.requireNonNull(spec).commandLine().getOut(), line);
+  }
+
+  /** Prints to standard error, so that scripts that read the results do not see it. */
+  final void note(String line) {
+    print(Objects.requireNonNull(spec).commandLine().getErr(), line);
+  }
+
+  private static void print(PrintWriter writer, String line) {
+    writer.println(line);
+    writer.flush();
+  }
+}

@@ -1,0 +1,75 @@
+package io.hotshot4j.examples.l2adaptor.writer;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.ethereum.AbiWriter;
+import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * What a rollup contract records about its rollup. It never changes.
+ *
+ * @param address the contract's address
+ * @param namespace the rollup's namespace
+ * @param genesis the network's genesis hash; empty for a phase 1 contract of release 2
+ * @param firstHeight the first HotShot block of the rollup; empty for a contract of release 2
+ */
+public record ContractFacts(
+    EthereumAddress address, long namespace, Optional<Hash> genesis, Optional<Long> firstHeight) {
+  private static final String FIRST_HEIGHT = "firstHeight()";
+  private static final String PUSH4 = "63";
+
+  /**
+   * Reads a contract. Its code shows which functions it has, because a failed call does not: that
+   * may be the provider's fault.
+   */
+  public static ContractFacts read(JsonRpcClient provider, EthereumAddress address)
+      throws IOException {
+    String code =
+        provider
+            .call("eth_getCode", address.toString(), "latest")
+            .asText()
+            .toLowerCase(Locale.ROOT);
+    if (!has(code, "sequencedUntil()")) {
+      throw new IOException(
+          provider.server()
+              + " has no rollup contract at "
+              + address
+              + "; use the 'rollup' address that 'l2-adaptor deploy' printed, on the same L1");
+    }
+    Contract rollup = new Contract(provider, address);
+    long namespace = rollup.read("namespace()", 1).asReadOnlyBuffer().getLong(Hash.LENGTH - 8);
+    if (has(code, FIRST_HEIGHT)) {
+      long firstHeight = Contract.number(rollup.read(FIRST_HEIGHT, 1), 0);
+      return new ContractFacts(address, namespace, genesis(rollup), Optional.of(firstHeight));
+    }
+    Optional<Hash> genesis = Optional.empty();
+    if (Contract.addressAt(rollup.read("operator()", 1), 0).equals(EthereumAddress.ZERO)) {
+      EthereumAddress lightClient = Contract.addressAt(rollup.read("lightClient()", 1), 0);
+      genesis = genesis(new Contract(provider, lightClient));
+    }
+    return new ContractFacts(address, namespace, genesis, Optional.empty());
+  }
+
+  /** Returns whether this is a contract of release 2 (c486f2dc). */
+  public boolean isOfRelease2() {
+    return firstHeight.isEmpty();
+  }
+
+  /** Returns the first height. Release 2 read a namespace from height 1, whatever the contract. */
+  public long start() {
+    return firstHeight.orElse(1L);
+  }
+
+  private static boolean has(String code, String function) {
+    return code.contains(PUSH4 + AbiWriter.selector(function).toHex());
+  }
+
+  private static Optional<Hash> genesis(Contract contract) throws IOException {
+    Bytes word = contract.read("genesis()", 1);
+    return Optional.of(Hash.of(word.toByteArray()));
+  }
+}

@@ -1,0 +1,77 @@
+package io.hotshot4j.examples.l2adaptor.writer;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.examples.ethereum.AbiWriter;
+import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Reads and transfers the operator's role in a phase 1 contract. */
+public final class OperatorRole {
+  private final Contract contract;
+  private final boolean isFixed;
+
+  private OperatorRole(Contract contract, boolean isFixed) {
+    this.contract = contract;
+    this.isFixed = isFixed;
+  }
+
+  /** Returns the role in this contract, which must be of phase 1. */
+  public static OperatorRole of(JsonRpcClient provider, EthereumAddress rollup) throws IOException {
+    boolean isFixed = ContractFacts.read(provider, rollup).isOfRelease2();
+    OperatorRole role = new OperatorRole(new Contract(provider, rollup), isFixed);
+    if (role.operator().equals(EthereumAddress.ZERO)) {
+      throw new IOException(rollup + " is a phase 2 contract: it has no operator");
+    }
+    return role;
+  }
+
+  /** Returns the account that posts batches. */
+  public EthereumAddress operator() throws IOException {
+    return Contract.addressAt(contract.read("operator()", 1), 0);
+  }
+
+  /** Returns the account that may accept the role. */
+  public Optional<EthereumAddress> proposed() throws IOException {
+    return isFixed
+        ? Optional.empty()
+        : Optional.of(Contract.addressAt(contract.read("proposedOperator()", 1), 0))
+            .filter(address -> !address.equals(EthereumAddress.ZERO));
+  }
+
+  /** Proposes the next operator, with the current operator's key. */
+  public void propose(EthereumKey key, EthereumAddress next)
+      throws IOException, InterruptedException {
+    requireReplaceable();
+    if (!operator().equals(key.address())) {
+      throw new IOException(
+          "only the operator %s can propose another, and the mnemonic's account is %s"
+              .formatted(operator(), key.address()));
+    }
+    send(key, new AbiWriter().address(next).call("proposeOperator(address)"));
+  }
+
+  /** Accepts the role, with the proposed account's key. */
+  public void accept(EthereumKey key) throws IOException, InterruptedException {
+    requireReplaceable();
+    if (!proposed().equals(Optional.of(key.address()))) {
+      throw new IOException(
+          "%s has not been proposed: the operator %s must first run --propose with this address"
+              .formatted(key.address(), operator()));
+    }
+    send(key, AbiWriter.selector("acceptOperator()"));
+  }
+
+  private void requireReplaceable() throws IOException {
+    if (isFixed) {
+      throw new IOException(
+          contract.address() + " was deployed with release 2: its operator cannot be replaced");
+    }
+  }
+
+  private void send(EthereumKey key, Bytes call) throws IOException, InterruptedException {
+    new Deployment(contract.provider(), key).transact(Optional.of(contract.address()), call);
+  }
+}
