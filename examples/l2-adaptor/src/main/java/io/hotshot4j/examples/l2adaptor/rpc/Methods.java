@@ -2,22 +2,18 @@ package io.hotshot4j.examples.l2adaptor.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.EthereumTransaction;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
 import io.hotshot4j.examples.l2adaptor.outbox.OutboxException;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
@@ -34,20 +30,15 @@ public final class Methods {
 
   private static final int WAITING_ANSWERS = 12;
 
-  /** Answers of the rollup node that are in memory at once: each may be long. */
-  private static final int READING_ANSWERS = 4;
-
-  private final JsonRpcClient rollup;
+  private final ReadingMethods reading;
   private final Rules rules;
   private final Outbox outbox;
   private final Semaphore waiting = new Semaphore(WAITING_ANSWERS);
-  private final Semaphore reading = new Semaphore(READING_ANSWERS, true);
 
-  /** With the rollup node, and where its transactions go. */
-  public Methods(JsonRpcClient rollup, Rules rules, Outbox outbox) {
-    this.rollup = rollup;
-    this.rules = rules;
-    this.outbox = outbox;
+  Methods(Backend backend, ReadingMethods reading) {
+    this.reading = reading;
+    this.rules = backend.rules();
+    this.outbox = backend.outbox();
   }
 
   JsonNode call(String method, JsonNode parameters) throws RpcError {
@@ -57,16 +48,7 @@ public final class Methods {
       case "eth_getTransactionByHash" -> transaction(method, parameters);
       case "eth_getTransactionReceipt" -> receipt(method, parameters);
       case "eth_accounts" -> JsonNodeFactory.instance.arrayNode(); // No key of anybody is here.
-      default -> {
-        if (!ReadingMethods.ALL.contains(method)) {
-          throw new RpcError(
-              RpcError.METHOD_NOT_FOUND,
-              "the method "
-                  + shown(method)
-                  + " does not exist here; use eth_sendRawTransaction or a read-only method");
-        }
-        yield ask(method, parameters);
-      }
+      default -> ask(method, parameters);
     };
   }
 
@@ -77,20 +59,7 @@ public final class Methods {
   }
 
   private JsonNode ask(String method, JsonNode parameters) throws RpcError {
-    ObjectNode request = JsonNodeFactory.instance.objectNode();
-    request.put("jsonrpc", "2.0").put("id", 1).put("method", method).set("params", parameters);
-    reading.acquireUninterruptibly();
-    try {
-      JsonNode answer = rollup.post(request);
-      if (answer.path("error").isObject()) {
-        throw RpcError.of(answer.get("error"));
-      }
-      return answer.path("result");
-    } catch (IOException e) {
-      throw unavailable();
-    } finally {
-      reading.release();
-    }
+    return reading.call(method, parameters);
   }
 
   private static RpcError unavailable() {
@@ -156,15 +125,11 @@ public final class Methods {
   }
 
   private List<JsonNode> state(EthereumAddress account) throws RpcError {
-    try {
-      return rollup.call(
-          List.of(
-              new Call("eth_getTransactionCount", account.toString(), LATEST),
-              new Call("eth_getBalance", account.toString(), LATEST),
-              new Call("eth_getBlockByNumber", LATEST, false)));
-    } catch (IOException | JsonRpcException e) {
-      throw unavailable();
-    }
+    return reading.batch(
+        List.of(
+            new Call("eth_getTransactionCount", account.toString(), LATEST),
+            new Call("eth_getBalance", account.toString(), LATEST),
+            new Call("eth_getBlockByNumber", LATEST, false)));
   }
 
   private static void requireExecutable(

@@ -1,52 +1,155 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import java.util.Set;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
+import io.hotshot4j.examples.l2adaptor.feed.Progress;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
- * What the rollup node is asked on behalf of strangers. A list of what is allowed: nodes have
- * methods that sign, mine or change the state, and more of them with each release.
+ * Answers the methods that change nothing. Only listed methods reach the rollup node, which also
+ * has methods that sign, mine or change the state, and more of them with each release. Thread-safe.
  */
 final class ReadingMethods {
-  static final Set<String> ALL =
-      Set.of(
+  private static final int MAX_PERCENTILES = 100;
+  private static final int MAX_PROOF_KEYS = 1024;
+
+  /** Clients that see the node's own name use its development methods. */
+  private static final TextNode CLIENT = TextNode.valueOf("hotshot4j-l2-adaptor");
+
+  private final long chainId;
+  private final SyncState sync;
+  private final NodeReader node;
+  private final BlockTags tags;
+  private final Simulations simulations;
+  private final Filters filters;
+
+  /** {@code finalizedUntil} gives the HotShot height that L1 has finalized, if there is an L1. */
+  ReadingMethods(
+      JsonRpcClient rollup,
+      long chainId,
+      Progress progress,
+      Optional<LongSupplier> finalizedUntil) {
+    this.chainId = chainId;
+    this.sync = new SyncState(progress);
+    this.node = new NodeReader(rollup, sync);
+    this.tags = new BlockTags(progress, sync, finalizedUntil);
+    this.simulations = new Simulations(node);
+    this.filters = new Filters(node, tags);
+  }
+
+  SyncState sync() {
+    return sync;
+  }
+
+  NodeReader node() {
+    return node;
+  }
+
+  Filters filters() {
+    return filters;
+  }
+
+  /** Sends the adaptor's own calls in one request, unchanged. */
+  List<JsonNode> batch(List<Call> calls) throws RpcError {
+    return node.read(calls);
+  }
+
+  JsonNode call(String method, JsonNode parameters) throws RpcError {
+    JsonNode first = parameters.path(0);
+    return switch (method) {
+      case "eth_chainId" -> Values.hex(chainId);
+      case "net_version" -> TextNode.valueOf(Long.toString(chainId));
+      case "web3_clientVersion" -> CLIENT;
+      case "eth_syncing" -> sync.json();
+      case "eth_blobBaseFee",
           "eth_blockNumber",
-          "eth_call",
-          "eth_chainId",
-          "eth_createAccessList",
-          "eth_estimateGas",
-          "eth_feeHistory",
           "eth_gasPrice",
-          "eth_getBalance",
           "eth_getBlockByHash",
-          "eth_getBlockByNumber",
-          "eth_getBlockReceipts",
           "eth_getBlockTransactionCountByHash",
-          "eth_getBlockTransactionCountByNumber",
-          "eth_getCode",
-          "eth_getFilterChanges",
-          "eth_getFilterLogs",
-          "eth_getLogs",
-          "eth_getProof",
-          "eth_getStorageAt",
           "eth_getTransactionByBlockHashAndIndex",
-          "eth_getTransactionByBlockNumberAndIndex",
-          "eth_getTransactionByHash",
-          "eth_getTransactionCount",
           "eth_getTransactionReceipt",
           "eth_getUncleByBlockHashAndIndex",
-          "eth_getUncleByBlockNumberAndIndex",
           "eth_getUncleCountByBlockHash",
-          "eth_getUncleCountByBlockNumber",
           "eth_maxPriorityFeePerGas",
-          "eth_newBlockFilter",
-          "eth_newFilter",
-          "eth_syncing",
-          "eth_uninstallFilter",
           "net_listening",
           "net_peerCount",
-          "net_version",
-          "web3_clientVersion",
-          "web3_sha3");
+          "web3_sha3" ->
+          node.read(method, spread(parameters));
+      case "eth_getTransactionByHash" -> executed(node.read(method, spread(parameters)));
+      case "eth_getBlockByNumber",
+          "eth_getBlockReceipts",
+          "eth_getBlockTransactionCountByNumber",
+          "eth_getTransactionByBlockNumberAndIndex",
+          "eth_getUncleByBlockNumberAndIndex",
+          "eth_getUncleCountByBlockNumber" ->
+          node.read(method, spread(atBlock(parameters, 0)));
+      case "eth_getBalance", "eth_getCode", "eth_getTransactionCount" ->
+          node.read(method, spread(atBlock(parameters, 1)));
+      case "eth_getStorageAt" -> node.read(method, spread(atBlock(parameters, 2)));
+      case "eth_feeHistory" -> {
+        requireAtMost(MAX_PERCENTILES, parameters.path(2), "reward percentiles");
+        yield node.read(method, spread(atBlock(parameters, 1)));
+      }
+      case "eth_getProof" -> {
+        requireAtMost(MAX_PROOF_KEYS, parameters.path(1), "storage keys");
+        yield node.readExpensive(method, spread(atBlock(parameters, 2)));
+      }
+      case "eth_call", "eth_createAccessList" -> simulations.run(method, atBlock(parameters, 1));
+      case "eth_estimateGas" -> simulations.estimate(atBlock(parameters, 1));
+      case "eth_getLogs" -> filters.logs(first);
+      case "eth_newFilter" -> filters.newLogFilter(first);
+      case "eth_newBlockFilter" -> filters.newBlockFilter();
+      case "eth_newPendingTransactionFilter" -> filters.newTransactionFilter();
+      case "eth_getFilterChanges" -> filters.changes(first);
+      case "eth_getFilterLogs" -> filters.allLogs(first);
+      case "eth_uninstallFilter" -> filters.uninstall(first);
+      case "eth_subscribe", "eth_unsubscribe" ->
+          throw new RpcError(
+              RpcError.METHOD_NOT_FOUND,
+              "notifications not supported over HTTP; open a WebSocket to the same port");
+      default ->
+          throw new RpcError(
+              RpcError.METHOD_NOT_FOUND,
+              "the method "
+                  + Methods.shown(method)
+                  + " does not exist here; use eth_sendRawTransaction or a read-only method");
+    };
+  }
 
-  private ReadingMethods() {}
+  /** Returns a copy in which the block at this index, by default the latest, is translated. */
+  private ArrayNode atBlock(JsonNode parameters, int index) throws RpcError {
+    if (parameters.size() < Math.max(1, index)) {
+      throw Values.invalid("missing value for required argument " + parameters.size());
+    }
+    ArrayNode copy = Values.JSON.arrayNode();
+    parameters.forEach(each -> copy.add(each.<JsonNode>deepCopy()));
+    JsonNode block = tags.translate(copy.path(index));
+    if (copy.has(index)) {
+      copy.set(index, block);
+    } else {
+      copy.add(block);
+    }
+    return copy;
+  }
+
+  /** Hides a transaction of the block that the feed is building. */
+  private static JsonNode executed(JsonNode transaction) {
+    return transaction.path("blockHash").isNull() ? NullNode.instance : transaction;
+  }
+
+  private static void requireAtMost(int most, JsonNode list, String name) throws RpcError {
+    if (list.size() > most) {
+      throw Values.invalid("at most " + most + " " + name + " are allowed, not " + list.size());
+    }
+  }
+
+  static Object[] spread(JsonNode parameters) {
+    return parameters.valueStream().toArray();
+  }
 }

@@ -1,12 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.examples.common.http.Errors;
 import io.hotshot4j.examples.common.http.HttpBounds;
@@ -16,21 +9,17 @@ import io.javalin.Javalin;
 import io.javalin.http.Context;
 import io.javalin.util.JavalinBindException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** JSON-RPC 2.0 over HTTP. Serves from its construction until it is closed. */
+/** JSON-RPC 2.0 over HTTP and WebSocket. Serves from its construction until it is closed. */
 public final class RpcServer implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(RpcServer.class);
-  private static final int MAX_BATCH = 100;
-  private static final long MAX_BODY = 2L << 20;
-
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
-
-  private final Methods methods;
+  private final Backend backend;
+  private final SyncState sync;
+  private final AdaptorMeters meters;
+  private final Requests.Handler methods;
+  private final Subscriptions subscriptions;
+  private final Sockets sockets;
   private final Javalin server;
 
   /**
@@ -38,16 +27,22 @@ public final class RpcServer implements AutoCloseable {
    *
    * @param host the address to listen on; empty for all interfaces
    * @param port the port to listen on; 0 for any free port
-   * @param problem returns why the adaptor is not ready, or an empty string if it is
    * @throws IllegalArgumentException if the port cannot be bound
    */
-  public RpcServer(
-      Optional<String> host,
-      int port,
-      TrustedProxies proxies,
-      Methods methods,
-      Supplier<String> problem) {
-    this.methods = methods;
+  public RpcServer(Optional<String> host, int port, TrustedProxies proxies, Backend backend) {
+    ReadingMethods reading =
+        new ReadingMethods(
+            backend.rollup(),
+            backend.rules().chainId(),
+            backend.progress(),
+            backend.settlement().map(settlement -> settlement::finalizedUntil));
+    this.backend = backend;
+    this.sync = reading.sync();
+    this.meters = new AdaptorMeters(backend, sync);
+    this.methods = meters.measured(new Methods(backend, reading)::call);
+    this.subscriptions = new Subscriptions(backend.progress(), reading);
+    this.sockets = new Sockets(proxies, methods, subscriptions);
+    meters.watch(sockets, subscriptions);
     this.server =
         Javalin.create(
             config -> {
@@ -59,26 +54,19 @@ public final class RpcServer implements AutoCloseable {
               config.routes.options("/", RpcServer::allow);
               config.routes.post("/", this::answer);
               config.routes.get("/", RpcServer::explain);
+              config.routes.ws("/", sockets::configure);
               config.routes.get("/healthz", c -> c.result("{\"status\":\"ok\"}"));
-              config.routes.get("/readyz", c -> ready(c, problem.get()));
+              config.routes.get("/readyz", this::ready);
+              config.routes.get("/metrics", meters::answer);
               Errors.register(config.routes);
             });
     try {
       server.start();
     } catch (JavalinBindException e) {
+      close();
       throw new IllegalArgumentException(
           PortFault.describe(port, e) + ": choose another with --port", e);
     }
-  }
-
-  /** Starts the server of an adaptor. */
-  public RpcServer(Optional<String> host, int port, TrustedProxies proxies, Backend backend) {
-    this(
-        host,
-        port,
-        proxies,
-        new Methods(backend.rollup(), backend.rules(), backend.outbox()),
-        backend.progress()::problem);
   }
 
   /** The port it listens on. */
@@ -100,103 +88,34 @@ public final class RpcServer implements AutoCloseable {
         .result("This is a rollup's JSON-RPC endpoint. Add it to a wallet, or POST to it.\n");
   }
 
-  private static void ready(Context context, String problem) throws IOException {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
+  /** Trouble on L1 is reported, but does not affect wallets and so not the status. */
+  private void ready(Context context) {
+    String problem = sync.problem();
+    ObjectNode body = Values.JSON.objectNode();
     body.put("status", problem.isEmpty() ? "ready" : "not ready").put("detail", problem);
-    context.status(problem.isEmpty() ? 200 : 503).result(JSON.writeValueAsBytes(body));
+    backend.writer().ifPresent(writer -> body.put("writer", orOk(writer.problem())));
+    context.status(problem.isEmpty() ? 200 : 503).result(Requests.text(body));
+  }
+
+  private static String orOk(String problem) {
+    return problem.isEmpty() ? "ok" : problem;
   }
 
   private void answer(Context context) throws IOException {
-    byte[] answer = answer(HttpBounds.body(context, MAX_BODY));
-    if (answer.length == 0) {
+    Optional<String> answer =
+        Requests.answer(HttpBounds.body(context, Requests.MAX_BYTES), methods);
+    if (answer.isEmpty()) {
       context.status(204); // Notifications only.
     } else {
-      context.contentType("application/json").result(answer);
-    }
-  }
-
-  private byte[] answer(byte[] body) throws IOException {
-    JsonNode request;
-    try {
-      request = JSON.readTree(body);
-    } catch (JacksonException e) {
-      return bytes(
-          failure(NullNode.instance, new RpcError(RpcError.PARSE, "the body is not JSON")));
-    }
-    if (request.isMissingNode()) {
-      return bytes(failure(request, new RpcError(RpcError.PARSE, "the body is empty, not JSON")));
-    }
-    if (!request.isArray()) {
-      return answerTo(request).map(RpcServer::bytes).orElse(new byte[0]);
-    }
-    if (request.isEmpty() || request.size() > MAX_BATCH) {
-      return bytes(
-          failure(
-              NullNode.instance,
-              request.isEmpty()
-                  ? new RpcError(RpcError.INVALID_REQUEST, "the batch is empty")
-                  : new RpcError(
-                      RpcError.LIMIT, "a batch may contain at most " + MAX_BATCH + " requests")));
-    }
-    ArrayNode answers = JsonNodeFactory.instance.arrayNode();
-    request.forEach(each -> answerTo(each).ifPresent(answers::add));
-    return answers.isEmpty() ? new byte[0] : bytes(answers);
-  }
-
-  /** Nothing for a notification, which has no id. */
-  private Optional<ObjectNode> answerTo(JsonNode request) {
-    JsonNode id = request.path("id");
-    try {
-      if (!request.path("method").isTextual() || !isId(id)) {
-        throw new RpcError(
-            RpcError.INVALID_REQUEST,
-            "a request is {\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"...\", \"params\": [...]}");
-      }
-      JsonNode parameters = request.path("params");
-      if (!parameters.isMissingNode() && !parameters.isArray()) {
-        throw new RpcError(RpcError.INVALID_PARAMS, "params is not a list");
-      }
-      JsonNode result =
-          methods.call(
-              request.path("method").textValue(),
-              parameters.isMissingNode() ? JsonNodeFactory.instance.arrayNode() : parameters);
-      ObjectNode answer = JsonNodeFactory.instance.objectNode();
-      answer.put("jsonrpc", "2.0").set("id", id);
-      answer.set("result", result.isMissingNode() ? NullNode.instance : result);
-      return id.isMissingNode() ? Optional.empty() : Optional.of(answer);
-    } catch (RpcError e) {
-      return id.isMissingNode() && request.path("method").isTextual()
-          ? Optional.empty()
-          : Optional.of(failure(isId(id) ? id : NullNode.instance, e));
-    } catch (RuntimeException e) {
-      // A bug of ours must not take the others of a batch with it.
-      LOG.error("call to {} failed", Methods.shown(request.path("method").asText()), e);
-      return Optional.of(
-          failure(id, new RpcError(RpcError.INTERNAL, "internal error in the adaptor")));
-    }
-  }
-
-  private static boolean isId(JsonNode id) {
-    return id.isMissingNode() || id.isNull() || id.isTextual() || id.isNumber();
-  }
-
-  private static ObjectNode failure(JsonNode id, RpcError error) {
-    ObjectNode answer = JsonNodeFactory.instance.objectNode();
-    answer.put("jsonrpc", "2.0").set("id", id.isMissingNode() ? NullNode.instance : id);
-    answer.set("error", error.body());
-    return answer;
-  }
-
-  private static byte[] bytes(JsonNode answer) {
-    try {
-      return JSON.writeValueAsBytes(answer);
-    } catch (JacksonException e) {
-      throw new IllegalStateException("cannot serialize the response", e);
+      context.contentType("application/json").result(answer.get().getBytes(StandardCharsets.UTF_8));
     }
   }
 
   @Override
   public void close() {
     server.stop();
+    sockets.close();
+    subscriptions.close();
+    meters.close();
   }
 }

@@ -42,11 +42,13 @@ class RpcServerTest {
           Optional.of("127.0.0.1"),
           0,
           TrustedProxies.NONE,
-          new Methods(
+          new Backend(
               new JsonRpcClient(rollup.address(), Duration.ofSeconds(10)),
               new Rules(Wallet.CHAIN),
-              outbox),
-          () -> "");
+              outbox,
+              new FakeProgress(),
+              Optional.empty(),
+              Optional.empty()));
 
   RpcServerTest() throws IOException {}
 
@@ -264,7 +266,7 @@ class RpcServerTest {
                 + "{\"id\":null,\"method\":\"eth_chainId\"},{\"id\":1.5,\"method\":\"x\"}]");
     assertEquals(4, answers.size(), answers::toString);
     assertEquals("<b>", answers.get(0).path("id").asText());
-    assertEquals("of eth_chainId", answers.get(0).path("result").asText());
+    assertEquals("0x" + Long.toHexString(Wallet.CHAIN), answers.get(0).path("result").asText());
     assertTrue(answers.get(1).get("id").isNull());
     assertEquals(-32601, answers.get(3).path("error").path("code").intValue());
     HttpResponse<String> nothing = post("[{\"method\":\"eth_gasPrice\"},{\"method\":\"x\"}]");

@@ -6,17 +6,14 @@ import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.ForeignPages;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.common.http.PageOrigins;
+import io.hotshot4j.examples.common.http.StreamBounds;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.query.ArchivedBlock;
 import io.javalin.config.RoutesConfig;
 import io.javalin.websocket.WsConnectContext;
 import io.javalin.websocket.WsContext;
-import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
-import org.eclipse.jetty.websocket.api.UpgradeRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,7 +149,7 @@ final class Streams implements AutoCloseable {
       }
       long from = Parameters.height(context.pathParam("height"), "height");
       StreamReader reader = new StreamReader(feed.apply(context), from, line);
-      AddressRange client = client(context.session.getUpgradeRequest(), context);
+      AddressRange client = StreamBounds.client(context.session, proxies);
       bounds.enter(client);
       context.attribute(CLIENT, client);
       context.attribute(READER, reader);
@@ -160,17 +157,6 @@ final class Streams implements AutoCloseable {
     } catch (ApiError e) {
       StreamEnd.of(e).close(line);
     }
-  }
-
-  private AddressRange client(UpgradeRequest request, WsContext context) {
-    InetSocketAddress peer = (InetSocketAddress) context.session.getRemoteSocketAddress();
-    return AddressRange.ofClient(
-        proxies.client(
-            peer.getAddress(), values(request, "Forwarded"), values(request, "X-Forwarded-For")));
-  }
-
-  private static List<String> values(UpgradeRequest request, String header) {
-    return Optional.ofNullable(request.getHeaders(header)).orElse(List.of());
   }
 
   /** Told once or twice of each that was opened. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.hotshot4j.examples.common.http.AddressRange;
 import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.StreamBounds;
 import org.junit.jupiter.api.Test;
 
 class StreamBoundsTest {

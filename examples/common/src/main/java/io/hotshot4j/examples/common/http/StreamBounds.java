@@ -1,10 +1,12 @@
-package io.hotshot4j.examples.sequencer.http;
+package io.hotshot4j.examples.common.http;
 
-import io.hotshot4j.examples.common.http.AddressRange;
-import io.hotshot4j.examples.common.http.ApiError;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.eclipse.jetty.websocket.api.Session;
 
 /**
  * Bounds the streams of each client and of all together, below what {@code ConnectionBounds} has,
@@ -12,7 +14,7 @@ import java.util.Map;
  *
  * <p>Threads: any.
  */
-final class StreamBounds {
+public final class StreamBounds {
   private final int total;
   private final int perClient;
 
@@ -21,13 +23,26 @@ final class StreamBounds {
   private int open;
   private boolean isClosed;
 
-  StreamBounds(int total, int perClient) {
+  /** Creates limits for all clients together and for each. */
+  public StreamBounds(int total, int perClient) {
     this.total = total;
     this.perClient = perClient;
   }
 
+  /** Returns the client of a WebSocket, which a trusted proxy may have named. */
+  public static AddressRange client(Session session, TrustedProxies proxies) {
+    InetSocketAddress peer = (InetSocketAddress) session.getRemoteSocketAddress();
+    return AddressRange.ofClient(
+        proxies.client(
+            peer.getAddress(), values(session, "Forwarded"), values(session, "X-Forwarded-For")));
+  }
+
+  private static List<String> values(Session session, String header) {
+    return Optional.ofNullable(session.getUpgradeRequest().getHeaders(header)).orElse(List.of());
+  }
+
   /** Counts one more, which has to leave; refused if there are too many. */
-  synchronized void enter(AddressRange client) {
+  public synchronized void enter(AddressRange client) {
     if (isClosed) {
       throw ApiError.unavailable("not_running", "the node is shutting down");
     }
@@ -43,14 +58,15 @@ final class StreamBounds {
     byClient.put(client, ofClient + 1);
   }
 
-  synchronized void leave(AddressRange client) {
+  /** Releases what {@link #enter} counted. */
+  public synchronized void leave(AddressRange client) {
     open--;
     byClient.computeIfPresent(client, (key, count) -> count == 1 ? null : count - 1);
     notifyAll();
   }
 
   /** Lets nobody in any more, and waits a while until all have left. */
-  synchronized void close(Duration most) {
+  public synchronized void close(Duration most) {
     isClosed = true;
     long end = System.nanoTime() + most.toNanos();
     try {

@@ -1,0 +1,166 @@
+package io.hotshot4j.examples.l2adaptor.rpc;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotshot4j.examples.ethereum.BoundedHttp;
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Sends reads to the rollup node, a limited number at a time. Thread-safe. */
+final class NodeReader {
+  /** Each response is held in memory, and may be long. */
+  private static final int READS = 6;
+
+  /** The node cannot finish a block while it runs a call. */
+  private static final int EXPENSIVE_READS = 2;
+
+  /** Fewer than the server has threads, so that some remain for transactions. */
+  private static final int WAITING_EXPENSIVE_READS = 20;
+
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+
+  private static final String TOO_LARGE =
+      "the response is too large; ask for fewer blocks or narrow the filter";
+
+  private final JsonRpcClient rollup;
+  private final SyncState sync;
+  private final Semaphore reads = new Semaphore(READS, true);
+  private final Semaphore expensiveReads = new Semaphore(EXPENSIVE_READS, true);
+
+  NodeReader(JsonRpcClient rollup, SyncState sync) {
+    this.rollup = rollup;
+    this.sync = sync;
+  }
+
+  JsonNode read(String method, Object... parameters) throws RpcError {
+    return read(List.of(new Call(method, parameters))).get(0);
+  }
+
+  List<JsonNode> read(List<Call> calls) throws RpcError {
+    return send(reads, calls);
+  }
+
+  /** For a method that runs the EVM or scans blocks. */
+  JsonNode readExpensive(String method, Object... parameters) throws RpcError {
+    if (expensiveReads.getQueueLength() >= WAITING_EXPENSIVE_READS) {
+      throw busy();
+    }
+    return send(expensiveReads, List.of(new Call(method, parameters))).get(0);
+  }
+
+  /** Asks the node, which has a block a moment before the feed reports it. */
+  long head() throws RpcError {
+    return Values.quantity(read("eth_blockNumber"), "the node's block number");
+  }
+
+  /** Returns the headers of an inclusive range of blocks that the node has. */
+  List<ObjectNode> headers(long from, long to) throws RpcError {
+    List<Call> calls = new ArrayList<>();
+    for (long number = from; number <= to; number++) {
+      calls.add(new Call("eth_getBlockByNumber", Values.hex(number), false));
+    }
+    List<ObjectNode> headers = new ArrayList<>();
+    for (JsonNode block : calls.isEmpty() ? List.<JsonNode>of() : read(calls)) {
+      if (!(block instanceof ObjectNode header)) {
+        throw new RpcError(RpcError.UNAVAILABLE, SyncState.BEHIND);
+      }
+      headers.add(header.remove(List.of("transactions", "uncles", "withdrawals", "size")));
+    }
+    return headers;
+  }
+
+  private List<JsonNode> send(Semaphore permits, List<Call> calls) throws RpcError {
+    sync.requireCaughtUp();
+    try {
+      if (!permits.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw busy();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw unavailable();
+    }
+    try {
+      return checked(calls);
+    } catch (BoundedHttp.TooLargeException e) {
+      throw new RpcError(RpcError.LIMIT, TOO_LARGE);
+    } catch (IOException e) {
+      throw unavailable();
+    } finally {
+      permits.release();
+    }
+  }
+
+  /**
+   * A restarted node answers from its genesis state before the feed notices, so each request also
+   * asks for the node's block number.
+   */
+  private List<JsonNode> checked(List<Call> calls) throws IOException, RpcError {
+    long known = sync.highest();
+    ArrayNode requests = Values.JSON.arrayNode();
+    calls.forEach(call -> add(requests, call));
+    if (known > 0) {
+      add(requests, new Call("eth_blockNumber"));
+    }
+    Map<Integer, JsonNode> answers = new HashMap<>();
+    rollup.post(requests).forEach(answer -> answers.put(answer.path("id").asInt(-1), answer));
+    if (known > 0
+        && JsonRpcClient.quantity(result(answers.get(calls.size())), "the node").longValue()
+            < known) {
+      throw new RpcError(RpcError.UNAVAILABLE, SyncState.BEHIND);
+    }
+    List<JsonNode> results = new ArrayList<>();
+    for (int id = 0; id < calls.size(); id++) {
+      results.add(result(answers.get(id)));
+    }
+    return results;
+  }
+
+  private static void add(ArrayNode requests, Call call) {
+    int id = requests.size();
+    ObjectNode request = requests.addObject().put("jsonrpc", "2.0").put("id", id);
+    ArrayNode parameters = request.put("method", call.method()).putArray("params");
+    for (Object parameter : call.parameters()) {
+      parameters.addPOJO(parameter);
+    }
+  }
+
+  private static JsonNode result(@Nullable JsonNode answer) throws RpcError {
+    if (answer != null && answer.path("error").isObject()) {
+      throw RpcError.of(answer.path("error"));
+    }
+    if (answer == null || !answer.has("result")) {
+      throw unavailable();
+    }
+    return answer.path("result");
+  }
+
+  /** Returns whether a read failed because its response was too long. */
+  static boolean isTooLarge(RpcError error) {
+    return TOO_LARGE.equals(error.getMessage());
+  }
+
+  /** Returns whether a read failed without the node having judged it. */
+  static boolean isUnanswered(RpcError error) {
+    int code = error.body().path("code").intValue();
+    return code == RpcError.UNAVAILABLE || code == RpcError.LIMIT;
+  }
+
+  private static RpcError busy() {
+    return new RpcError(
+        RpcError.LIMIT, "too many reads are waiting for the rollup node; try again later");
+  }
+
+  private static RpcError unavailable() {
+    return new RpcError(RpcError.UNAVAILABLE, "the rollup node is unavailable; try again later");
+  }
+}
