@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.EthereumKey;
@@ -11,18 +12,24 @@ import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends transactions of one account on L1, one at a time: each has the nonce behind the last one
- * that was mined, so it takes the place of whatever got stuck there. Not thread-safe.
+ * Sends an account's transactions to L1, one at a time. Each has the nonce after the last mined
+ * one, so it replaces whatever is stuck there.
+ *
+ * <p>Ethereum clients agree neither on error messages nor on error codes, so no decision depends on
+ * them. After an error, the account's nonce and the provider's pool show what happened. Not
+ * thread-safe.
  */
 final class Account {
   private static final Logger LOG = LoggerFactory.getLogger(Account.class);
@@ -32,28 +39,80 @@ final class Account {
 
   private static final int MOST_RAISES = 8;
 
+  /** Thrown if a transaction would exceed the daily gas limit. Nothing was sent. */
+  static final class OverBudgetException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    OverBudgetException(long limit) {
+      super("the daily limit of " + limit + " gas is reached (--gas-per-day)");
+    }
+  }
+
+  /** Waits between polls. */
+  @FunctionalInterface
+  interface Sleeper {
+    void sleep(long millis) throws InterruptedException;
+  }
+
+  private record Fees(BigInteger tip, BigInteger cap) {
+    /** By an eighth and a bit: clients want a tenth more of both. */
+    Fees raised() {
+      return new Fees(raised(tip), raised(cap));
+    }
+
+    private static BigInteger raised(BigInteger fee) {
+      return fee.multiply(BigInteger.valueOf(9)).shiftRight(3).add(BigInteger.ONE);
+    }
+
+    Fees atMost(BigInteger price) {
+      return new Fees(tip.min(price), cap.min(price));
+    }
+  }
+
   private final EthereumKey key;
   private final Duration patience;
   private final BigInteger maxGasPrice;
+  private final GasBudget budget;
+  private final LongSupplier nanoClock;
+  private final Sleeper sleeper;
 
   /**
-   * With its key.
+   * Creates an account without a daily gas limit.
    *
    * @param patience how long a transaction may wait before its fee is raised
-   * @param maxGasPrice most wei for a unit of gas, whatever a provider says
+   * @param maxGasPrice the maximum gas price in wei, whatever a provider says
    */
   Account(EthereumKey key, Duration patience, long maxGasPrice) {
+    this(key, patience, maxGasPrice, Long.MAX_VALUE, System::nanoTime, Thread::sleep);
+  }
+
+  Account(
+      EthereumKey key,
+      Duration patience,
+      long maxGasPrice,
+      long gasPerDay,
+      LongSupplier nanoClock,
+      Sleeper sleeper) {
     this.key = key;
     this.patience = patience;
     this.maxGasPrice = BigInteger.valueOf(maxGasPrice);
+    this.budget = new GasBudget(gasPerDay, nanoClock);
+    this.nanoClock = nanoClock;
+    this.sleeper = sleeper;
   }
 
   EthereumAddress address() {
     return key.address();
   }
 
+  /** Returns the gas of the last 24 hours. Any thread may call this. */
+  long gasUsedToday() {
+    return budget.used();
+  }
+
   /**
-   * Gas that a call needs; fails with a {@link JsonRpcException} if the contract would refuse it.
+   * Returns the gas limit for a call; throws {@link JsonRpcException} if the contract refuses it.
+   * It names the latest block: in a pending one, a stuck transaction makes its replacement revert.
    */
   long estimate(JsonRpcClient provider, Optional<EthereumAddress> to, Bytes data)
       throws IOException {
@@ -61,26 +120,57 @@ final class Account {
     call.put("from", key.address().toString());
     call.put("data", "0x" + data.toHex());
     to.ifPresent(address -> call.put("to", address.toString()));
-    return (long) (number(provider.call("eth_estimateGas", call)).longValue() * MARGIN);
+    return (long) (number(provider.call("eth_estimateGas", call, "latest")).doubleValue() * MARGIN);
   }
 
   /**
    * Sends a transaction and waits until it is mined, with higher fees if it takes too long.
    *
    * @return its receipt
-   * @throws IOException if the provider fails meanwhile or the transaction is never mined; it may
-   *     be mined later
+   * @throws IOException if it cannot be sent or no receipt comes; it may be mined nevertheless
    */
   JsonNode send(JsonRpcClient provider, Optional<EthereumAddress> to, Bytes data, long gas)
       throws IOException, InterruptedException {
+    long nonce = nextNonce(provider);
+    if (!budget.allows(nonce, gas)) {
+      throw new OverBudgetException(budget.limit());
+    }
     long chainId = number(provider.call("eth_chainId")).longValue();
-    long nonce =
-        number(provider.call("eth_getTransactionCount", address().toString(), "latest"))
-            .longValue();
-    BigInteger tip = number(provider.call("eth_maxPriorityFeePerGas")).max(BigInteger.ONE);
+    Fees fees = marketFees(provider);
+    requireBalance(provider, fees.cap().multiply(BigInteger.valueOf(gas)));
+    Attempt attempt = new Attempt(provider, nonce, gas);
+    for (int raise = 0; raise <= MOST_RAISES; raise++) {
+      attempt.offer(
+          new EthereumTransaction(
+                  Type.DYNAMIC_FEE,
+                  chainId,
+                  nonce,
+                  fees.tip(),
+                  fees.cap(),
+                  gas,
+                  to,
+                  BigInteger.ZERO,
+                  data,
+                  List.of())
+              .sign(key));
+      Optional<JsonNode> receipt = attempt.await();
+      if (receipt.isPresent()) {
+        return receipt.get();
+      }
+      fees = fees.raised().atMost(maxGasPrice);
+    }
+    throw attempt.failure();
+  }
+
+  private long nextNonce(JsonRpcClient provider) throws IOException {
+    return number(provider.call("eth_getTransactionCount", address().toString(), "latest"))
+        .longValue();
+  }
+
+  private Fees marketFees(JsonRpcClient provider) throws IOException {
     BigInteger baseFee =
         number(provider.call("eth_getBlockByNumber", "latest", false).path("baseFeePerGas"));
-    BigInteger fee = baseFee.shiftLeft(1).add(tip);
+    BigInteger tip = suggestedTip(provider, baseFee).max(BigInteger.ONE);
     if (baseFee.add(tip).compareTo(maxGasPrice) > 0) {
       throw new IOException(
           "the L1 gas price is "
@@ -91,75 +181,123 @@ final class Account {
               + maxGasPrice
               + " wei (--max-gas-price)");
     }
-    List<SignedTransaction> sent = new ArrayList<>();
-    for (int raise = 0; raise <= MOST_RAISES; raise++) {
-      SignedTransaction transaction =
-          new EthereumTransaction(
-                  Type.DYNAMIC_FEE,
-                  chainId,
-                  nonce,
-                  tip.min(maxGasPrice),
-                  fee.min(maxGasPrice),
-                  gas,
-                  to,
-                  BigInteger.ZERO,
-                  data,
-                  List.of())
-              .sign(key);
-      if (offer(provider, transaction)) {
-        sent.add(transaction);
-        Optional<JsonNode> receipt = await(provider, sent);
-        if (receipt.isPresent()) {
-          return receipt.get();
-        }
-        LOG.info("L1 transaction {} is still pending, raising its fee", transaction.hash());
-      }
-      tip = raised(tip);
-      fee = raised(fee);
-    }
-    throw new IOException(
-        "the L1 transaction with nonce " + nonce + " was not mined; fee cap " + fee + " wei");
+    return new Fees(tip, baseFee.shiftLeft(1).add(tip)).atMost(maxGasPrice);
   }
 
-  /** By an eighth and a bit: nodes want a tenth more. */
-  private static BigInteger raised(BigInteger fee) {
-    return fee.multiply(BigInteger.valueOf(9)).shiftRight(3).add(BigInteger.ONE);
-  }
-
-  /** False if one from an earlier life of this process waits with a higher fee. */
-  private static boolean offer(JsonRpcClient provider, SignedTransaction transaction)
+  private static BigInteger suggestedTip(JsonRpcClient provider, BigInteger baseFee)
       throws IOException {
     try {
-      provider.call("eth_sendRawTransaction", "0x" + transaction.encoded().toHex());
-      return true;
+      return number(provider.call("eth_maxPriorityFeePerGas"));
     } catch (JsonRpcException e) {
-      String message = String.valueOf(e.getMessage());
-      if (message.contains("already") || message.contains("known")) {
-        return true;
-      }
-      if (message.contains("underpriced")) {
-        return false;
-      }
-      throw new IOException(provider.server() + " rejected the transaction: " + message, e);
+      return number(provider.call("eth_gasPrice")).subtract(baseFee);
     }
   }
 
-  private Optional<JsonNode> await(JsonRpcClient provider, List<SignedTransaction> sent)
-      throws IOException, InterruptedException {
-    long end = System.nanoTime() + patience.toNanos();
-    long pause = 50;
-    while (System.nanoTime() < end) {
-      for (SignedTransaction transaction : sent) {
-        JsonNode receipt =
-            provider.call("eth_getTransactionReceipt", transaction.hash().toString());
-        if (receipt.isObject()) {
+  /** Some pools accept a transaction that its sender cannot pay for, and never mine it. */
+  private void requireBalance(JsonRpcClient provider, BigInteger cost) throws IOException {
+    BigInteger balance = number(provider.call("eth_getBalance", address().toString(), "latest"));
+    if (balance.compareTo(cost) < 0) {
+      throw new IOException(
+          "the L1 account "
+              + address()
+              + " has "
+              + balance
+              + " wei and needs "
+              + cost
+              + " for its next transaction; fund it");
+    }
+  }
+
+  /** The transactions that differ only in their fees. L1 mines at most one of them. */
+  private final class Attempt {
+    private final JsonRpcClient provider;
+    private final long nonce;
+    private final long gas;
+    private final List<SignedTransaction> offered = new ArrayList<>();
+    private boolean accepted;
+    private String refusal = "";
+
+    Attempt(JsonRpcClient provider, long nonce, long gas) {
+      this.provider = provider;
+      this.nonce = nonce;
+      this.gas = gas;
+    }
+
+    void offer(SignedTransaction transaction) throws IOException {
+      if (accepted) {
+        LOG.info("the L1 transaction with nonce {} is still pending, sending it again", nonce);
+      }
+      offered.add(transaction);
+      try {
+        provider.call("eth_sendRawTransaction", "0x" + transaction.encoded().toHex());
+      } catch (JsonRpcException e) {
+        if (!lookUp("eth_getTransactionByHash", transaction).isObject()) {
+          refusal = refusal.isEmpty() ? Problems.text(e) : refusal;
+          return;
+        }
+      } catch (ConnectException e) {
+        throw e;
+      } catch (IOException e) {
+        budget.sent(nonce, gas); // Only the response may have been lost.
+        throw e;
+      }
+      accepted = true;
+      budget.sent(nonce, gas);
+    }
+
+    /**
+     * Returns the receipt, or empty if the nonce is still unused. Does not wait if the provider has
+     * accepted nothing, as when its pool holds an earlier transaction with a higher fee.
+     */
+    Optional<JsonNode> await() throws IOException, InterruptedException {
+      long begin = nanoClock.getAsLong();
+      for (long pause = 50; ; pause = Math.min(1_000, 2 * pause)) {
+        boolean used = nextNonce(provider) > nonce;
+        Optional<JsonNode> receipt = used ? receipt() : Optional.empty();
+        if (receipt.isPresent()) {
+          return receipt;
+        }
+        if (!accepted || nanoClock.getAsLong() - begin >= patience.toNanos()) {
+          if (used) {
+            throw new IOException(
+                provider.server()
+                    + " has no receipt for nonce "
+                    + nonce
+                    + ": it is still indexing, or another transaction of the account was mined");
+          }
+          return Optional.empty();
+        }
+        sleeper.sleep(pause);
+      }
+    }
+
+    private Optional<JsonNode> receipt() throws IOException {
+      for (SignedTransaction transaction : offered) {
+        JsonNode receipt = lookUp("eth_getTransactionReceipt", transaction);
+        if (receipt.path("blockNumber").isTextual()) {
+          budget.mined(
+              nonce, number(receipt.path("gasUsed")).min(BigInteger.valueOf(gas)).longValue());
           return Optional.of(receipt);
         }
       }
-      Thread.sleep(pause);
-      pause = Math.min(1_000, 2 * pause);
+      return Optional.empty();
     }
-    return Optional.empty();
+
+    /** While geth builds its index, it returns an error for a hash that it does not know. */
+    private JsonNode lookUp(String method, SignedTransaction transaction) throws IOException {
+      try {
+        return provider.call(method, transaction.hash().toString());
+      } catch (JsonRpcException e) {
+        return MissingNode.getInstance();
+      }
+    }
+
+    IOException failure() {
+      return new IOException(
+          accepted
+              ? "the L1 transaction with nonce " + nonce + " is still pending"
+              : provider.server() + " rejected the transaction: " + refusal);
+    }
   }
 
   static BigInteger number(JsonNode quantity) throws IOException {

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,21 +28,23 @@ import org.slf4j.LoggerFactory;
  */
 public final class BatchWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
+  private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
 
   private final WriterSettings settings;
   private final List<JsonRpcClient> providers;
   private final Account account;
-  private final GasBudget budget;
-  private final HotShotClient hotshot;
-  private final long namespace;
-  private final Rules rules;
-  private final Supplier<StateSignatures> signatures;
+  private final Batches phase1;
+  private final Batches phase2;
   private final Worker worker = new Worker("batch-writer", this::round, this::failed);
+  private final AtomicLong batches = new AtomicLong();
+  private final AtomicLong stateUpdates = new AtomicLong();
+  private volatile long writtenUntil;
   private volatile String problem = "";
-  private Optional<Batches> batches = Optional.empty();
-  private int round;
+  private boolean simulationFailed;
+  private Duration retry = FIRST_RETRY;
+  private int turn;
 
-  /** Begins at once. */
+  /** Starts a writer. The signatures are requested only in phase 2. */
   public static BatchWriter start(
       WriterSettings settings,
       EthereumKey key,
@@ -50,47 +53,81 @@ public final class BatchWriter implements AutoCloseable {
       Rules rules,
       Progress progress,
       Supplier<StateSignatures> signatures) {
-    BatchWriter writer = new BatchWriter(settings, key, hotshot, id.namespace(), rules, signatures);
-    LOG.info("writing batches to {} from account {}", settings.rollup(), writer.account.address());
+    Account account =
+        new Account(
+            key,
+            settings.patience(),
+            settings.maxGasPrice(),
+            settings.gasPerDay(),
+            System::nanoTime,
+            Thread::sleep);
+    Batches phase1 = new TransactionBatches(hotshot, id.namespace(), rules);
+    Batches phase2 =
+        new StateBatches(
+            hotshot::height,
+            new Backlog(Backlog.of(hotshot, id.namespace()), id, rules, progress::stage),
+            StateSignatures.onDemand(signatures),
+            settings.maxStateAge());
+    BatchWriter writer = new BatchWriter(settings, account, phase1, phase2);
+    LOG.info("writing batches to {} from account {}", settings.rollup(), account.address());
     writer.worker.start();
     return writer;
   }
 
-  private BatchWriter(
-      WriterSettings settings,
-      EthereumKey key,
-      HotShotClient hotshot,
-      long namespace,
-      Rules rules,
-      Supplier<StateSignatures> signatures) {
+  BatchWriter(WriterSettings settings, Account account, Batches phase1, Batches phase2) {
     this.settings = settings;
     this.providers =
         settings.providers().stream()
             .map(provider -> new JsonRpcClient(provider, settings.patience()))
             .toList();
-    this.account = new Account(key, settings.patience(), settings.maxGasPrice());
-    this.budget = new GasBudget(settings.gasPerDay(), System::nanoTime);
-    this.hotshot = hotshot;
-    this.namespace = namespace;
-    this.rules = rules;
-    this.signatures = signatures;
+    this.account = account;
+    this.phase1 = phase1;
+    this.phase2 = phase2;
   }
 
-  /** What keeps it from writing; empty if nothing does. */
+  /** Returns why the writer cannot write, or an empty string if it can. */
   public String problem() {
     return problem;
   }
 
-  private Duration round() throws InterruptedException {
-    JsonRpcClient provider = providers.get(round++ % providers.size());
-    Contract rollup = new Contract(provider, settings.rollup());
+  /** Returns the number of batches that this writer has seen mined since it started. */
+  public long batches() {
+    return batches.get();
+  }
+
+  /** Returns the number of light client updates without a batch since the writer started. */
+  public long stateUpdates() {
+    return stateUpdates.get();
+  }
+
+  /** Returns the gas of the last 24 hours, which counts against the daily limit. */
+  public long gasUsedToday() {
+    return account.gasUsedToday();
+  }
+
+  /** Returns the HotShot height of the contract's cursor as last read; 0 if unknown. */
+  public long writtenUntil() {
+    return writtenUntil;
+  }
+
+  /** Runs one round and returns the delay before the next. */
+  Duration round() throws InterruptedException {
+    JsonRpcClient provider = providers.get(turn);
+    turn = (turn + 1) % providers.size();
     try {
-      Batches source = batches.isPresent() ? batches.get() : batches(rollup);
-      batches = Optional.of(source);
-      return step(source, rollup) ? Duration.ZERO : settings.interval();
+      Duration delay = step(new Contract(provider, settings.rollup()));
+      retry = FIRST_RETRY;
+      return delay;
+    } catch (Account.OverBudgetException e) {
+      report("batches paused: " + e.getMessage());
+      return settings.interval();
     } catch (IOException | JsonRpcException | ClientException | IllegalArgumentException e) {
-      report("no batch was written: " + e.getMessage());
-      return Duration.ofSeconds(1);
+      report("no batch was written: " + Problems.text(e));
+      Duration delay = retry;
+      if (turn == 0 && retry.multipliedBy(2).compareTo(settings.interval()) <= 0) {
+        retry = retry.multipliedBy(2); // Every provider has had its turn.
+      }
+      return delay;
     }
   }
 
@@ -101,60 +138,73 @@ public final class BatchWriter implements AutoCloseable {
     return Duration.ofSeconds(10);
   }
 
-  private Batches batches(Contract rollup) throws IOException {
-    EthereumAddress operator = Contract.addressAt(rollup.read("operator()", 1), 0);
-    if (operator.equals(EthereumAddress.ZERO)) {
-      return new StateBatches(hotshot, namespace, signatures.get());
-    }
-    if (!operator.equals(account.address())) {
+  private Duration step(Contract rollup) throws IOException, InterruptedException {
+    Optional<EthereumAddress> operator = rollup.operator();
+    readCursor(rollup, operator.isPresent());
+    if (operator.isPresent() && !operator.get().equals(account.address())) {
       throw new IOException(
-          "the contract's operator is " + operator + ", not " + account.address());
+          "the contract's operator is " + operator.get() + ", not " + account.address());
     }
-    return new TransactionBatches(hotshot, namespace, rules);
-  }
-
-  /** Writes what there is; says whether more waits than could be written at once. */
-  private boolean step(Batches source, Contract rollup) throws IOException, InterruptedException {
-    Optional<Batches.Batch> batch = source.next(rollup);
-    if (batch.isEmpty()) {
+    Optional<Batches.Batch> next = (operator.isPresent() ? phase1 : phase2).next(rollup);
+    if (next.isEmpty()) {
+      simulationFailed = false;
       report("");
-      return false;
+      return settings.interval();
     }
-    Bytes call = batch.get().call();
-    Optional<EthereumAddress> to = Optional.of(settings.rollup());
-    long gas = account.estimate(rollup.provider(), to, call);
-    if (!budget.allows(gas)) {
-      report(
-          "batches paused: the daily limit of "
-              + budget.limit()
-              + " gas is reached (--gas-per-day)");
-      return false;
-    }
-    // Counted before it is sent: it may be paid for though no receipt comes.
-    budget.spend(gas);
-    JsonNode receipt = account.send(rollup.provider(), to, call, gas);
-    long used = Account.number(receipt.path("gasUsed")).longValue();
-    budget.spend(used - gas);
-    String hash = receipt.path("transactionHash").asText();
-    if (receipt.path("status").asText().equals("0x1")) {
-      LOG.info("batch written in L1 transaction {} for {} gas", hash, used);
-      report("");
-    } else {
-      LOG.warn("L1 transaction {} reverted and used {} gas", hash, used);
-    }
-    return batch.get().isFull();
-  }
-
-  /** Each new problem once, and that it is over. */
-  private void report(String now) {
-    if (!now.equals(problem)) {
-      if (now.isEmpty()) {
-        LOG.info("writing batches has resumed");
-      } else {
-        LOG.warn("{}", now);
+    Batches.Batch batch = next.get();
+    Optional<EthereumAddress> to = Optional.of(batch.lightClient().orElse(settings.rollup()));
+    long gas;
+    try {
+      gas = account.estimate(rollup.provider(), to, batch.call());
+      simulationFailed = false;
+    } catch (JsonRpcException e) {
+      if (simulationFailed) {
+        throw new IOException(
+            rollup.provider().server() + " cannot simulate the call: " + Problems.text(e), e);
       }
-      problem = now;
+      // Another writer may have been faster, which the contract will show in the next round.
+      simulationFailed = true;
+      return Duration.ZERO;
     }
+    boolean succeeded = count(batch, account.send(rollup.provider(), to, batch.call(), gas));
+    readCursor(rollup, operator.isPresent());
+    return succeeded && batch.isFull() ? Duration.ZERO : settings.interval();
+  }
+
+  private void readCursor(Contract rollup, boolean operated) throws IOException {
+    writtenUntil = Cursor.read(rollup, operated, "latest").height();
+  }
+
+  /** Logs and counts a mined call, and returns whether it succeeded. */
+  private boolean count(Batches.Batch batch, JsonNode receipt) throws IOException {
+    long used = Account.number(receipt.path("gasUsed")).longValue();
+    Hash hash = Hash.parse(receipt.path("transactionHash").asText());
+    if (Account.number(receipt.path("status")).signum() == 0) {
+      LOG.warn("L1 transaction {} reverted and used {} gas", hash, used);
+      return false;
+    }
+    if (batch.lightClient().isPresent()) {
+      stateUpdates.incrementAndGet();
+      LOG.info("light client updated in L1 transaction {} for {} gas", hash, used);
+    } else {
+      batches.incrementAndGet();
+      LOG.info("batch written in L1 transaction {} for {} gas", hash, used);
+    }
+    report("");
+    return true;
+  }
+
+  /** Logs each new problem once, and its end. Prices and balances in it change with each block. */
+  private void report(String now) {
+    if (worker.isClosed()) {
+      return;
+    }
+    if (now.isEmpty() && !problem.isEmpty()) {
+      LOG.info("writing batches has resumed");
+    } else if (!now.replaceAll("\\d+", "").equals(problem.replaceAll("\\d+", ""))) {
+      LOG.warn("{}", now);
+    }
+    problem = now;
   }
 
   @Override

@@ -1,23 +1,26 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.examples.ethereum.EthereumAddress;
 import java.io.IOException;
 import java.util.Optional;
 
-/** What comes next for the contract. */
+/** Builds the writer's next call. */
 interface Batches {
   /**
-   * A call of the contract.
+   * A call to send to L1.
    *
    * @param call its data
-   * @param isFull whether there was more than a call may bring
+   * @param isFull whether more is waiting than one call can hold
+   * @param lightClient present if the call goes to the light client instead of the rollup contract
    */
-  record Batch(Bytes call, boolean isFull) {}
+  record Batch(Bytes call, boolean isFull, Optional<EthereumAddress> lightClient) {
+    /** Creates a call of the rollup contract. */
+    Batch(Bytes call, boolean isFull) {
+      this(call, isFull, Optional.empty());
+    }
+  }
 
-  /**
-   * The next call, by what stands in the contract now.
-   *
-   * @return empty if everything stands there
-   */
+  /** Returns the next call for the contract's current state, or empty if it is up to date. */
   Optional<Batch> next(Contract rollup) throws IOException, InterruptedException;
 }

@@ -1,13 +1,14 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Gas that may be paid for in 24 hours: submitting to HotShot is free and L1 is not, so somebody
- * else could make this account poor. Not thread-safe.
+ * Limits the gas that an account pays for in 24 hours, because anyone can cause batches by
+ * submitting to HotShot for free. L1 mines at most one transaction for each nonce, so replacements
+ * and repeated attempts share one entry. Thread-safe.
  */
 final class GasBudget {
   private static final long DAY_NANOS = Duration.ofDays(1).toNanos();
@@ -16,8 +17,7 @@ final class GasBudget {
 
   private final long limit;
   private final LongSupplier nanoClock;
-  private final Deque<Spent> spent = new ArrayDeque<>();
-  private long sum;
+  private final Map<Long, Spent> byNonce = new HashMap<>();
 
   GasBudget(long limit, LongSupplier nanoClock) {
     this.limit = limit;
@@ -28,16 +28,31 @@ final class GasBudget {
     return limit;
   }
 
-  boolean allows(long gas) {
+  /** Returns the gas of the last 24 hours. A transaction without a receipt counts in full. */
+  synchronized long used() {
     long now = nanoClock.getAsLong();
-    while (!spent.isEmpty() && now - spent.getFirst().atNanos() >= DAY_NANOS) {
-      sum -= spent.removeFirst().gas();
-    }
-    return sum + gas <= limit;
+    byNonce.values().removeIf(spent -> now - spent.atNanos() >= DAY_NANOS);
+    return byNonce.values().stream().mapToLong(Spent::gas).sum();
   }
 
-  void spend(long gas) {
-    spent.addLast(new Spent(nanoClock.getAsLong(), gas));
-    sum += gas;
+  /** Returns whether a transaction with this nonce and gas limit may be sent. */
+  synchronized boolean allows(long nonce, long gas) {
+    long left = limit - used();
+    return gas - counted(nonce) <= left;
+  }
+
+  /** Counts a transaction that may have reached L1. */
+  synchronized void sent(long nonce, long gas) {
+    byNonce.put(nonce, new Spent(nanoClock.getAsLong(), Math.max(gas, counted(nonce))));
+  }
+
+  /** Replaces what was counted for a nonce with the gas in its receipt. */
+  synchronized void mined(long nonce, long gasUsed) {
+    byNonce.put(nonce, new Spent(nanoClock.getAsLong(), gasUsed));
+  }
+
+  private long counted(long nonce) {
+    Spent spent = byNonce.get(nonce);
+    return spent == null ? 0 : spent.gas();
   }
 }

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /** Asks the members of a network for their signatures of a finalized state. */
 public final class StateSignatures {
@@ -50,6 +52,13 @@ public final class StateSignatures {
     }
   }
 
+  /** Creates the instance at its first use, since a network for phase 1 needs no committee. */
+  static StateBatches.Certificates onDemand(Supplier<StateSignatures> source) {
+    AtomicReference<StateSignatures> made = new AtomicReference<>();
+    return height ->
+        made.updateAndGet(old -> old == null ? source.get() : old).collect(height).arguments();
+  }
+
   /** The committee as contracts know it. */
   public EthereumCommittee committee() {
     return committee;
@@ -72,19 +81,24 @@ public final class StateSignatures {
             certificates.computeIfAbsent(
                 state, one -> new StateCertificate(genesis, one, committee));
         if (state.height() != height || !certificate.add(EthereumSignature.decode(signature))) {
-          problems.add(member + " returned no valid signature");
+          problems.add(origin(member) + " returned no valid signature");
         }
         if (certificate.isComplete()) {
           return certificate;
         }
       } catch (IOException | DecodeException | IllegalArgumentException e) {
-        problems.add(member + ": " + e.getMessage());
+        problems.add(origin(member) + ": " + Problems.text(e));
       }
     }
     throw new IOException(
         "too few of the members in --sequencer-url have signed block "
             + height
             + (problems.isEmpty() ? ": list more members" : ": " + String.join("; ", problems)));
+  }
+
+  /** The other parts of a URL may hold a password or an API key. */
+  private static String origin(URI url) {
+    return url.getScheme() + "://" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
   }
 
   private static FinalizedState state(JsonNode state) {

@@ -28,4 +28,10 @@ public record WriterSettings(
   public WriterSettings {
     providers = List.copyOf(providers);
   }
+
+  /** Omits the providers, whose URLs may hold API keys. */
+  @Override
+  public String toString() {
+    return "WriterSettings[rollup=" + rollup + ", " + providers.size() + " providers]";
+  }
 }

@@ -130,10 +130,31 @@ class BatchWriterTest {
       Eventually.isTrue("written in spite of " + fault, () -> writtenUntil() > height);
     }
     provider.fault = Fault.NONE;
-    chain.call("anvil_reorg", 5, List.of());
-    long height = order();
-    Eventually.isTrue("written after L1 was reorganised", () -> writtenUntil() > height);
+    loseTheLastBatch();
     writer.close();
+  }
+
+  /** No new transaction follows, and the writer has already found the contract up to date. */
+  private void loseTheLastBatch() throws IOException {
+    long height = order();
+    Eventually.isTrue("written before the reorganisation", () -> writtenUntil() > height);
+    long written = writtenUntil();
+    Eventually.isTrue("HotShot goes on", () -> client.height() > written);
+    int reads = provider.reads.get();
+    Eventually.isTrue("the writer looks again", () -> provider.reads.get() > reads + 8);
+
+    JsonNode lost = lastEvent();
+    long head = Long.decode(chain.call("eth_blockNumber").asText());
+    chain.call("anvil_reorg", head - Long.decode(lost.path("blockNumber").asText()) + 3, List.of());
+    Eventually.isTrue(
+        "written again",
+        () ->
+            !lastEvent().get("blockHash").equals(lost.get("blockHash")) && writtenUntil() > height);
+  }
+
+  private JsonNode lastEvent() throws IOException {
+    JsonNode events = events();
+    return events.path(events.size() - 1);
   }
 
   @Test

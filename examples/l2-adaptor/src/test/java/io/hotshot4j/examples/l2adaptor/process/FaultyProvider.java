@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Stands before L1 and does to its answers what providers do. */
 final class FaultyProvider implements AutoCloseable {
@@ -36,6 +37,9 @@ final class FaultyProvider implements AutoCloseable {
   /** If above zero, it says that a contract of phase I goes on with this height. */
   volatile long ahead;
 
+  /** The number of contract reads so far. */
+  final AtomicInteger reads = new AtomicInteger();
+
   private final JsonRpcClient chain;
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -54,7 +58,8 @@ final class FaultyProvider implements AutoCloseable {
 
   private void answer(HttpExchange exchange) throws IOException {
     ObjectNode request = (ObjectNode) JSON.readTree(exchange.getRequestBody());
-    boolean reads = request.path("method").asText().equals("eth_call");
+    boolean isRead = request.path("method").asText().equals("eth_call");
+    reads.addAndGet(isRead ? 1 : 0);
     if (fault == Fault.SILENT) {
       return; // The connection stays open.
     }
@@ -63,17 +68,17 @@ final class FaultyProvider implements AutoCloseable {
       exchange.close();
       return;
     }
-    if (reads && fault == Fault.STALE) {
+    if (isRead && fault == Fault.STALE) {
       long head = Long.decode(chain.call("eth_blockNumber").asText());
       ((ArrayNode) request.get("params")).set(1, "0x" + Long.toHexString(Math.max(1, head - 10)));
     }
     JsonNode answer = chain.post(request);
     String result = answer.path("result").asText();
-    if (reads && fault == Fault.LYING && result.length() > 60) {
+    if (isRead && fault == Fault.LYING && result.length() > 60) {
       ((ObjectNode) answer)
           .put("result", "0x" + "00".repeat(28) + "7fffffff" + result.substring(66));
     }
-    if (reads && ahead > 0 && result.length() == 2 + 128) {
+    if (isRead && ahead > 0 && result.length() == 2 + 128) {
       ((ObjectNode) answer).put("result", "0x%064x%064x".formatted(ahead, 0));
     }
     byte[] body = JSON.writeValueAsBytes(answer);
