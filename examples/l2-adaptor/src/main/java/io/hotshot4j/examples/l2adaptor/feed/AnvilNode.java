@@ -2,164 +2,209 @@ package io.hotshot4j.examples.l2adaptor.feed;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.EthereumTransaction;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
 import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
+import io.hotshot4j.examples.l2adaptor.chain.Activation;
+import io.hotshot4j.examples.l2adaptor.chain.Terms;
+import io.hotshot4j.examples.l2adaptor.feed.AnvilMiner.Request;
 import java.io.IOException;
-import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives an anvil node started with {@code --no-mining} and a {@code --timestamp} before HotShot's
- * first block. Mines one block per transaction, with the timestamp of its HotShot block. The
- * block's fee recipient encodes the {@link Position}, so the node's own chain is the cursor.
- *
- * <p>Anvil's pool is cleared before each transaction. Otherwise it would queue early transactions,
- * replace them by fee and carry leftovers into the next block, departing from HotShot's order.
+ * Drives an anvil node started with {@code --no-mining --timestamp 1600000000}. The cursor is part
+ * of the node's chain, so the two cannot get out of step.
  */
-public final class AnvilNode implements RollupNode {
+public final class AnvilNode implements BlockNode {
   private static final Logger LOG = LoggerFactory.getLogger(AnvilNode.class);
 
-  /** In front of the place, so that no other address passes for one. */
-  private static final Bytes MARK = Bytes.ofUtf8("hotshot4");
-
-  private static final String LATEST = "latest";
+  /** The limit of EIP-7825, which anvil applies only with {@code --enable-tx-gas-limit}. */
+  private static final long TRANSACTION_GAS_CAP = 1 << 24;
 
   private final JsonRpcClient rpc;
-
-  /** What was executed last, as far as is known here. */
-  private Position last = Position.START;
+  private final AnvilChain chain;
+  private final AnvilMiner miner;
+  private volatile @Nullable Tip tip;
 
   /** Creates a driver that calls anvil through this client. */
   public AnvilNode(JsonRpcClient rpc) {
     this.rpc = rpc;
+    this.chain = new AnvilChain(rpc);
+    this.miner = new AnvilMiner(rpc, chain);
+  }
+
+  @Override
+  public void open(long chainId) throws IOException {
+    tip = miner.open(OptionalLong.of(chainId));
   }
 
   @Override
   public Position position() throws IOException {
-    last = positionOf(rpc.call("eth_getBlockByNumber", LATEST, false));
-    return last;
-  }
-
-  /** Returns the position of the transaction in the given L2 block. */
-  public Position positionOf(long block) throws IOException {
-    return positionOf(rpc.call("eth_getBlockByNumber", "0x" + Long.toHexString(block), false));
-  }
-
-  private static Position positionOf(JsonNode head) throws IOException {
-    try {
-      return positionOf(EthereumAddress.parse(head.path("miner").asText()));
-    } catch (IllegalArgumentException e) {
-      throw new IOException("the rollup node's last block has no fee recipient", e);
-    }
-  }
-
-  static Position positionOf(EthereumAddress feeRecipient) {
-    Bytes bytes = feeRecipient.bytes();
-    if (!bytes.slice(0, MARK.length()).equals(MARK)) {
-      return Position.START;
-    }
-    return new Position(
-        bytes.asReadOnlyBuffer().getLong(MARK.length()),
-        bytes.asReadOnlyBuffer().getInt(MARK.length() + Long.BYTES));
-  }
-
-  static EthereumAddress feeRecipient(Position at) {
-    return new EthereumAddress(
-        new CanonicalWriter(EthereumAddress.LENGTH)
-            .raw(MARK)
-            .i64(at.height())
-            .i32(at.index())
-            .toBytes());
+    tip = miner.open(OptionalLong.empty());
+    return tip().position();
   }
 
   @Override
+  public Tip tip() {
+    return Objects.requireNonNull(tip, "the rollup node has not been opened");
+  }
+
+  @Override
+  public void check() throws IOException {
+    miner.atHead(List.of());
+  }
+
+  /**
+   * Returns the cursor after a recent L2 block. If the block has transactions, the cursor's height
+   * is that of their HotShot block.
+   */
+  public Position positionOf(long block) throws IOException {
+    return chain.positionOf(block);
+  }
+
+  @Override
+  public long lastBlockBelow(long height) throws IOException {
+    Tip now = tip;
+    if (now == null) {
+      throw new IOException("the rollup node has not been contacted yet");
+    }
+    return chain.lastBlockBelow(height, now);
+  }
+
+  @Override
+  public Map<EthereumAddress, BlockRule.Account> accounts(Set<EthereumAddress> addresses)
+      throws IOException {
+    List<EthereumAddress> ordered = List.copyOf(addresses);
+    List<Call> calls = new ArrayList<>();
+    for (EthereumAddress address : ordered) {
+      String hex = "0x" + address.bytes().toHex();
+      calls.add(new Call("eth_getTransactionCount", hex, AnvilChain.LATEST));
+      calls.add(new Call("eth_getBalance", hex, AnvilChain.LATEST));
+    }
+    List<JsonNode> results = miner.atHead(calls);
+    Map<EthereumAddress, BlockRule.Account> accounts = new HashMap<>();
+    for (int i = 0; i < ordered.size(); i++) {
+      accounts.put(
+          ordered.get(i),
+          new BlockRule.Account(
+              Header.quantity(results.get(2 * i)), Header.quantity(results.get(2 * i + 1))));
+    }
+    return accounts;
+  }
+
+  /** Makes a block under rules 1. */
+  @Override
   public Optional<Skip> execute(SignedTransaction transaction, Position at, long timeSeconds)
       throws IOException {
-    String sender = transaction.sender().toString();
-    List<JsonNode> state =
-        rpc.call(
-            List.of(
-                new Call("anvil_dropAllTransactions"),
-                new Call("eth_getTransactionCount", sender, LATEST),
-                new Call("eth_getBalance", sender, LATEST),
-                new Call("eth_getBlockByNumber", "pending", false),
-                new Call("eth_getBlockByNumber", LATEST, false)));
-    JsonNode head = state.get(4);
-    if (!positionOf(head).equals(last)) {
-      throw new IOException("the node has lost blocks, or another process is feeding it");
+    if (tip == null) {
+      position();
     }
+    BlockRule.Account sender =
+        Objects.requireNonNull(accounts(Set.of(transaction.sender())).get(transaction.sender()));
     Optional<Skip> skip =
-        objection(
-            transaction.transaction(),
-            number(state.get(1)),
-            number(state.get(2)),
-            number(state.get(3).path("baseFeePerGas")),
-            number(state.get(3).path("gasLimit")));
-    return skip.isPresent()
-        ? skip
-        : mine(transaction, at, Math.max(timeSeconds, number(head.path("timestamp")).longValue()));
-  }
-
-  static Optional<Skip> objection(
-      EthereumTransaction transaction,
-      BigInteger nonce,
-      BigInteger balance,
-      BigInteger baseFee,
-      BigInteger gasLimit) {
-    int order = BigInteger.valueOf(transaction.nonce()).compareTo(nonce);
-    if (order != 0) {
-      return Optional.of(
-          new Skip(
-              "nonce is " + transaction.nonce() + ", but the account's next nonce is " + nonce,
-              order > 0));
+        BlockRule.objection(transaction.transaction(), sender, tip().baseFee(), tip().gasLimit());
+    if (skip.isPresent()) {
+      return skip;
     }
-    if (transaction.upfrontCost().compareTo(balance) > 0) {
-      return skip(
-          "costs up to " + transaction.upfrontCost() + " wei, but the balance is " + balance);
-    }
-    if (transaction.maxFee().compareTo(baseFee) < 0) {
-      return skip("fee cap is " + transaction.maxFee() + " wei, but the base fee is " + baseFee);
-    }
-    if (BigInteger.valueOf(transaction.gasLimit()).compareTo(gasLimit) > 0) {
-      return skip(
-          "gas limit is " + transaction.gasLimit() + ", but the block limit is " + gasLimit);
-    }
-    return Optional.empty();
-  }
-
-  private static Optional<Skip> skip(String reason) {
-    return Optional.of(new Skip(reason, false));
-  }
-
-  /** Call by call: anvil carries out what comes in one request in any order. */
-  private Optional<Skip> mine(SignedTransaction transaction, Position at, long time)
-      throws IOException {
-    rpc.call("anvil_setCoinbase", feeRecipient(at).toString());
     try {
-      rpc.call("eth_sendRawTransaction", "0x" + transaction.encoded().toHex());
+      miner.send(transaction);
     } catch (JsonRpcException e) {
-      // The same everywhere, since the same program refuses it in the same state.
-      return skip("the rollup node rejected it: " + e.getMessage());
+      if (!refusedEverywhere(transaction.transaction(), String.valueOf(e.getMessage()))) {
+        throw e;
+      }
+      return Optional.of(new Skip("the rollup node rejected it: " + e.getMessage(), false));
     }
-    rpc.call("evm_mine", Map.of("timestamp", time));
-    last = at;
-    if (rpc.call("eth_getTransactionReceipt", transaction.hash().toString()).isNull()) {
-      LOG.warn("transaction {} was accepted but is missing from its block", transaction.hash());
-      return skip("the rollup node did not include it in the block");
-    }
-    return Optional.empty();
+    return mineAlone(transaction, at, Math.max(timeSeconds, tip().timeSeconds()));
   }
 
-  private static BigInteger number(JsonNode quantity) throws IOException {
-    return JsonRpcClient.quantity(quantity, "the rollup node");
+  /**
+   * Rules 1 leave two limits to the node's options. Any other refusal of a transaction that has
+   * passed the rules is a fault of the node.
+   */
+  private static boolean refusedEverywhere(EthereumTransaction transaction, String message) {
+    return (transaction.to().isEmpty() && message.contains("max initcode size exceeded"))
+        || (transaction.gasLimit() > TRANSACTION_GAS_CAP && message.contains("tx_gas_limit_cap"));
+  }
+
+  private Optional<Skip> mineAlone(SignedTransaction transaction, Position at, long time)
+      throws IOException {
+    List<String> hashes = hashes(List.of(transaction));
+    Request request = Request.of(time, Cursor.feeRecipient(at), hashes, Map.of());
+    List<String> pending = miner.prepare(request);
+    if (pending.equals(hashes)) {
+      tip = miner.finish(request).tip(at, Optional.empty());
+      return Optional.empty();
+    }
+    // If the EVM leaves out what the pool holds, rules 1 have an empty block.
+    JsonNode pool = rpc.call("txpool_content").path("pending");
+    if (!pending.isEmpty() || !pool.findValuesAsText("hash").equals(hashes)) {
+      throw new IOException("the rollup node's pool does not hold exactly the ordered transaction");
+    }
+    Request empty = Request.of(time, request.miner(), List.of(), Map.of());
+    tip = miner.finish(empty).tip(at, Optional.empty());
+    rpc.call("anvil_dropAllTransactions");
+    LOG.warn("transaction {} was accepted but is missing from its block", transaction.hash());
+    return Optional.of(new Skip("the rollup node did not include it in the block", false));
+  }
+
+  @Override
+  public void activate(Activation activation, long timeSeconds) throws IOException {
+    check();
+    // An account with a nonce is not empty, so no transaction can clear it (EIP-161).
+    rpc.call("anvil_setNonce", Cursor.ACCOUNT.toString(), "0x1");
+    Tip.Start start = new Tip.Start(tip().number() + 1, activation);
+    Map<Integer, Bytes> words = cursor(start.position(), timeSeconds, List.of());
+    words.put(Cursor.TERMS, Cursor.termsWord(start));
+    words.put(Cursor.ACTIVATION, Cursor.activationWord(start));
+    Request request = Request.of(timeSeconds, activation.terms().feeRecipient(), List.of(), words);
+    tip = miner.mine(request, List.of()).tip(start.position(), Optional.of(start));
+  }
+
+  @Override
+  public void addEmpty(int count) throws IOException {
+    int interval = terms().blockSeconds();
+    long first = tip().timeSeconds() + interval;
+    Request request =
+        new Request(count, first, interval, terms().feeRecipient(), List.of(), Map.of());
+    tip = miner.mine(request, List.of()).tip(tip().position(), tip().start());
+  }
+
+  @Override
+  public void add(List<SignedTransaction> transactions, Position cursor, long timeSeconds)
+      throws IOException {
+    List<String> hashes = hashes(transactions);
+    Request request =
+        Request.of(
+            timeSeconds, terms().feeRecipient(), hashes, cursor(cursor, timeSeconds, hashes));
+    tip = miner.mine(request, transactions).tip(cursor, tip().start());
+  }
+
+  private Map<Integer, Bytes> cursor(Position position, long timeSeconds, List<String> hashes) {
+    long block = tip().number() + 1;
+    Map<Integer, Bytes> words = new HashMap<>();
+    words.put(Cursor.POSITION, Cursor.positionWord(block, position, tip().position()));
+    words.put(Cursor.SEAL, Cursor.sealWord(block, timeSeconds, hashes));
+    return words;
+  }
+
+  private Terms terms() {
+    return tip().start().orElseThrow().activation().terms();
+  }
+
+  private static List<String> hashes(List<SignedTransaction> transactions) {
+    return transactions.stream().map(it -> it.hash().toString()).toList();
   }
 }

@@ -1,158 +1,358 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.NamespaceStream;
 import io.hotshot4j.client.OrderedTransaction;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
+import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Worker;
+import io.hotshot4j.examples.l2adaptor.chain.Derivation;
+import io.hotshot4j.examples.l2adaptor.chain.Inputs;
+import io.hotshot4j.examples.l2adaptor.chain.Message;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Feeds a rollup node the transactions that HotShot has ordered for it, starting after the node's
- * current position. Runs on its own thread until it is closed.
+ * current position, and submits heartbeats. Runs on its own two threads until it is closed.
  */
 public final class Feed implements Progress, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+  private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
+  private static final Duration NODE_CHECK = Duration.ofMillis(500);
+  private static final Duration HEIGHT_CHECK = Duration.ofSeconds(2);
+  private static final Duration TICK = Duration.ofMillis(100);
+
+  /** How long to wait for old blocks before concluding that HotShot's nodes have pruned them. */
+  private static final Duration HISTORY_PATIENCE = Duration.ofSeconds(20);
 
   private final HotShotClient hotshot;
-  private final long namespace;
+  private final RollupId id;
   private final Rules rules;
   private final RollupNode node;
+  private final Optional<Terms> opening;
+  private final Pulse pulse = new Pulse(System.nanoTime());
+  private final Worker feeder = new Worker("rollup-feed", this::round, this::failed);
+  private final Worker ticker = new Worker("rollup-heartbeat", this::tick, this::tickFailed);
+  private final List<Runnable> headListeners = new CopyOnWriteArrayList<>();
 
-  @SuppressWarnings("NullAway.Init")
-  private FeedListener listener;
+  private volatile @Nullable FeedListener listener;
+  private volatile String nodeProblem = "the rollup node has not been contacted yet";
+  private volatile Optional<Stage> stage = Optional.empty();
+  private volatile Optional<EthereumAddress> unverifiedUpgrade = Optional.empty();
+  private volatile boolean activating;
+  private volatile long head;
 
-  private final Worker worker = new Worker("rollup-feed", this::round, this::failed);
-  private volatile String problem = "the rollup node has not been contacted yet";
-  private Duration pause = FIRST_PAUSE;
+  // Only the feeding thread uses these.
+  private long checkedAt;
+  private long warnedAt = System.nanoTime() - WARNING_INTERVAL.toNanos();
+  private boolean warned;
 
-  /** Creates a feed. */
+  // Only the heartbeat thread uses this.
+  private long askedAt = System.nanoTime() - HEIGHT_CHECK.toNanos();
+
+  /**
+   * Creates a feed.
+   *
+   * @param opening the terms with which {@link #activate} activates a new rollup, if it may
+   */
   public Feed(
       HotShotClient hotshot, RollupId id, Rules rules, RollupNode node, Optional<Terms> opening) {
     this.hotshot = hotshot;
-    this.namespace = id.namespace();
+    this.id = id;
     this.rules = rules;
     this.node = node;
+    this.opening = opening;
   }
 
-  /** Starts feeding. */
+  /** Starts feeding. Call at most once. */
   public void start(FeedListener listener) {
     this.listener = listener;
-    worker.start();
+    ticker.start();
+    feeder.start();
+  }
+
+  @Override
+  public String problem() {
+    String own = nodeProblem;
+    return own.isEmpty() ? pulse.problem(stage.isPresent(), System.nanoTime()) : own;
   }
 
   @Override
   public Optional<Stage> stage() {
-    return Optional.of(Stage.USED);
+    return stage;
+  }
+
+  @Override
+  public Optional<EthereumAddress> unverifiedUpgrade() {
+    return unverifiedUpgrade;
   }
 
   @Override
   public long reached() {
-    return 0;
+    return pulse.reached();
   }
 
   @Override
   public long networkHeight() {
-    return 0;
+    return pulse.networkHeight();
   }
 
   @Override
   public long head() {
-    return 0;
+    return head;
   }
 
   @Override
-  public long lastBlockBelow(long height) {
-    return 0;
+  public long lastBlockBelow(long height) throws IOException {
+    if (node instanceof BlockNode blocks) {
+      return blocks.lastBlockBelow(height);
+    }
+    throw new IOException("this rollup node does not report the positions of its blocks");
   }
 
   @Override
   public boolean activate() {
-    return false;
+    activating = opening.isPresent() && !stage.map(Stage::used).orElse(false);
+    return activating;
   }
 
   @Override
-  public void onHead(Runnable listener) {}
-
-  @Override
-  public String problem() {
-    return problem;
+  public void onHead(Runnable listener) {
+    headListeners.add(listener);
   }
 
+  /** Feeds the node from its position until it loses blocks. */
   private Duration round() throws InterruptedException {
+    stage = Optional.empty();
+    pulse.reached(0);
+    ChainBuilder builder = new ChainBuilder(node, id.chainId(), new Reporter());
     try {
-      Position last = node.position();
+      Position last = persist(builder, builder::check);
       LOG.info("feeding the rollup node from height {}", new BlockHeight(last.height()));
-      pause = FIRST_PAUSE;
-      follow(last);
-      return Duration.ZERO;
-    } catch (IOException | JsonRpcException e) {
-      if (problem.isEmpty() || pause.equals(LONGEST_PAUSE)) {
-        LOG.warn("cannot feed the rollup node, retrying: {}", e.getMessage());
+      Optional<Tip.Start> start =
+          node instanceof BlockNode blocks ? blocks.tip().start() : Optional.empty();
+      if (start.isPresent()) {
+        follow(builder, last.height(), Stage.active(start.get().activation()));
+      } else {
+        recover(builder, last.height());
       }
-      problem = "the rollup node is unavailable: " + e.getMessage();
-      Duration longer = pause.multipliedBy(2);
-      pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
-      return pause;
+    } catch (IOException e) {
+      LOG.warn("the rollup node has lost blocks; feeding it again");
     }
+    return Duration.ZERO;
   }
 
   /** A defect of ours, or of what the rollup node says. */
   private Duration failed(RuntimeException defect) {
     LOG.error("feeding the rollup node failed", defect);
-    problem = "feeding the rollup node failed: " + defect;
+    nodeProblem = "feeding the rollup node failed: " + defect;
     return LONGEST_PAUSE;
   }
 
-  /** From the last transaction on that was executed; those after it come again. */
-  private void follow(Position last) throws IOException, InterruptedException {
-    problem = "";
-    // snippet:follow
-    try (NamespaceStream stream = hotshot.stream(namespace, last.height())) {
-      while (!worker.isClosed()) {
-        NamespaceBlocks blocks = stream.next();
-        for (OrderedTransaction transaction : blocks.transactions()) {
-          Position at = new Position(transaction.height(), transaction.index());
-          if (at.compareTo(last) > 0) {
-            execute(transaction, at);
-          }
+  /**
+   * Goes on with a node that records no activation. The earlier blocks tell which rules apply, and
+   * whether an older adaptor has fed the node past an activation.
+   */
+  private void recover(ChainBuilder builder, long height) throws IOException, InterruptedException {
+    long from = Math.max(height, id.firstHeight());
+    Derivation derivation = new Derivation(id, rules, Stage.NEW);
+    long heardAt = System.nanoTime();
+    try (NamespaceStream stream = hotshot.stream(id.namespace(), id.firstHeight())) {
+      for (long next = id.firstHeight(); next < from; watch(builder)) {
+        Optional<NamespaceBlocks> blocks = stream.next(NODE_CHECK);
+        if (blocks.isPresent()) {
+          next = blocks.get().until();
+          heardAt = System.nanoTime();
+          // Once the rollup is used, only activations matter. Recovering senders is expensive.
+          boolean isNew = derivation.stage().equals(Stage.NEW);
+          execute(
+              builder,
+              derivation,
+              blocks.get().transactions().stream()
+                  .filter(it -> it.height() < from && (isNew || Message.isOne(it.payload())))
+                  .toList());
+        } else if (node instanceof BlockNode
+            && System.nanoTime() - heardAt > HISTORY_PATIENCE.toNanos()
+            && pulse.responding(System.nanoTime())) {
+          LOG.info("HotShot's nodes do not serve height {}; going on under rules 1", next);
+          derivation = new Derivation(id, rules, Stage.USED);
+          break;
         }
-        listener.reached(blocks.until());
+      }
+    }
+    follow(builder, from, derivation.stage());
+  }
+
+  private void follow(ChainBuilder builder, long from, Stage before)
+      throws IOException, InterruptedException {
+    Derivation derivation = new Derivation(id, rules, before);
+    FeedListener told = Objects.requireNonNull(listener);
+    pulse.reached(from);
+    // snippet:follow
+    try (NamespaceStream stream = hotshot.stream(id.namespace(), from)) {
+      while (!feeder.isClosed()) {
+        Optional<NamespaceBlocks> blocks = stream.next(stage.isPresent() ? NODE_CHECK : TICK);
+        if (blocks.isPresent()) {
+          execute(builder, derivation, blocks.get().transactions());
+          pulse.reached(blocks.get().until());
+        }
+        publish(derivation.stage());
+        blocks.ifPresent(executed -> told.reached(executed.until()));
+        watch(builder);
       }
     }
     // end:follow
   }
 
-  private void execute(OrderedTransaction ordered, Position at) throws IOException {
-    SignedTransaction transaction;
-    try {
-      transaction = rules.read(ordered.payload());
-    } catch (DecodeException e) {
-      LOG.debug("skipping transaction {} at {}: {}", ordered.hash(), at, e.getMessage());
-      return;
+  private void execute(ChainBuilder builder, Derivation derivation, List<OrderedTransaction> blocks)
+      throws IOException, InterruptedException {
+    pulse.heard(System.nanoTime());
+    for (Inputs inputs : derivation.read(blocks)) {
+      persist(
+          builder,
+          () -> {
+            builder.execute(inputs);
+            return inputs;
+          });
+      pulse.executed(inputs, System.nanoTime());
     }
-    Optional<Skip> skipped = node.execute(transaction, at, ordered.timestampMillis() / 1000);
-    skipped.ifPresent(
-        why -> LOG.debug("skipping {} at {}: {}", transaction.hash(), at, why.reason()));
-    listener.ordered(transaction, skipped);
+    if (derivation.unverifiedUpgrade().isPresent()) {
+      if (unverifiedUpgrade.isEmpty()) {
+        LOG.warn(
+            "ignoring an upgrade to rules 2 for contract {}; if that is this rollup's contract,"
+                + " restart the adaptor with --rollup-address",
+            derivation.unverifiedUpgrade().get());
+      }
+      unverifiedUpgrade = derivation.unverifiedUpgrade();
+    }
+  }
+
+  private void publish(Stage now) {
+    if (stage.isPresent() || pulse.caughtUp()) {
+      stage = Optional.of(now);
+    }
+  }
+
+  /** Notices a restarted node although there is nothing to execute. */
+  private void watch(ChainBuilder builder) throws IOException, InterruptedException {
+    if (System.nanoTime() - checkedAt >= NODE_CHECK.toNanos()) {
+      persist(builder, builder::check);
+    }
+  }
+
+  private interface NodeCall<T> {
+    T call() throws IOException;
+  }
+
+  /**
+   * Repeats a call until it succeeds.
+   *
+   * @throws IOException only if the node has lost blocks
+   */
+  private <T> T persist(ChainBuilder builder, NodeCall<T> call)
+      throws IOException, InterruptedException {
+    for (long pause = FIRST_PAUSE.toMillis(); ; pause *= 2) {
+      try {
+        T result = call.call();
+        checkedAt = System.nanoTime();
+        nodeProblem = "";
+        if (warned) {
+          warned = false;
+          LOG.info("the rollup node is being fed again");
+        }
+        return result;
+      } catch (IOException e) {
+        if (feeder.isClosed()) {
+          throw new InterruptedException();
+        }
+        String reason = Objects.requireNonNullElse(e.getMessage(), "no connection (" + e + ")");
+        nodeProblem = "cannot feed the rollup node: " + reason;
+        if (builder.rewound()) {
+          throw e;
+        }
+        warn(reason);
+      }
+      pause = Math.min(pause, LONGEST_PAUSE.toMillis());
+      Thread.sleep(pause);
+    }
+  }
+
+  private void warn(String reason) {
+    if (System.nanoTime() - warnedAt >= WARNING_INTERVAL.toNanos()) {
+      LOG.warn("cannot feed the rollup node, retrying: {}", reason);
+      warnedAt = System.nanoTime();
+      warned = true;
+    }
+  }
+
+  private Duration tick() {
+    try {
+      if (System.nanoTime() - askedAt >= HEIGHT_CHECK.toNanos()) {
+        askedAt = System.nanoTime();
+        pulse.heard(hotshot.height(), System.nanoTime());
+      }
+      due().ifPresent(message -> hotshot.submit(id.namespace(), message.encoded()));
+    } catch (ClientException e) {
+      // The client logs which nodes failed, and problem() tells if it lasts.
+      LOG.debug("HotShot did not take a request: {}", e.getMessage());
+    }
+    return TICK;
+  }
+
+  private Optional<Message> due() {
+    Optional<Stage> now = stage;
+    if (now.isEmpty() || !problem().isEmpty()) {
+      return Optional.empty();
+    }
+    if (activating && now.get().equals(Stage.NEW)) {
+      return opening.flatMap(terms -> pulse.activation(terms, System.nanoTime()));
+    }
+    return now.get()
+        .activation()
+        .filter(any -> node instanceof BlockNode)
+        .flatMap(since -> pulse.heartbeat(since.terms(), System.nanoTime()));
+  }
+
+  private Duration tickFailed(RuntimeException defect) {
+    LOG.error("submitting a heartbeat failed", defect);
+    return LONGEST_PAUSE;
+  }
+
+  private final class Reporter implements ChainBuilder.Observer {
+    @Override
+    public void head(long number) {
+      if (head != number) {
+        head = number;
+        headListeners.forEach(Runnable::run);
+      }
+    }
+
+    @Override
+    public void ordered(SignedTransaction transaction, Optional<Skip> skipped) {
+      Objects.requireNonNull(listener).ordered(transaction, skipped);
+    }
   }
 
   @Override
   public void close() {
-    worker.close();
+    feeder.close();
+    ticker.close();
   }
 }

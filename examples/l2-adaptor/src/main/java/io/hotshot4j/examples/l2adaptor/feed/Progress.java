@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
+import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import java.io.IOException;
 import java.util.Optional;
@@ -9,8 +10,19 @@ public interface Progress {
   /** Returns why the rollup node's state may be out of date, or an empty string if it is not. */
   String problem();
 
-  /** Returns the stage at {@link #reached}; empty until the feed has first caught up. */
+  /**
+   * Returns the stage at {@link #reached}; empty until the node has caught up, also after it has
+   * lost blocks.
+   */
   Optional<Stage> stage();
+
+  /**
+   * Returns the contract of an upgrade that was ignored because this adaptor does not know the
+   * rollup's contract. Anyone can cause this; it matters only if the contract is the rollup's.
+   */
+  default Optional<EthereumAddress> unverifiedUpgrade() {
+    return Optional.empty();
+  }
 
   /** Returns the height below which all HotShot blocks have been executed. */
   long reached();

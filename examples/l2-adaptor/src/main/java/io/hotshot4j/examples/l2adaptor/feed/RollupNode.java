@@ -6,7 +6,8 @@ import java.util.Optional;
 
 /**
  * A rollup's execution engine. It must store its position together with its state, so that no
- * transaction is missed or executed twice after the node or the adaptor crashes.
+ * transaction is missed or executed twice after the node or the adaptor crashes. Under both sets of
+ * rules it gets one transaction at a time and forms its own blocks.
  */
 public interface RollupNode {
   /** Returns the position of the last executed transaction, or {@link Position#START} if none. */

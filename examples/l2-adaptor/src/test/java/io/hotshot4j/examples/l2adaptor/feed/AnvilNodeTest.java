@@ -20,9 +20,9 @@ class AnvilNodeTest {
   void feeRecipientIsThePosition() {
     for (Position position :
         new Position[] {new Position(0, 0), new Position(1L << 62, Integer.MAX_VALUE)}) {
-      assertEquals(position, AnvilNode.positionOf(AnvilNode.feeRecipient(position)));
+      assertEquals(position, Cursor.positionOf(Cursor.feeRecipient(position)));
     }
-    assertEquals(Position.START, AnvilNode.positionOf(EthereumAddress.ZERO));
+    assertEquals(Position.START, Cursor.positionOf(EthereumAddress.ZERO));
     assertTrue(Position.START.compareTo(new Position(0, 0)) < 0);
   }
 
@@ -55,6 +55,10 @@ class AnvilNodeTest {
       BigInteger balance,
       BigInteger baseFee,
       BigInteger blockGas) {
-    return AnvilNode.objection(transaction, BigInteger.valueOf(nonce), balance, baseFee, blockGas);
+    return BlockRule.objection(
+        transaction,
+        new BlockRule.Account(BigInteger.valueOf(nonce), balance),
+        baseFee,
+        blockGas.longValue());
   }
 }

@@ -1,0 +1,69 @@
+package io.hotshot4j.examples.l2adaptor.feed;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Checks the options of an anvil node on which its block hashes depend. */
+final class AnvilSetup {
+  private static final long GENESIS_SECONDS = 1_600_000_000L;
+
+  /** The default of anvil 1.7.1. */
+  private static final String HARDFORK = "bpo1";
+
+  private AnvilSetup() {}
+
+  /** Returns the id of the anvil process, or throws with what is wrong and how to correct it. */
+  static String check(JsonRpcClient rpc, OptionalLong chainId) throws IOException {
+    List<JsonNode> answers =
+        rpc.call(
+            List.of(
+                new Call("anvil_metadata"),
+                new Call("anvil_nodeInfo"),
+                new Call("anvil_getAutomine"),
+                new Call("anvil_getIntervalMining"),
+                AnvilChain.block("0x0"),
+                AnvilChain.block("0x1")));
+    JsonNode metadata = answers.get(0);
+    List<String> faults = new ArrayList<>();
+    long actual = metadata.path("chainId").asLong();
+    if (actual != chainId.orElse(actual)) {
+      faults.add("its chain id is " + actual);
+    }
+    if (metadata.path("forkedNetwork").isObject()) {
+      faults.add("it is a fork of another chain");
+    }
+    String hardfork = answers.get(1).path("hardFork").asText();
+    if (!hardfork.equalsIgnoreCase(HARDFORK)) {
+      faults.add("its hardfork is " + hardfork);
+    }
+    if (answers.get(2).asBoolean(true)) {
+      faults.add("it mines each transaction at once");
+    }
+    if (!answers.get(3).isNull()) {
+      faults.add("it mines at intervals");
+    }
+    long genesis = Header.of(answers.get(4)).timeSeconds();
+    if (genesis != GENESIS_SECONDS && !underRulesOne(answers.get(5))) {
+      faults.add("its genesis timestamp is " + genesis);
+    }
+    if (!faults.isEmpty()) {
+      throw new IOException(
+          ("the rollup node is set up wrongly: %s; start it with anvil --no-mining --timestamp %d"
+                  + " --hardfork %s --chain-id %d")
+              .formatted(
+                  String.join(", ", faults), GENESIS_SECONDS, HARDFORK, chainId.orElse(actual)));
+    }
+    return metadata.path("instanceId").asText();
+  }
+
+  /** Release 2 accepted any genesis timestamp, and the chains that it began go on. */
+  private static boolean underRulesOne(JsonNode firstBlock) throws IOException {
+    return firstBlock.isObject()
+        && !Cursor.positionOf(Header.of(firstBlock).miner()).equals(Position.START);
+  }
+}

@@ -1,0 +1,168 @@
+package io.hotshot4j.examples.l2adaptor.feed;
+
+import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.ethereum.EthereumTransaction;
+import io.hotshot4j.examples.ethereum.SignedTransaction;
+import io.hotshot4j.examples.l2adaptor.chain.Inputs;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Chooses the transactions of one block, as {@code doc/spec/rollup.md} specifies. */
+final class BlockRule {
+  /** The size limit of a contract's creation code (EIP-3860), in bytes. */
+  static final int MAX_INIT_CODE = 49_152;
+
+  private static final int FEE_BITS = 128;
+
+  /** The maximum number of accounts that are read ahead in one request. */
+  private static final int READ_AHEAD = 128;
+
+  private final Accounts node;
+  private final BigInteger baseFee;
+  private final long gasLimit;
+
+  /** The state at the start of the block, less the nonces and maximum costs of its transactions. */
+  private final Map<EthereumAddress, Account> accounts = new HashMap<>();
+
+  private final List<SignedTransaction> included = new ArrayList<>();
+  private long gas;
+
+  /** An account's next nonce and its balance in wei. */
+  record Account(BigInteger nonce, BigInteger balance) {}
+
+  /** The state after the last block. */
+  interface Accounts {
+    /** Returns the state of each of these accounts. */
+    Map<EthereumAddress, Account> accounts(Set<EthereumAddress> addresses) throws IOException;
+  }
+
+  /** An entry, and why it is skipped if it is. */
+  record Outcome(Inputs.Entry entry, Optional<Skip> skip) {}
+
+  private BlockRule(Accounts node, BigInteger baseFee, long gasLimit) {
+    this.node = node;
+    this.baseFee = baseFee;
+    this.gasLimit = gasLimit;
+  }
+
+  /**
+   * Fills the next block under rules 2.
+   *
+   * @return the outcomes of the entries up to the end of the block, which are at least one
+   */
+  static List<Outcome> nextBlock(
+      List<Inputs.Entry> entries, Accounts node, BigInteger baseFee, long gasLimit)
+      throws IOException {
+    return new BlockRule(node, baseFee, gasLimit).fill(entries);
+  }
+
+  /** Returns why a transaction cannot be the first of a block, under either set of rules. */
+  static Optional<Skip> objection(
+      EthereumTransaction transaction, Account sender, BigInteger baseFee, long gasLimit) {
+    return misfit(transaction, sender, gasLimit).or(() -> unpaid(transaction, sender, baseFee));
+  }
+
+  private List<Outcome> fill(List<Inputs.Entry> entries) throws IOException {
+    List<Outcome> outcomes = new ArrayList<>();
+    for (Inputs.Entry entry : entries) {
+      EthereumAddress address = entry.transaction().sender();
+      if (!accounts.containsKey(address)) {
+        accounts.putAll(node.accounts(senders(entries.subList(outcomes.size(), entries.size()))));
+      }
+      Account sender = Objects.requireNonNull(accounts.get(address));
+      EthereumTransaction next = entry.transaction().transaction();
+      Optional<Skip> skip = misfit(next, sender, gasLimit).or(() -> oversized(next));
+      if (skip.isEmpty() && endsBefore(next, sender)) {
+        break;
+      }
+      skip = skip.or(() -> unpaid(next, sender, baseFee));
+      if (skip.isEmpty()) {
+        include(entry.transaction(), sender);
+      }
+      outcomes.add(new Outcome(entry, skip));
+    }
+    return outcomes;
+  }
+
+  /** The unread senders up to the next higher fee cap, where the block probably ends. */
+  private Set<EthereumAddress> senders(List<Inputs.Entry> ahead) {
+    Set<EthereumAddress> senders = new LinkedHashSet<>();
+    BigInteger fee = ahead.get(0).transaction().transaction().maxFee();
+    for (Inputs.Entry entry : ahead) {
+      SignedTransaction next = entry.transaction();
+      if (senders.size() == READ_AHEAD || next.transaction().maxFee().compareTo(fee) > 0) {
+        break;
+      }
+      fee = next.transaction().maxFee();
+      if (!accounts.containsKey(next.sender())) {
+        senders.add(next.sender());
+      }
+    }
+    return senders;
+  }
+
+  private boolean endsBefore(EthereumTransaction next, Account sender) {
+    return !included.isEmpty()
+        && (next.gasLimit() > gasLimit - gas
+            || next.upfrontCost().compareTo(sender.balance()) > 0
+            || next.maxFee().compareTo(included.get(included.size() - 1).transaction().maxFee())
+                > 0);
+  }
+
+  private void include(SignedTransaction next, Account sender) {
+    included.add(next);
+    gas += next.transaction().gasLimit();
+    accounts.put(
+        next.sender(),
+        new Account(
+            sender.nonce().add(BigInteger.ONE),
+            sender.balance().subtract(next.transaction().upfrontCost())));
+  }
+
+  private static Optional<Skip> misfit(EthereumTransaction next, Account sender, long gasLimit) {
+    int order = BigInteger.valueOf(next.nonce()).compareTo(sender.nonce());
+    if (order != 0) {
+      return Optional.of(
+          new Skip(
+              "nonce is " + next.nonce() + ", but the account's next nonce is " + sender.nonce(),
+              order > 0));
+    }
+    if (next.gasLimit() > gasLimit) {
+      return skip("gas limit is " + next.gasLimit() + ", but the block limit is " + gasLimit);
+    }
+    if (next.maxFee().bitLength() > FEE_BITS) {
+      return skip("fee cap does not fit in " + FEE_BITS + " bits");
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Skip> oversized(EthereumTransaction next) {
+    return next.to().isEmpty() && next.data().length() > MAX_INIT_CODE
+        ? skip("creation code exceeds " + MAX_INIT_CODE + " bytes")
+        : Optional.empty();
+  }
+
+  private static Optional<Skip> unpaid(
+      EthereumTransaction next, Account sender, BigInteger baseFee) {
+    if (next.upfrontCost().compareTo(sender.balance()) > 0) {
+      return skip(
+          "costs up to " + next.upfrontCost() + " wei, but the balance is " + sender.balance());
+    }
+    if (next.maxFee().compareTo(baseFee) < 0) {
+      return skip("fee cap is " + next.maxFee() + " wei, but the base fee is " + baseFee);
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Skip> skip(String reason) {
+    return Optional.of(new Skip(reason, false));
+  }
+}
