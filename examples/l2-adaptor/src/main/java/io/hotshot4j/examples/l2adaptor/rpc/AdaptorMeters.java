@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 
 /** The adaptor's metrics. Reading them calls neither the rollup node nor L1. Thread-safe. */
 final class AdaptorMeters implements AutoCloseable {
@@ -38,12 +39,27 @@ final class AdaptorMeters implements AutoCloseable {
 
   private void watch(BatchWriter writer) {
     gauge(
+        "writer.height",
+        "HotShot height below which everything is written to L1.",
+        writer::writtenUntil);
+    gauge("writer.gas.day", "L1 gas used in the last 24 hours.", writer::gasUsedToday);
+    count("writer.batches", "Batches written to L1.", writer, BatchWriter::batches);
+    count(
+        "writer.state.updates",
+        "Light client updates without a batch.",
+        writer,
+        BatchWriter::stateUpdates);
+    gauge(
         "writer.failing",
         "1 while batches cannot be written to L1.",
         () -> writer.problem().isEmpty() ? 0 : 1);
   }
 
   private void watch(Settlement settlement) {
+    gauge(
+        "l1.failing",
+        "1 while the finalized state cannot be read from L1.",
+        () -> settlement.problem().isEmpty() ? 0 : 1);
     gauge(
         "l1.finalized.height",
         "HotShot height below which everything is in a finalized L1 block.",
@@ -53,8 +69,16 @@ final class AdaptorMeters implements AutoCloseable {
   void watch(Sockets sockets, Subscriptions subscriptions) {
     gauge("sockets", "Open WebSocket connections.", sockets::size);
     gauge("subscriptions", "Active subscriptions.", subscriptions::size);
-    FunctionCounter.builder(PREFIX + "sockets.dropped", subscriptions, Subscriptions::disconnects)
-        .description("WebSocket clients disconnected because too much was queued for them.")
+    count(
+        "sockets.dropped",
+        "WebSocket clients disconnected because too much was queued for them.",
+        subscriptions,
+        Subscriptions::disconnects);
+  }
+
+  private <T> void count(String name, String meaning, T source, ToDoubleFunction<T> value) {
+    FunctionCounter.builder(PREFIX + name, source, value)
+        .description(meaning)
         .register(meters.registry());
   }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,18 @@ final class NodeReader {
   }
 
   private List<JsonNode> send(Semaphore permits, List<Call> calls) throws RpcError {
-    sync.requireCaughtUp();
+    while (true) {
+      sync.requireCaughtUp();
+      Optional<List<JsonNode>> results = sendOnce(permits, calls);
+      if (results.isPresent()) {
+        sync.caughtUp();
+        return results.get();
+      }
+      sync.pause();
+    }
+  }
+
+  private Optional<List<JsonNode>> sendOnce(Semaphore permits, List<Call> calls) throws RpcError {
     try {
       if (!permits.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
         throw busy();
@@ -102,9 +114,9 @@ final class NodeReader {
 
   /**
    * A restarted node answers from its genesis state before the feed notices, so each request also
-   * asks for the node's block number.
+   * asks for the node's block number. Returns nothing if that has gone back.
    */
-  private List<JsonNode> checked(List<Call> calls) throws IOException, RpcError {
+  private Optional<List<JsonNode>> checked(List<Call> calls) throws IOException, RpcError {
     long known = sync.highest();
     ArrayNode requests = Values.JSON.arrayNode();
     calls.forEach(call -> add(requests, call));
@@ -116,13 +128,13 @@ final class NodeReader {
     if (known > 0
         && JsonRpcClient.quantity(result(answers.get(calls.size())), "the node").longValue()
             < known) {
-      throw new RpcError(RpcError.UNAVAILABLE, SyncState.BEHIND);
+      return Optional.empty();
     }
     List<JsonNode> results = new ArrayList<>();
     for (int id = 0; id < calls.size(); id++) {
       results.add(result(answers.get(id)));
     }
-    return results;
+    return Optional.of(results);
   }
 
   private static void add(ArrayNode requests, Call call) {

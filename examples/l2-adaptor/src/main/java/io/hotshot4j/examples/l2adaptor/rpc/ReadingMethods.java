@@ -34,9 +34,10 @@ final class ReadingMethods {
       JsonRpcClient rollup,
       long chainId,
       Progress progress,
+      SyncState sync,
       Optional<LongSupplier> finalizedUntil) {
     this.chainId = chainId;
-    this.sync = new SyncState(progress);
+    this.sync = sync;
     this.node = new NodeReader(rollup, sync);
     this.tags = new BlockTags(progress, sync, finalizedUntil);
     this.simulations = new Simulations(node);

@@ -30,14 +30,15 @@ public final class RpcServer implements AutoCloseable {
    * @throws IllegalArgumentException if the port cannot be bound
    */
   public RpcServer(Optional<String> host, int port, TrustedProxies proxies, Backend backend) {
+    this.sync = new SyncState(backend.progress(), SyncState.GRACE);
     ReadingMethods reading =
         new ReadingMethods(
             backend.rollup(),
             backend.rules().chainId(),
             backend.progress(),
+            sync,
             backend.settlement().map(settlement -> settlement::finalizedUntil));
     this.backend = backend;
-    this.sync = reading.sync();
     this.meters = new AdaptorMeters(backend, sync);
     this.methods = meters.measured(new Methods(backend, reading)::call);
     this.subscriptions = new Subscriptions(backend.progress(), reading);
@@ -94,6 +95,7 @@ public final class RpcServer implements AutoCloseable {
     ObjectNode body = Values.JSON.objectNode();
     body.put("status", problem.isEmpty() ? "ready" : "not ready").put("detail", problem);
     backend.writer().ifPresent(writer -> body.put("writer", orOk(writer.problem())));
+    backend.settlement().ifPresent(settlement -> body.put("l1", orOk(settlement.problem())));
     context.status(problem.isEmpty() ? 200 : 503).result(Requests.text(body));
   }
 

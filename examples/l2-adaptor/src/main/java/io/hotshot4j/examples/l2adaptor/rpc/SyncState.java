@@ -5,27 +5,36 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Decides whether the rollup node's last block may be shown as the latest. Thread-safe. */
 final class SyncState {
   static final String BEHIND = "the rollup node is catching up with HotShot; try again later";
 
-  /** Reads wait this long after the start, when the feed usually needs only a moment. */
-  private static final Duration STARTUP = Duration.ofSeconds(10);
+  /** Reads wait this long from the start of catching up, which often takes only a moment. */
+  static final Duration GRACE = Duration.ofSeconds(10);
 
-  private static final int POLL_MILLIS = 20;
+  private static final int POLL_MILLIS = 50;
 
   private final Progress progress;
   private final long startingBlock;
-  private final long startupEnd = System.nanoTime() + STARTUP.toNanos();
+  private final Duration grace;
   private final AtomicLong highest = new AtomicLong();
-  private volatile boolean hasCaughtUp;
 
-  SyncState(Progress progress) {
+  /** When reads stop waiting; empty unless one has found the node behind. */
+  private volatile OptionalLong graceEnd = OptionalLong.empty();
+
+  SyncState(Progress progress, Duration grace) {
     this.progress = progress;
+    this.grace = grace;
     this.startingBlock = progress.head();
-    progress.onHead(this::highest);
+    progress.onHead(
+        () -> {
+          if (!isBehind()) {
+            caughtUp();
+          }
+        });
   }
 
   /** Returns the highest block that the node has ever had. Decided blocks are never reverted. */
@@ -35,11 +44,7 @@ final class SyncState {
 
   private boolean isBehind() {
     long known = highest();
-    boolean behind = progress.stage().isEmpty() || progress.head() < known;
-    if (!behind) {
-      hasCaughtUp = true;
-    }
-    return behind;
+    return progress.stage().isEmpty() || progress.head() < known;
   }
 
   /** Returns why wallets should not use this adaptor, or an empty string. */
@@ -49,17 +54,29 @@ final class SyncState {
   }
 
   void requireCaughtUp() throws RpcError {
+    while (isBehind()) {
+      pause();
+    }
+  }
+
+  /** Waits a moment for a node that is behind, or refuses if it has been for too long. */
+  void pause() throws RpcError {
+    long end = graceEnd.orElse(System.nanoTime() + grace.toNanos());
+    graceEnd = OptionalLong.of(end);
     try {
-      while (isBehind()) {
-        if (hasCaughtUp || System.nanoTime() - startupEnd > 0) {
-          throw new RpcError(RpcError.UNAVAILABLE, BEHIND);
-        }
+      if (System.nanoTime() - end < 0) {
         Thread.sleep(POLL_MILLIS);
+        return;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RpcError(RpcError.UNAVAILABLE, BEHIND);
     }
+    throw new RpcError(RpcError.UNAVAILABLE, BEHIND);
+  }
+
+  /** Notes that the node has all known blocks. */
+  void caughtUp() {
+    graceEnd = OptionalLong.empty();
   }
 
   /** Returns the result of eth_syncing. */

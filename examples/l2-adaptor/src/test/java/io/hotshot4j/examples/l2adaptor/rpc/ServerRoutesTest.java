@@ -1,0 +1,113 @@
+package io.hotshot4j.examples.l2adaptor.rpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.client.TransactionStatus;
+import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.examples.l2adaptor.Rules;
+import io.hotshot4j.examples.l2adaptor.Wallet;
+import io.hotshot4j.examples.l2adaptor.outbox.Hotshot;
+import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The WebSocket, /readyz and /metrics on the wallets' port. */
+@Timeout(60)
+class ServerRoutesTest {
+  private final HttpClient http = HttpClient.newHttpClient();
+
+  private static final class SilentHotshot implements Hotshot {
+    @Override
+    public void submit(Bytes envelope) {}
+
+    @Override
+    public TransactionStatus status(Bytes envelope) {
+      return TransactionStatus.PENDING;
+    }
+  }
+
+  private static final class Inbox implements WebSocket.Listener {
+    final BlockingQueue<String> messages = new LinkedBlockingQueue<>();
+    private final StringBuilder parts = new StringBuilder();
+
+    @Override
+    public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
+      parts.append(part);
+      if (last) {
+        messages.add(parts.toString());
+        parts.setLength(0);
+      }
+      socket.request(1);
+      return null;
+    }
+  }
+
+  private HttpResponse<String> get(RpcServer server, String path) throws Exception {
+    URI place = URI.create("http://127.0.0.1:" + server.port() + path);
+    return http.send(HttpRequest.newBuilder(place).build(), HttpResponse.BodyHandlers.ofString());
+  }
+
+  @Test
+  void onePortServesSubscriptionsReadinessAndMetrics() throws Exception {
+    try (FakeChain chain = new FakeChain();
+        Outbox outbox =
+            Outbox.open(new SilentHotshot(), chain.client(), chain.progress, Optional.empty());
+        RpcServer server =
+            new RpcServer(
+                Optional.of("127.0.0.1"),
+                0,
+                TrustedProxies.NONE,
+                new Backend(
+                    chain.client(),
+                    new Rules(Wallet.CHAIN),
+                    outbox,
+                    chain.progress,
+                    Optional.empty(),
+                    Optional.empty()))) {
+      Inbox inbox = new Inbox();
+      WebSocket socket =
+          http.newWebSocketBuilder()
+              .buildAsync(URI.create("ws://127.0.0.1:" + server.port()), inbox)
+              .get();
+      String batch =
+          "[{'id': 1, 'method': 'eth_subscribe', 'params': ['newHeads']}, {'id': 2, 'method': 'eth_chainId', 'params': null},"
+              + " {'id': 3, 'method': 'made_up'}]";
+      socket.sendText(FakeChain.json(batch).toString(), true).get();
+      JsonNode id = FakeChain.json(inbox.messages.take().replace("'", "")).at("/0/result");
+      chain.growTo(1);
+      JsonNode notification = FakeChain.json(inbox.messages.take());
+      assertEquals("eth_subscription", notification.path("method").asText());
+      assertEquals(id, notification.at("/params/subscription"));
+
+      assertEquals(200, get(server, "/readyz").statusCode());
+      chain.progress.stage = Optional.empty();
+      assertEquals(503, get(server, "/readyz").statusCode());
+
+      String metrics = get(server, "/metrics").body();
+      for (String line :
+          List.of(
+              "ready 0.0",
+              "feed_lag 10.0",
+              "subscriptions 1.0",
+              "calls_seconds_count{method=\"eth_chainId\",outcome=\"ok\"} 1",
+              "calls_seconds_count{method=\"unknown\",outcome=\"error\"} 1")) {
+        assertTrue(metrics.contains("\nhotshot_adaptor_" + line + "\n"), line);
+      }
+      socket.abort();
+    }
+  }
+}
