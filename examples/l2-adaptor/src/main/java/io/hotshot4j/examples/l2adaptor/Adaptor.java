@@ -24,6 +24,7 @@ import io.hotshot4j.examples.l2adaptor.writer.BatchWriter;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import io.hotshot4j.examples.l2adaptor.writer.Settlement;
 import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
+import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
 import io.hotshot4j.light.NamespacedTransaction;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,15 +76,16 @@ public final class Adaptor implements AutoCloseable {
       Outbox outbox =
           add(Outbox.open(submitting(hotshot, namespace), rollup, feed, settings.storage()));
       add(feed).start(outbox);
+      boolean release2 = facts.filter(ContractFacts::isOfRelease2).isPresent();
+      Supplier<TransactionBatches> phase1 =
+          () -> TransactionBatches.of(hotshot, id, feed::reached, feed::stage, release2);
       Optional<BatchWriter> writer =
-          settings.writer().map(how -> add(write(how, settings, hotshot, id, rules, feed)));
+          settings.writer().map(how -> add(write(how, settings, hotshot, id, feed, phase1.get())));
       Optional<Settlement> settlement =
           settings
               .contract()
               .filter(where -> !where.providers().isEmpty())
-              .map(
-                  where ->
-                      add(new Settlement(where.providers(), where.address(), where.interval())));
+              .map(where -> add(follow(where, phase1.get())));
       if (contract.isPresent() && writer.isEmpty()) {
         LOG.info("following {} without writing batches: no --sequencer-mnemonic", contract.get());
       }
@@ -120,7 +123,16 @@ public final class Adaptor implements AutoCloseable {
         new KnownContract.Expected(genesis, namespace, settings.firstHeight()));
   }
 
-  private static long chainId(JsonRpcClient rollup) {
+  private static Settlement follow(ContractSettings where, TransactionBatches phase1) {
+    return Settlement.start(where.providers(), where.address(), where.interval(), phase1::parts);
+  }
+
+  /**
+   * Returns a rollup node's chain id.
+   *
+   * @throws IllegalArgumentException if the node does not report it
+   */
+  public static long chainId(JsonRpcClient rollup) {
     try {
       String chainId = rollup.call("eth_chainId").asText();
       return new BigInteger(chainId.replaceFirst("0x", ""), 16).longValueExact();
@@ -150,8 +162,8 @@ public final class Adaptor implements AutoCloseable {
       AdaptorSettings settings,
       HotShotClient hotshot,
       RollupId id,
-      Rules rules,
-      Progress progress) {
+      Progress progress,
+      TransactionBatches phase1) {
     EthereumKey key =
         settings
             .key()
@@ -164,8 +176,9 @@ public final class Adaptor implements AutoCloseable {
         key,
         hotshot,
         id,
-        rules,
+        new Rules(id.chainId()),
         progress,
+        phase1,
         () -> new StateSignatures(hotshot.genesis(), settings.sequencers()));
   }
 

@@ -36,6 +36,10 @@ final class L1Arguments {
 
   /** Returns a client for each provider, of which there must be at least one. */
   List<JsonRpcClient> clients() {
+    return clients(providers);
+  }
+
+  static List<JsonRpcClient> clients(List<URI> providers) {
     if (providers.isEmpty()) {
       throw new ProgramException("--l1-provider is required: the JSON-RPC URL of L1");
     }

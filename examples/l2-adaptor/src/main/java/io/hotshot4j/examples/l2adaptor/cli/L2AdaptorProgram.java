@@ -39,6 +39,7 @@ import picocli.CommandLine.Mixin;
       "%nSubcommands (see 'l2-adaptor SUBCOMMAND --help'):",
       "  deploy     Deploy a rollup's contracts.",
       "  upgrade    Move an existing rollup to rules 2.",
+      "  rebuild    Feed a rollup node from a phase 1 contract, without HotShot.",
       "  operator   Show or replace the operator of a phase 1 contract."
     })
 public final class L2AdaptorProgram implements Callable<Integer> {
@@ -46,9 +47,14 @@ public final class L2AdaptorProgram implements Callable<Integer> {
   private static final long WEI_PER_GWEI = 1_000_000_000;
   private static final Map<String, Function<Map<String, String>, Subcommand>> SUBCOMMANDS =
       Map.of(
-          "deploy", DeployProgram::new,
-          "upgrade", UpgradeProgram::new,
-          "operator", environment -> new OperatorProgram());
+          "deploy",
+          DeployProgram::new,
+          "upgrade",
+          UpgradeProgram::new,
+          "rebuild",
+          environment -> new RebuildProgram(),
+          "operator",
+          environment -> new OperatorProgram());
 
   @Mixin private AdaptorArguments arguments = new AdaptorArguments();
   @Mixin private TermsArguments opening = new TermsArguments();

@@ -94,7 +94,14 @@ public final class RollupDemo {
             "rollup-node",
             first + 1,
             anvil,
-            List.of("--no-mining", "--timestamp", "1600000000", "--chain-id", "" + CHAIN));
+            List.of(
+                "--no-mining",
+                "--timestamp",
+                "1600000000",
+                "--hardfork",
+                "bpo1",
+                "--chain-id",
+                "" + CHAIN));
     List<URI> sequencers =
         demo.sequencers().stream().map(NodeClient::base).map(URI::create).toList();
     Hash genesis =

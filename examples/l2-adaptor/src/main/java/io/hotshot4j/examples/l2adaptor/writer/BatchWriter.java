@@ -52,6 +52,7 @@ public final class BatchWriter implements AutoCloseable {
       RollupId id,
       Rules rules,
       Progress progress,
+      TransactionBatches phase1,
       Supplier<StateSignatures> signatures) {
     Account account =
         new Account(
@@ -61,7 +62,6 @@ public final class BatchWriter implements AutoCloseable {
             settings.gasPerDay(),
             System::nanoTime,
             Thread::sleep);
-    Batches phase1 = new TransactionBatches(hotshot, id.namespace(), rules);
     Batches phase2 =
         new StateBatches(
             hotshot::height,

@@ -47,7 +47,7 @@ public record ContractFacts(
       return new ContractFacts(address, namespace, genesis(rollup), Optional.of(firstHeight));
     }
     Optional<Hash> genesis = Optional.empty();
-    if (Contract.addressAt(rollup.read("operator()", 1), 0).equals(EthereumAddress.ZERO)) {
+    if (rollup.operator().isEmpty()) {
       EthereumAddress lightClient = Contract.addressAt(rollup.read("lightClient()", 1), 0);
       genesis = genesis(new Contract(provider, lightClient));
     }

@@ -38,12 +38,6 @@ public final class Settlement implements AutoCloseable {
   private Optional<Boolean> operated = Optional.empty();
   private int turn;
 
-  /** Starts polling. In phase 1, a block counts as finalized only once a later one is. */
-  public Settlement(List<URI> providers, EthereumAddress contract, Duration interval) {
-    this(providers, contract, interval, height -> Integer.MAX_VALUE);
-    worker.start();
-  }
-
   /** Starts polling. */
   public static Settlement start(
       List<URI> providers, EthereumAddress contract, Duration interval, Parts parts) {

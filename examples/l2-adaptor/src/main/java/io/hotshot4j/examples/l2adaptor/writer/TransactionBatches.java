@@ -1,104 +1,184 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.CanonicalWriter;
-import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceBlocks;
-import io.hotshot4j.client.NamespaceStream;
-import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.examples.l2adaptor.Rules;
+import io.hotshot4j.examples.l2adaptor.chain.Derivation;
+import io.hotshot4j.examples.l2adaptor.chain.Inputs;
+import io.hotshot4j.examples.l2adaptor.chain.RollupId;
+import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
- * Phase I: the transactions themselves, each behind four bytes of its length, those left out that
- * no rollup can execute. What a block has is cut into parts in the same way each time, so that a
- * writer can go on in the middle of one.
+ * Phase 1: posts the rollup's inputs themselves. Only a transaction causes a call; the activation
+ * waits for the first one. Not thread-safe.
  */
-final class TransactionBatches implements Batches {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+public final class TransactionBatches implements Batches {
+  private final Backlog.Source source;
+  private final LongSupplier networkHeight;
+  private final RollupId rollup;
+  private final LongSupplier reached;
+  private final Supplier<Optional<Stage>> stage;
+  private final boolean release2;
 
-  private final HotShotClient hotshot;
-  private final long namespace;
-  private final Rules rules;
+  /** The stage with the activation, once the feed has reported it. It never changes. */
+  private Optional<Stage> active = Optional.empty();
 
-  /** A part of what a block has. */
-  private record Part(long height, int number, Bytes transactions) {}
+  private Optional<Idle> idle = Optional.empty();
 
-  TransactionBatches(HotShotClient hotshot, long namespace, Rules rules) {
-    this.hotshot = hotshot;
-    this.namespace = namespace;
-    this.rules = rules;
+  /**
+   * A range without transactions, which need not be read again while the contract's cursor stays.
+   *
+   * @param blocks the block of the activation, if it is in the range
+   */
+  private record Idle(long height, int part, long until, List<Inputs> blocks) {}
+
+  /** A derivation that is right for any blocks below a height. */
+  private record Known(Derivation derivation, long until) {}
+
+  /**
+   * Creates a source of batches.
+   *
+   * @param reached the height below which the feed has executed everything
+   * @param stage the feed's stage there
+   * @param release2 whether the contract is of release 2, whose data has only the transactions
+   */
+  public static TransactionBatches of(
+      HotShotClient hotshot,
+      RollupId rollup,
+      LongSupplier reached,
+      Supplier<Optional<Stage>> stage,
+      boolean release2) {
+    return new TransactionBatches(
+        Backlog.of(hotshot, rollup.namespace()), hotshot::height, rollup, reached, stage, release2);
+  }
+
+  TransactionBatches(
+      Backlog.Source source,
+      LongSupplier networkHeight,
+      RollupId rollup,
+      LongSupplier reached,
+      Supplier<Optional<Stage>> stage,
+      boolean release2) {
+    this.source = source;
+    this.networkHeight = networkHeight;
+    this.rollup = rollup;
+    this.reached = reached;
+    this.stage = stage;
+    this.release2 = release2;
   }
 
   @Override
-  public Optional<Batch> next(Contract rollup) throws IOException, InterruptedException {
-    Bytes cursor = rollup.read("nextBatch()", 2);
-    long height = Contract.number(cursor, 0);
-    int part = (int) Contract.number(cursor, 1);
-    ForcedParts parts = new ForcedParts(height, part);
-    boolean isFull = fill(parts, height, part);
-    return parts.isEmpty() ? Optional.empty() : Optional.of(new Batch(parts.call(), isFull));
+  public Optional<Batch> next(Contract contract) throws IOException, InterruptedException {
+    Bytes cursor = contract.read("nextBatch()", 2);
+    return next(Contract.number(cursor, 0), (int) Contract.number(cursor, 1));
   }
 
-  /** Adds what there is from a place on; says whether there was more than room. */
-  private boolean fill(ForcedParts parts, long from, int firstPart) throws InterruptedException {
-    long height = hotshot.height();
-    try (NamespaceStream stream = hotshot.stream(namespace, from)) {
-      for (long next = from; next <= height; ) {
-        Optional<NamespaceBlocks> blocks = stream.next(PATIENCE);
-        if (blocks.isEmpty()) {
-          return false;
-        }
-        next = blocks.get().until();
-        for (Part part : cut(blocks.get().transactions())) {
-          boolean isNew = part.height() > from || part.number() >= firstPart;
-          if (isNew && !parts.add(part.height(), part.number(), part.transactions())) {
-            return true;
-          }
-        }
-      }
-    }
-    return false;
-  }
-
-  private List<Part> cut(List<OrderedTransaction> transactions) {
-    List<Part> parts = new ArrayList<>();
-    CanonicalWriter writer = new CanonicalWriter(1024);
-    long height = -1;
-    int number = 0;
-    int length = 0;
-    for (OrderedTransaction transaction : transactions) {
-      Optional<Bytes> raw = executable(transaction);
-      if (raw.isEmpty()) {
-        continue;
-      }
-      boolean begins = transaction.height() != height;
-      if (length > 0 && (begins || length + 4 + raw.get().length() > ForcedParts.MAX_BYTES)) {
-        parts.add(new Part(height, number, writer.toBytes()));
-        number = begins ? 0 : number + 1;
-        writer = new CanonicalWriter(1024);
-        length = 0;
-      }
-      height = transaction.height();
-      writer.bytes(raw.get());
-      length += 4 + raw.get().length();
-    }
-    if (length > 0) {
-      parts.add(new Part(height, number, writer.toBytes()));
-    }
-    return parts;
-  }
-
-  private Optional<Bytes> executable(OrderedTransaction transaction) {
-    try {
-      return Optional.of(rules.read(transaction.payload()).encoded());
-    } catch (DecodeException e) {
+  /** Returns the call that continues from the contract's cursor. */
+  Optional<Batch> next(long height, int part) throws IOException, InterruptedException {
+    Optional<Known> known = known();
+    if (known.isEmpty()) {
       return Optional.empty();
     }
+    Idle start =
+        idle.filter(it -> it.height() == height && it.part() == part)
+            .orElse(new Idle(height, part, height, List.of()));
+    Draft draft = new Draft(start);
+    long until = known.get().until();
+    if (start.until() < until) {
+      source.read(
+          start.until(),
+          blocks -> {
+            draft.until = Math.min(until, blocks.until());
+            draft.add(below(until, blocks, known.get()));
+            return !draft.isFull && draft.until < until;
+          });
+    }
+    if (!draft.isFull && draft.added.stream().allMatch(block -> block.transactions().isEmpty())) {
+      idle = Optional.of(new Idle(height, part, draft.until, draft.added));
+      return Optional.empty();
+    }
+    return Optional.of(new Batch(draft.call.call(), draft.isFull));
+  }
+
+  /** A call that is being filled. */
+  private final class Draft {
+    private final Idle start;
+    private final ForcedParts call;
+    private final List<Inputs> added = new ArrayList<>();
+    private long until;
+    private boolean isFull;
+
+    Draft(Idle start) {
+      this.start = start;
+      this.call = new ForcedParts(start.height(), start.part());
+      this.until = start.until();
+      add(start.blocks());
+    }
+
+    /** Adds the parts from the cursor on, until one has no room. */
+    void add(List<Inputs> blocks) {
+      for (Inputs block : blocks) {
+        List<Bytes> parts = cut(block);
+        int first = block.height() == start.height() ? start.part() : 0;
+        for (int number = first; number < parts.size(); number++) {
+          if (!call.add(block.height(), number, parts.get(number))) {
+            isFull = true;
+            return;
+          }
+        }
+        if (first < parts.size()) {
+          added.add(block);
+        }
+      }
+    }
+  }
+
+  /** Returns the number of parts of the block at a height, or the largest int if it is unknown. */
+  public int parts(long height) throws IOException, InterruptedException {
+    Optional<Known> known = known().filter(it -> height < it.until());
+    if (known.isEmpty()) {
+      return Integer.MAX_VALUE;
+    }
+    List<Inputs> block = new ArrayList<>();
+    source.read(
+        height,
+        blocks -> {
+          block.addAll(below(height + 1, blocks, known.get()));
+          return blocks.until() <= height;
+        });
+    return block.isEmpty() ? 0 : cut(block.get(0)).size();
+  }
+
+  private static List<Inputs> below(long height, NamespaceBlocks blocks, Known known) {
+    return known
+        .derivation()
+        .read(blocks.transactions().stream().filter(it -> it.height() < height).toList());
+  }
+
+  private List<Bytes> cut(Inputs block) {
+    return release2 ? BlockData.partsOfRelease2(block) : BlockData.parts(block);
+  }
+
+  /**
+   * The contract's cursor says nothing about the rules there, so they come from the feed. Until it
+   * has seen the activation, only the blocks that it has executed are known to have none. A new
+   * rollup has nothing to write.
+   */
+  private Optional<Known> known() {
+    long executed = reached.getAsLong();
+    Optional<Stage> now = active.or(stage).filter(it -> !it.equals(Stage.NEW));
+    active = now.filter(it -> it.activation().isPresent());
+    return now.map(
+        it ->
+            new Known(
+                new Derivation(rollup, new Rules(rollup.chainId()), it),
+                active.isPresent() ? networkHeight.getAsLong() + 1 : executed));
   }
 }

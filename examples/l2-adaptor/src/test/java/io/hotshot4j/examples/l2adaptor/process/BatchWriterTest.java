@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.EthereumKey;
@@ -16,12 +15,15 @@ import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
+import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.Feed;
 import io.hotshot4j.examples.l2adaptor.process.FaultyProvider.Fault;
 import io.hotshot4j.examples.l2adaptor.writer.BatchWriter;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
+import io.hotshot4j.examples.l2adaptor.writer.PostedBlocks;
 import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
+import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
 import java.io.IOException;
 import java.net.URI;
@@ -31,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +110,8 @@ class BatchWriterTest {
             rules,
             new AnvilNode(new JsonRpcClient(providers[0], Duration.ofSeconds(2))),
             Optional.empty()),
+        TransactionBatches.of(
+            client, id, () -> client.height() + 1, () -> Optional.of(Stage.USED), false),
         this::signatures);
   }
 
@@ -190,17 +195,14 @@ class BatchWriterTest {
     Eventually.isTrue("written though a provider left out a block", () -> writtenUntil() > last);
     told.close();
 
-    CanonicalWriter all = new CanonicalWriter(1024);
-    for (JsonNode event : events()) {
-      // Height, part, then where the bytes are, their length and they themselves.
-      Bytes words = Bytes.ofHex(event.path("data").asText());
-      all.raw(words.slice(128, (int) number(words, 3)));
+    List<Bytes> posted = new ArrayList<>();
+    try (PostedBlocks blocks = PostedBlocks.download(chain.rpc(), rollup, Duration.ZERO)) {
+      blocks.forEach(
+          new Rules(Wallet.CHAIN),
+          block -> block.transactions().forEach(it -> posted.add(it.transaction().encoded())));
     }
-    CanonicalWriter expected = new CanonicalWriter(1024);
-    for (int i = 0; i < nonce; i++) {
-      expected.bytes(WALLET.transfer(i).encoded());
-    }
-    assertEquals(expected.toBytes(), all.toBytes());
+    assertEquals(
+        LongStream.range(0, nonce).mapToObj(i -> WALLET.transfer(i).encoded()).toList(), posted);
   }
 
   private JsonNode events() throws IOException {

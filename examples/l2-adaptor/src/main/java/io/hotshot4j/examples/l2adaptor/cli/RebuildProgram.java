@@ -1,0 +1,86 @@
+package io.hotshot4j.examples.l2adaptor.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.examples.ethereum.JsonRpcException;
+import io.hotshot4j.examples.l2adaptor.Adaptor;
+import io.hotshot4j.examples.l2adaptor.Rules;
+import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
+import io.hotshot4j.examples.l2adaptor.feed.ChainBuilder;
+import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
+import io.hotshot4j.examples.l2adaptor.writer.PostedBlocks;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Feeds a rollup node from a phase 1 contract's data, without HotShot. */
+@Command(
+    name = "l2-adaptor rebuild",
+    description =
+        "Executes everything that a phase 1 contract holds on a rollup node, without HotShot. "
+            + "Prints the node's last block. Run it again to continue.")
+final class RebuildProgram extends Subcommand {
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  @Mixin private ContractArgument contract = new ContractArgument();
+
+  @Option(
+      names = "--l1-provider",
+      required = true,
+      split = ",",
+      paramLabel = "URL",
+      converter = Values.Http.class,
+      description = "Comma-separated JSON-RPC URLs of L1 providers, tried in order. Required.")
+  private List<URI> providers = new ArrayList<>();
+
+  @Option(
+      names = "--l2-provider",
+      required = true,
+      paramLabel = "URL",
+      converter = Values.Http.class,
+      description =
+          "JSON-RPC URL of a new rollup node, started like any other of this rollup. No adaptor "
+              + "may feed it meanwhile. Required.")
+  private URI rollup = URI.create("");
+
+  @Override
+  void run() throws IOException, InterruptedException {
+    List<JsonRpcClient> l1 = L1Arguments.clients(providers);
+    if (KnownContract.read(l1, contract.address).isOfRelease2()) {
+      throw new ProgramException(
+          contract.address
+              + " was deployed with release 2, so L1 lacks the blocks' times: run an adaptor to"
+              + " feed the node from HotShot");
+    }
+    JsonRpcClient node = new JsonRpcClient(rollup, L1Arguments.TIMEOUT);
+    Rules rules = new Rules(Adaptor.chainId(node));
+    ChainBuilder builder = new ChainBuilder(new AnvilNode(node), rules.chainId());
+    try (PostedBlocks blocks = download(l1)) {
+      // Data that cannot be used, such as that of another chain id, must leave the node untouched.
+      blocks.forEach(rules, inputs -> {});
+      blocks.forEach(rules, builder::execute);
+    }
+    JsonNode head = node.call("eth_getBlockByNumber", "latest", false);
+    say("block " + JsonRpcClient.quantity(head.path("number"), "the rollup node"));
+    say("hash " + head.path("hash").asText());
+    say("state root " + head.path("stateRoot").asText());
+  }
+
+  private PostedBlocks download(List<JsonRpcClient> l1) throws IOException, InterruptedException {
+    List<String> problems = new ArrayList<>();
+    for (JsonRpcClient provider : l1) {
+      try {
+        return PostedBlocks.download(provider, contract.address, PAUSE);
+      } catch (IOException | JsonRpcException e) {
+        problems.add(provider.server() + ": " + e.getMessage());
+      }
+    }
+    throw new IOException("nothing was executed; " + String.join("; ", problems));
+  }
+}
