@@ -1,10 +1,7 @@
 package io.hotshot4j.examples.l2adaptor;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.client.HotShotClient;
-import io.hotshot4j.client.TransactionStatus;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
@@ -26,7 +23,6 @@ import io.hotshot4j.examples.l2adaptor.writer.Settlement;
 import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
 import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
-import io.hotshot4j.light.NamespacedTransaction;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -74,7 +70,7 @@ public final class Adaptor implements AutoCloseable {
           contract.isPresent() ? Optional.empty() : Optional.of(settings.opening());
       Feed feed = new Feed(hotshot, id, rules, new AnvilNode(rollup), opening);
       Outbox outbox =
-          add(Outbox.open(submitting(hotshot, namespace), rollup, feed, settings.storage()));
+          add(Outbox.open(Hotshot.of(hotshot, namespace), rollup, feed, settings.storage()));
       add(feed).start(outbox);
       boolean release2 = facts.filter(ContractFacts::isOfRelease2).isPresent();
       Supplier<TransactionBatches> phase1 =
@@ -140,21 +136,6 @@ public final class Adaptor implements AutoCloseable {
       throw new IllegalArgumentException(
           "cannot get the chain id from " + rollup.server() + ": " + e, e);
     }
-  }
-
-  private static Hotshot submitting(HotShotClient client, long namespace) {
-    return new Hotshot() {
-      @Override
-      public void submit(Bytes envelope) {
-        client.submit(namespace, envelope);
-      }
-
-      @Override
-      public TransactionStatus status(Bytes envelope) {
-        Transaction transaction = new NamespacedTransaction(namespace, envelope).toTransaction();
-        return client.status(transaction.hash());
-      }
-    };
   }
 
   private static BatchWriter write(

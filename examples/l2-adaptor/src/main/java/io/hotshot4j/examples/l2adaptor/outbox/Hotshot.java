@@ -1,13 +1,46 @@
 package io.hotshot4j.examples.l2adaptor.outbox;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.TransactionStatus;
+import io.hotshot4j.light.NamespacedTransaction;
 
-/** The HotShot calls that an outbox makes. Both block, and throw if no node responds. */
+/** The HotShot calls that an outbox makes. They block, and throw if no node responds. */
 public interface Hotshot {
+  /** Half of a sequencer's limit, so that a request in base64 stays below 1 MiB. */
+  int MAX_ENVELOPE_BYTES = 512 << 10;
+
   /** Submits an envelope. */
   void submit(Bytes envelope);
 
   /** Returns the status of an envelope. */
   TransactionStatus status(Bytes envelope);
+
+  /** Returns the size of the largest envelope that may be submitted. Does not block. */
+  default int maxEnvelopeBytes() {
+    return MAX_ENVELOPE_BYTES;
+  }
+
+  /** Returns the calls for a namespace of a client's network. */
+  static Hotshot of(HotShotClient client, long namespace) {
+    // A block's payload also holds the number of transactions and the length of each.
+    int room =
+        client.genesis().maxBlockBytes() - 2 * Integer.BYTES - NamespacedTransaction.PREFIX_LENGTH;
+    return new Hotshot() {
+      @Override
+      public void submit(Bytes envelope) {
+        client.submit(namespace, envelope);
+      }
+
+      @Override
+      public TransactionStatus status(Bytes envelope) {
+        return client.status(new NamespacedTransaction(namespace, envelope).toTransaction().hash());
+      }
+
+      @Override
+      public int maxEnvelopeBytes() {
+        return Math.min(MAX_ENVELOPE_BYTES, room);
+      }
+    };
+  }
 }

@@ -1,13 +1,15 @@
 package io.hotshot4j.examples.l2adaptor.outbox;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.TransactionStatus;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
+import io.hotshot4j.examples.l2adaptor.Rules;
+import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.feed.FeedListener;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import io.hotshot4j.examples.l2adaptor.feed.Skip;
@@ -17,418 +19,445 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Submits each account's transactions to HotShot one at a time, because the rollup skips a
- * transaction that is ordered ahead of a lower nonce. An accepted transaction stays here until it
- * is executed, surviving node failures and, with a storage directory, restarts.
+ * Takes accepted transactions through HotShot until the rollup has executed them. They survive node
+ * failures and, with a storage directory, restarts.
+ *
+ * <p>HotShot may reorder envelopes, and the rollup skips a transaction that comes before a lower
+ * nonce. An account therefore has one envelope in flight at a time. Under rules 2 it holds all of
+ * the account's consecutive nonces, and under rules 1 the first.
  */
 public final class Outbox implements FeedListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
 
-  /** Most transactions, of all accounts and of one. */
-  static final int MAX_TRANSACTIONS = 10_000;
+  private static final long TICK_MILLIS = 250;
 
-  static final int MAX_OF_ACCOUNT = 64;
-  private static final long MAX_BYTES = 64L << 20;
-
-  /** After this HotShot is asked what has become of a transaction, or given it again. */
+  /** After this, HotShot is asked about an envelope, and the rollup node about an account. */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** After this one that has not been sent is looked at again. */
+  /** The pause after a failed submission, and the first one after a skip. */
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Most accounts that are looked at in one go. */
-  private static final int MOST_QUESTIONS = 500;
+  /** Each skip doubles the pause, this often at most: every attempt costs space on L1. */
+  private static final int MAX_DOUBLINGS = 9;
+
+  /** The number of accounts that one tick asks about, at most. */
+  private static final int MAX_QUESTIONS = 100;
+
+  /**
+   * What an outbox runs on.
+   *
+   * @param sender runs the submissions
+   * @param end stops the threads
+   * @param firstSalt the start of the numbers that make envelopes differ
+   */
+  record Host(Executor sender, Runnable end, LongSupplier nanoClock, long firstSalt) {}
 
   private final Hotshot hotshot;
-  private final Nonces rollup;
-  private final LongSupplier nanoClock;
+  private final AccountState.Source rollup;
+  private final Progress progress;
   private final OutboxFile file;
-  private final Executor sender;
-  private final Runnable end;
+  private final Host host;
+  private volatile Consumer<SignedTransaction> onAccepted = transaction -> {};
 
   // Guarded by this.
-  private final Map<EthereumAddress, NavigableMap<Long, Waiting>> accounts = new HashMap<>();
-  private final Map<EthereumAddress, Long> nonces = new HashMap<>();
-  private final Map<Hash, Waiting> all = new HashMap<>();
-  private long bytes;
-  private long fedUntil;
+  private final Pool pool;
 
-  /** Opens an outbox and recovers any transactions stored in {@code directory}. */
-  public static Outbox open(Hotshot hotshot, Nonces rollup, Optional<Path> directory) {
-    ScheduledExecutorService sender =
-        Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "rollup-outbox"));
+  /** The accounts that may be ready, in the order in which they became so. */
+  private final Set<EthereumAddress> ready = new LinkedHashSet<>();
+
+  private final Set<Flight> flights = new LinkedHashSet<>();
+  private boolean sending;
+  private long pausedUntilNanos;
+  private long salt;
+  private long fedUntil;
+  private long executions;
+
+  /** Opens an outbox, which resumes any transactions that are stored in {@code directory}. */
+  public static Outbox open(
+      Hotshot hotshot, JsonRpcClient rollup, Progress progress, Optional<Path> directory) {
+    OutboxFile file = OutboxFile.open(directory);
+    // One thread each for submitting, checking and syncing, since any of them may block.
+    ScheduledExecutorService threads =
+        Executors.newScheduledThreadPool(3, task -> new Thread(task, "rollup-outbox"));
+    Runnable end = () -> MoreExecutors.shutdownAndAwaitTermination(threads, Duration.ofSeconds(10));
     Outbox outbox =
         new Outbox(
             hotshot,
-            rollup,
-            OutboxFile.open(directory),
-            sender,
-            () -> MoreExecutors.shutdownAndAwaitTermination(sender, Duration.ofSeconds(10)),
-            System::nanoTime);
-    sender.scheduleWithFixedDelay(outbox::tick, 1, 1, TimeUnit.SECONDS);
+            account -> AccountState.parse(rollup.call(AccountState.calls(account))),
+            progress,
+            file,
+            Pool.Limits.DEFAULT,
+            new Host(threads, end, System::nanoTime, ThreadLocalRandom.current().nextLong()));
+    threads.scheduleWithFixedDelay(outbox::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    threads.scheduleWithFixedDelay(file::sync, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     return outbox;
   }
 
-  /** Opens an outbox for a rollup node, and resumes the stored transactions. */
-  public static Outbox open(
-      Hotshot hotshot, JsonRpcClient rollup, Progress progress, Optional<Path> directory) {
-    Outbox outbox = open(hotshot, nonces(rollup), directory);
-    resume(outbox, nonces(rollup));
-    return outbox;
-  }
-
-  private static Nonces nonces(JsonRpcClient rollup) {
-    return account -> {
-      try {
-        String nonce =
-            rollup.call("eth_getTransactionCount", account.toString(), "latest").asText();
-        return Long.parseLong(nonce.replaceFirst("0x", ""), 16);
-      } catch (JsonRpcException | NumberFormatException e) {
-        throw new IOException("cannot get a nonce from " + rollup.server() + ": " + e, e);
-      }
-    };
-  }
-
-  /** What was accepted before the last end goes on from where its accounts are now. */
-  private static void resume(Outbox outbox, Nonces nonces) {
-    List<EthereumAddress> accounts = outbox.unfinished();
-    if (!accounts.isEmpty()) {
-      LOG.info("recovered {} pending transactions from the previous run", outbox.size());
-    }
-    for (EthereumAddress account : accounts) {
-      try {
-        outbox.resume(account, nonces.of(account));
-      } catch (IOException e) {
-        throw new IllegalArgumentException(e.getMessage(), e);
-      }
-    }
-  }
-
-  /**
-   * Runs what waits for HotShot on an executor.
-   *
-   * @param end ends that
-   */
   Outbox(
       Hotshot hotshot,
-      Nonces rollup,
+      AccountState.Source rollup,
+      Progress progress,
       OutboxFile file,
-      Executor sender,
-      Runnable end,
-      LongSupplier nanoClock) {
-    this.end = end;
+      Pool.Limits limits,
+      Host host) {
     this.hotshot = hotshot;
     this.rollup = rollup;
+    this.progress = progress;
     this.file = file;
-    this.sender = sender;
-    this.nanoClock = nanoClock;
-    synchronized (this) {
-      file.read(transaction -> put(new Waiting(transaction)));
+    this.host = host;
+    this.pool = new Pool(limits, file);
+    this.salt = host.firstSalt();
+    this.pausedUntilNanos = now();
+    for (SignedTransaction stored : file.read()) {
+      Waiting waiting = new Waiting(stored, now());
+      pool.recover(waiting);
+      // Release 2 accepted some transactions that can never be executed.
+      unfit(stored).ifPresent(reason -> pool.drop(waiting, reason));
+    }
+    pool.accounts().forEach(account -> account.askedNanos = now() - PATIENCE_NANOS);
+    if (pool.size() > 0) {
+      LOG.info("recovered {} pending transactions from the previous run", pool.size());
     }
   }
 
-  /** Those of before the last end whose accounts' nonces are to be told with {@link #resume}. */
-  public synchronized List<EthereumAddress> unfinished() {
-    return accounts.keySet().stream().filter(account -> !nonces.containsKey(account)).toList();
+  private long now() {
+    return host.nanoClock().getAsLong();
   }
 
-  /** Goes on with the transactions of an account from before the last end. */
-  public synchronized void resume(EthereumAddress account, long nonce) {
-    settle(account, nonce);
+  private Optional<String> unfit(SignedTransaction transaction) {
+    int limit = hotshot.maxEnvelopeBytes() - Flight.OVERHEAD_BYTES;
+    if (transaction.encoded().length() > limit) {
+      return Optional.of(
+          "oversized data: transaction size %s, limit %s in this network's blocks"
+              .formatted(transaction.encoded().length(), limit));
+    }
+    try {
+      Rules.checkLimits(transaction.transaction());
+      return Optional.empty();
+    } catch (DecodeException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Sets the listener for accepted transactions. It must not block. */
+  public void onAccepted(Consumer<SignedTransaction> listener) {
+    onAccepted = listener;
   }
 
   /**
-   * Takes a transaction, and sends it if it is its turn.
+   * Accepts a transaction that passes {@link Rules#check}, and submits it when its turn comes.
    *
-   * @param nonce of its account in the rollup's state
+   * @param state a recent state of its sender
    */
-  public synchronized void add(SignedTransaction transaction, long nonce) throws OutboxException {
-    EthereumAddress account = transaction.sender();
-    settle(account, nonce);
-    if (all.containsKey(transaction.hash())) {
-      throw OutboxException.refused("already known: transaction " + transaction.hash());
+  public void add(SignedTransaction transaction, AccountState state) throws OutboxException {
+    Optional<String> unfit = unfit(transaction);
+    if (unfit.isPresent()) {
+      throw OutboxException.refused(unfit.get());
     }
-    NavigableMap<Long, Waiting> queue = accounts.getOrDefault(account, new TreeMap<>());
-    Waiting before = queue.get(transaction.transaction().nonce());
-    if (before != null) {
-      requireReplaceable(before, transaction);
-    } else if (queue.size() >= MAX_OF_ACCOUNT) {
-      throw OutboxException.full(
-          "account " + account + " already has " + MAX_OF_ACCOUNT + " pending transactions");
+    Waiting waiting = new Waiting(transaction, now());
+    synchronized (this) {
+      try {
+        pool.add(waiting, state, now());
+      } finally {
+        changed(transaction.sender());
+      }
     }
-    boolean isNext = transaction.transaction().nonce() == nonces.getOrDefault(account, nonce);
-    requireRoom(before == null ? 0 : before.length(), transaction, isNext);
-    put(new Waiting(transaction));
-    nonces.merge(account, nonce, Math::max);
-    file.add(transaction);
-    sendFirst(account);
+    onAccepted.accept(transaction);
   }
 
   /**
-   * One that can be executed takes the place of those that wait for a transaction that nobody has
-   * sent: they may wait forever.
+   * Returns the nonce after an account's consecutive transactions.
+   *
+   * @param nonce the account's nonce in a recent state
    */
-  private void requireRoom(int freed, SignedTransaction transaction, boolean isNext)
-      throws OutboxException {
-    long more = transaction.encoded().length() - freed;
-    while ((freed == 0 && all.size() >= MAX_TRANSACTIONS) || bytes + more > MAX_BYTES) {
-      Optional<Waiting> stuck = isNext ? lastWithoutTurn() : Optional.empty();
-      if (stuck.isEmpty()) {
-        throw OutboxException.full("too many pending transactions; try again later");
-      }
-      drop(stuck.get(), "the outbox is full and an earlier nonce is missing");
-    }
+  public synchronized long nextNonce(EthereumAddress address, long nonce) {
+    long known = pool.settle(address, nonce);
+    changed(address);
+    return pool.account(address).map(Account::gap).orElse(known);
   }
 
-  private Optional<Waiting> lastWithoutTurn() {
-    return accounts.entrySet().stream()
-        .filter(entry -> !entry.getValue().firstKey().equals(nonces.get(entry.getKey())))
-        .map(entry -> entry.getValue().lastEntry().getValue())
-        .findFirst();
-  }
-
-  private static void requireReplaceable(Waiting before, SignedTransaction transaction)
-      throws OutboxException {
-    if (before.sent) {
-      throw OutboxException.refused(
-          "replacement transaction underpriced: the transaction with this nonce was already "
-              + "submitted");
-    }
-    if (!isTenthHigher(
-            transaction.transaction().maxFee(), before.transaction.transaction().maxFee())
-        || !isTenthHigher(
-            transaction.transaction().maxPriorityFee(),
-            before.transaction.transaction().maxPriorityFee())) {
-      throw OutboxException.refused(
-          "replacement transaction underpriced: both fees must be at least 10% higher than "
-              + "those of the pending transaction");
-    }
-  }
-
-  private static boolean isTenthHigher(BigInteger fee, BigInteger before) {
-    return fee.multiply(BigInteger.TEN).compareTo(before.multiply(BigInteger.valueOf(11))) >= 0;
-  }
-
-  /** The nonce behind those that wait without a gap. */
-  public synchronized long nextNonce(EthereumAddress account, long nonce) {
-    NavigableMap<Long, Waiting> queue = accounts.getOrDefault(account, new TreeMap<>());
-    long next = nonce;
-    while (queue.containsKey(next)) {
-      next++;
-    }
-    return next;
-  }
-
-  /** A transaction that waits. */
+  /** Returns a transaction that is waiting. */
   public synchronized Optional<SignedTransaction> find(Hash hash) {
-    return Optional.ofNullable(all.get(hash)).map(waiting -> waiting.transaction);
+    return pool.find(hash).map(waiting -> waiting.transaction);
   }
 
-  /**
-   * Waits until a transaction waits no more, but not for longer than this; at once if it never did.
-   */
+  /** Waits, for this long at most, while a transaction is on its way to being executed. */
   public synchronized void awaitEnd(Hash hash, Duration most) throws InterruptedException {
-    long end = nanoClock.getAsLong() + most.toNanos();
-    while (all.containsKey(hash)) {
-      long millis = TimeUnit.NANOSECONDS.toMillis(end - nanoClock.getAsLong());
-      if (millis <= 0) {
-        return;
-      }
-      wait(millis);
+    long end = now() + most.toNanos();
+    while (pool.find(hash).filter(this::isOnItsWay).isPresent() && end - now() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, end - now());
     }
   }
 
-  /** How many wait. */
+  /** An old one is not, or each receipt of a batch would wait in turn while HotShot is down. */
+  private boolean isOnItsWay(Waiting waiting) {
+    return now() - waiting.sinceNanos < PATIENCE_NANOS
+        && !pool.account(waiting.transaction.sender()).orElseThrow().isStuck(waiting.nonce());
+  }
+
+  /** Returns the number of waiting transactions. */
   public synchronized int size() {
-    return all.size();
+    return pool.size();
+  }
+
+  /** Returns a number that changes whenever the rollup executes a transaction. */
+  public synchronized long executions() {
+    return executions;
   }
 
   @Override
   public synchronized void ordered(SignedTransaction transaction, Optional<Skip> skipped) {
-    EthereumAddress account = transaction.sender();
     if (skipped.isEmpty()) {
-      settle(account, transaction.transaction().nonce() + 1);
-      return;
-    }
-    Waiting waiting = all.get(transaction.hash());
-    if (waiting == null) {
-      return;
-    }
-    if (skipped.get().tooEarly()) {
-      waiting.attempt++;
-      waiting.sent = false;
+      executions++;
+      pool.executed(transaction);
     } else {
-      drop(waiting, skipped.get().reason());
+      pool.find(transaction.hash()).ifPresent(waiting -> skipped(waiting, skipped.get()));
     }
-    sendFirst(account);
+    // Submitted when the block is complete, so that its accounts share an envelope again.
+    markIfReady(transaction.sender());
+    notifyAll();
+  }
+
+  private void skipped(Waiting waiting, Skip skip) {
+    waiting.flight = null;
+    waiting.ordered = true;
+    if (!skip.tooEarly() && !waiting.held) {
+      if (waiting.skips == 0) {
+        LOG.info("transaction {} was skipped and waits: {}", waiting.hash, skip.reason());
+        waiting.sinceNanos = now();
+      }
+      waiting.held = true;
+      waiting.retryNanos = now() + (RETRY_NANOS << Math.min(waiting.skips++, MAX_DOUBLINGS));
+    }
   }
 
   @Override
   public synchronized void reached(long height) {
     fedUntil = height;
+    send();
   }
 
-  /** The account has this nonce: what is below it is done, and the next one has its turn. */
-  private void settle(EthereumAddress account, long nonce) {
-    NavigableMap<Long, Waiting> queue = accounts.get(account);
-    if (queue == null) {
+  private void changed(EthereumAddress address) {
+    if (markIfReady(address)) {
+      send();
+    }
+  }
+
+  private boolean markIfReady(EthereumAddress address) {
+    boolean isReady = pool.account(address).filter(Account::isReady).isPresent();
+    if (isReady) {
+      ready.add(address);
+    }
+    return isReady;
+  }
+
+  private void send() {
+    if (sending || ready.isEmpty() || now() - pausedUntilNanos < 0) {
       return;
     }
-    long known = nonces.merge(account, nonce, Math::max);
-    new ArrayList<>(queue.headMap(known).values()).forEach(done -> remove(account, done));
-    sendFirst(account);
-  }
-
-  /** In the place of the one with its nonce, if there is one. */
-  private void put(Waiting waiting) {
-    EthereumAddress account = waiting.transaction.sender();
-    Waiting before =
-        accounts.computeIfAbsent(account, one -> new TreeMap<>()).put(waiting.nonce(), waiting);
-    if (before != null) {
-      forget(before);
-    }
-    waiting.lastTryNanos = nanoClock.getAsLong();
-    all.put(waiting.transaction.hash(), waiting);
-    bytes += waiting.length();
-  }
-
-  private void forget(Waiting waiting) {
-    all.remove(waiting.transaction.hash());
-    bytes -= waiting.length();
-    notifyAll();
-  }
-
-  /** Gives one up that was accepted. */
-  private void drop(Waiting waiting, String reason) {
-    LOG.info("dropped transaction {}: {}", waiting.transaction.hash(), reason);
-    file.drop(waiting.transaction);
-    remove(waiting.transaction.sender(), waiting);
-  }
-
-  private void remove(EthereumAddress account, Waiting waiting) {
-    NavigableMap<Long, Waiting> queue = accounts.get(account);
-    if (queue != null && queue.remove(waiting.nonce(), waiting)) {
-      forget(waiting);
-      if (queue.isEmpty()) {
-        accounts.remove(account);
-        nonces.remove(account);
-      }
-      file.remove(all.values(), bytes);
-    }
-  }
-
-  private void sendFirst(EthereumAddress account) {
-    NavigableMap<Long, Waiting> queue = accounts.get(account);
-    if (queue != null && queue.firstKey().equals(nonces.get(account))) {
-      Waiting first = queue.firstEntry().getValue();
-      if (!first.sent) {
-        first.sent = true;
-        send(first);
-      }
-    }
-  }
-
-  // ---------------------------------------------------------------- on the sender's thread
-
-  private void send(Waiting waiting) {
-    waiting.lastTryNanos = nanoClock.getAsLong();
-    Bytes envelope = waiting.envelope();
+    sending = true;
     try {
-      sender.execute(() -> submit(waiting, envelope));
+      host.sender().execute(this::submitAll);
     } catch (RejectedExecutionException e) {
-      LOG.debug("shutting down; {} remains in the outbox file", waiting.transaction.hash());
+      LOG.debug("shutting down; {} transactions remain in the outbox", pool.size());
     }
   }
 
-  private void submit(Waiting waiting, Bytes envelope) {
-    try {
-      hotshot.submit(envelope);
-    } catch (RuntimeException e) {
-      LOG.warn("cannot submit {}, will retry: {}", waiting.transaction.hash(), e.getMessage());
-      synchronized (this) {
-        waiting.sent = false;
+  // ---------------------------------------------------------------- submitting
+
+  /** Whatever becomes ready during one submission shares the next. */
+  private void submitAll() {
+    for (Optional<Flight> next = nextFlight(); next.isPresent(); next = nextFlight()) {
+      try {
+        hotshot.submit(next.get().envelope);
+      } catch (RuntimeException e) {
+        failed(next.get(), e);
       }
     }
   }
 
-  /** Sends again what failed, and asks after what takes too long. */
+  private synchronized void failed(Flight flight, RuntimeException cause) {
+    List<Waiting> left = recall(flight);
+    LOG.warn("cannot submit {}, will retry: {}", describe(left), cause.getMessage());
+    pausedUntilNanos = now() + RETRY_NANOS;
+  }
+
+  private static String describe(List<Waiting> some) {
+    return some.size() == 1 ? some.get(0).hash.toString() : some.size() + " transactions";
+  }
+
+  private Optional<Flight> nextFlight() {
+    // Outside the lock, which the feed takes too.
+    Optional<Stage> stage = progress.stage();
+    if (stage.equals(Optional.of(Stage.NEW)) && hasReady() && progress.activate()) {
+      stage = Optional.empty();
+    }
+    synchronized (this) {
+      Optional<Flight> next =
+          now() - pausedUntilNanos < 0 ? Optional.empty() : stage.flatMap(this::pack);
+      next.ifPresent(
+          flight -> {
+            flight.lastTryNanos = now();
+            flights.add(flight);
+          });
+      sending = next.isPresent();
+      return next;
+    }
+  }
+
+  private synchronized boolean hasReady() {
+    return !readyAccounts(1).isEmpty();
+  }
+
+  private Optional<Flight> pack(Stage stage) {
+    boolean bundles = stage.activation().isPresent();
+    List<Account> accounts = readyAccounts(bundles ? Integer.MAX_VALUE : 1);
+    if (accounts.isEmpty()) {
+      return Optional.empty();
+    }
+    if (!bundles) {
+      return Optional.of(Flight.single(accounts.get(0).first().orElseThrow(), salt++));
+    }
+    List<List<Waiting>> runs = accounts.stream().map(Outbox::sendable).toList();
+    return Optional.of(Flight.bundle(runs, salt++, hotshot.maxEnvelopeBytes()));
+  }
+
+  /** Returns the run of a ready account, up to a transaction that would be skipped again. */
+  private static List<Waiting> sendable(Account account) {
+    return account.run().stream().takeWhile(waiting -> !waiting.held).toList();
+  }
+
+  private List<Account> readyAccounts(int most) {
+    List<Account> accounts = new ArrayList<>();
+    for (var each = ready.iterator(); each.hasNext() && accounts.size() < most; ) {
+      pool.account(each.next())
+          .filter(Account::isReady)
+          .ifPresentOrElse(accounts::add, each::remove);
+    }
+    return accounts;
+  }
+
+  /** Gives up an envelope, and returns its transactions that need another. */
+  private List<Waiting> recall(Flight flight) {
+    List<Waiting> left = flight.outstanding();
+    flights.remove(flight);
+    for (Waiting waiting : left) {
+      waiting.flight = null;
+      markIfReady(waiting.transaction.sender());
+    }
+    return left;
+  }
+
+  // ---------------------------------------------------------------- checking
+
+  /** Expires what is too old, and asks about what takes too long. */
   void tick() {
     try {
-      for (Waiting waiting : overdue()) {
-        askAfter(waiting);
+      tidy();
+      // Until the feed has caught up, the rollup node may have any earlier state.
+      if (progress.stage().isPresent()) {
+        checkAccounts();
+        overdueFlights().forEach(this::check);
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (RuntimeException e) {
       LOG.debug("cannot check pending transactions: {}", e.getMessage());
     }
   }
 
-  /** The first of each account that has been silent for too long, the longest silence first. */
-  private synchronized List<Waiting> overdue() {
-    long now = nanoClock.getAsLong();
-    List<Waiting> overdue =
-        accounts.values().stream()
-            .map(queue -> queue.firstEntry().getValue())
-            .filter(
-                first -> now - first.lastTryNanos >= (first.sent ? PATIENCE_NANOS : RETRY_NANOS))
-            .sorted(Comparator.comparingLong(first -> first.lastTryNanos - now))
-            .limit(MOST_QUESTIONS)
+  private synchronized void tidy() {
+    flights.removeIf(flight -> flight.outstanding().isEmpty());
+    pool.expire(now());
+    pool.compact();
+    send();
+  }
+
+  /** The feed reports nothing of what was executed before a restart, or during a node failure. */
+  private void checkAccounts() {
+    try {
+      for (EthereumAddress address : overdueAccounts()) {
+        update(address, rollup.of(address));
+      }
+    } catch (IOException | JsonRpcException e) {
+      LOG.debug("cannot check accounts: {}", e.getMessage());
+    }
+  }
+
+  private synchronized List<EthereumAddress> overdueAccounts() {
+    long now = now();
+    List<Account> overdue =
+        pool.accounts().stream()
+            .filter(it -> now - it.askedNanos >= (it.isHeld() ? RETRY_NANOS : PATIENCE_NANOS))
+            .sorted(Comparator.comparingLong(account -> account.askedNanos - now))
+            .limit(MAX_QUESTIONS)
             .toList();
-    overdue.forEach(first -> first.lastTryNanos = now);
+    overdue.forEach(account -> account.askedNanos = now);
+    return overdue.stream().map(account -> account.address).toList();
+  }
+
+  private synchronized void update(EthereumAddress address, AccountState state) {
+    pool.settle(address, state.nonce());
+    pool.account(address)
+        .flatMap(Account::first)
+        .filter(first -> first.held && now() - first.retryNanos >= 0)
+        .filter(
+            first -> state.objection(first.transaction.transaction(), BigInteger.ZERO).isEmpty())
+        .ifPresent(first -> first.held = false);
+    changed(address);
+    notifyAll();
+  }
+
+  private synchronized List<Flight> overdueFlights() {
+    long now = now();
+    List<Flight> overdue =
+        flights.stream()
+            .filter(it -> now - it.lastTryNanos >= PATIENCE_NANOS && !it.outstanding().isEmpty())
+            .sorted(Comparator.comparingLong(flight -> flight.lastTryNanos - now))
+            .limit(MAX_QUESTIONS)
+            .toList();
+    overdue.forEach(flight -> flight.lastTryNanos = now);
     return overdue;
   }
 
-  /**
-   * The rollup's state is looked at first. What is told here of it may be old by the time it comes,
-   * and of a transaction that was executed while the rollup node was lost sight of nothing is told.
-   */
-  private void askAfter(Waiting waiting) throws IOException {
-    EthereumAddress account = waiting.transaction.sender();
-    Optional<Bytes> sent = sentEnvelope(waiting);
-    resume(account, rollup.of(account));
-    if (sent.isEmpty() || sentEnvelope(waiting).isEmpty()) {
+  private void check(Flight flight) {
+    TransactionStatus status = hotshot.status(flight.envelope);
+    if (status.isDecided()) {
+      decided(flight, status.height());
       return;
     }
-    TransactionStatus status = hotshot.status(sent.get());
-    if (status.isDecided()) {
-      again(waiting, status.height());
-    } else {
-      submit(waiting, sent.get());
+    try {
+      hotshot.submit(flight.envelope); // The node that took it may have lost it.
+    } catch (RuntimeException e) {
+      failed(flight, e);
     }
   }
 
-  private synchronized Optional<Bytes> sentEnvelope(Waiting waiting) {
-    return waiting.sent && all.get(waiting.transaction.hash()) == waiting
-        ? Optional.of(waiting.envelope())
-        : Optional.empty();
-  }
-
-  /** It was decided before it came here, at a moment when the account could not send it. */
-  private synchronized void again(Waiting waiting, long height) {
-    if (height < fedUntil && all.get(waiting.transaction.hash()) == waiting) {
-      waiting.attempt++;
-      send(waiting);
+  /** If the feed is past an envelope and said nothing, it was decided before it was sent here. */
+  private synchronized void decided(Flight flight, long height) {
+    if (height < fedUntil) {
+      recall(flight).forEach(waiting -> waiting.ordered = true);
+      send();
     }
   }
 
   @Override
   public void close() {
-    end.run();
+    host.end().run();
     file.close();
   }
 }

@@ -8,20 +8,19 @@ import io.hotshot4j.examples.ethereum.SignedTransaction;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.EOFException;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,18 +28,27 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Persists an outbox's transactions so that they survive a process crash. A record is its length
- * and CRC-32C (4 bytes each), then a transaction or the hash of a dropped one. Writes are not
- * synced, so a power failure can lose the last records. The file is compacted when most records are
- * obsolete. Not thread-safe.
+ * and CRC-32C (4 bytes each), then a transaction or the hash of a dropped one. A record is written
+ * at once, and {@link #sync} forces all new records to the disk together, so a power failure loses
+ * only those since. Any thread may call {@link #sync}; the outbox guards the rest.
  */
 final class OutboxFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OutboxFile.class);
-  private static final long LEAST_BYTES = 4 << 20;
+  private static final long LEAST_BYTES = 256 << 10;
   private static final int MAX_RECORD = 1 << 20;
 
+  /** How often {@link #needsRewrite} says no after a rewrite has failed. */
+  private static final int TICKS_AFTER_FAILURE = 40;
+
   private final Optional<Path> file;
-  private @Nullable DataOutputStream out;
+  private volatile @Nullable FileOutputStream out;
+  private final AtomicBoolean unsynced = new AtomicBoolean();
   private long length;
+
+  /** Whether a write has failed. It may have left part of a record, which hides any behind it. */
+  private boolean damaged;
+
+  private int ticksUntilRewrite;
 
   private OutboxFile(Optional<Path> file) {
     this.file = file;
@@ -62,10 +70,10 @@ final class OutboxFile implements AutoCloseable {
     }
   }
 
-  /** Gives what is in it, up to a record that was cut off; then it is ready for more. */
-  void read(Consumer<SignedTransaction> each) {
+  /** Returns the stored transactions, up to a record that was cut off. Call it first. */
+  List<SignedTransaction> read() {
     if (file.isEmpty() || !Files.exists(file.get())) {
-      return;
+      return List.of();
     }
     Map<Hash, SignedTransaction> found = new LinkedHashMap<>();
     try (DataInputStream in =
@@ -91,70 +99,102 @@ final class OutboxFile implements AutoCloseable {
     } catch (IOException | DecodeException e) {
       LOG.warn("{} is corrupt; the remaining records are lost: {}", file.get(), e.getMessage());
     }
-    rewrite(List.copyOf(found.values()));
-    found.values().forEach(each);
+    List<SignedTransaction> stored = List.copyOf(found.values());
+    damaged = true; // Until the end that may be cut off is gone.
+    rewrite(stored);
+    return stored;
   }
 
   void add(SignedTransaction transaction) {
     append(transaction.encoded());
   }
 
-  /** One is not to come back. Of those that were executed their accounts' nonces tell. */
-  void drop(SignedTransaction transaction) {
-    append(Bytes.wrap(transaction.hash().toByteArray()));
+  /** Records that a transaction was given up. Executed ones need no record: nonces show them. */
+  void drop(Hash hash) {
+    append(Bytes.wrap(hash.toByteArray()));
   }
 
   private void append(Bytes record) {
-    if (file.isEmpty()) {
+    if (file.isEmpty() || damaged) {
       return;
     }
     try {
-      if (out == null) {
-        out =
-            new DataOutputStream(
-                new BufferedOutputStream(
-                    Files.newOutputStream(
-                        file.get(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
+      FileOutputStream open = out;
+      if (open == null) {
+        open = new FileOutputStream(file.get().toFile(), true);
+        out = open;
       }
-      put(out, record);
-      out.flush();
-      length += 8 + record.length();
+      byte[] framed = frame(record);
+      open.write(framed);
+      length += framed.length;
+      unsynced.set(true);
     } catch (IOException e) {
-      LOG.warn("cannot write {}; accepted transactions are in memory only: {}", file.get(), e + "");
-      close();
+      damaged = true;
+      cannotWrite(e);
     }
   }
 
-  /** Some are done; those are left. */
-  void remove(Collection<Waiting> left, long bytes) {
-    if (length > LEAST_BYTES && length > 2 * bytes) {
-      rewrite(left.stream().map(waiting -> waiting.transaction).toList());
+  private void cannotWrite(IOException cause) {
+    LOG.warn(
+        "cannot write {}; accepted transactions are in memory only: {}", file.get(), cause + "");
+  }
+
+  /** Forces the records that were written so far to the disk. */
+  void sync() {
+    FileOutputStream open = out;
+    if (open != null && unsynced.getAndSet(false)) {
+      try {
+        open.getFD().sync();
+      } catch (IOException e) {
+        // Expected if a rewrite has closed it meanwhile.
+        LOG.debug("cannot sync {}: {}", file.get(), e.getMessage());
+      }
     }
   }
 
-  private void rewrite(List<SignedTransaction> left) {
-    close();
+  /** Returns whether to rewrite the file now, given the size of the transactions that are left. */
+  boolean needsRewrite(long bytes) {
+    if (ticksUntilRewrite > 0) {
+      ticksUntilRewrite--;
+      return false;
+    }
+    return damaged || (length > LEAST_BYTES && length > 2 * bytes);
+  }
+
+  /** Replaces the file with one that holds only these transactions. */
+  void rewrite(List<SignedTransaction> left) {
+    closeStream();
     Path path = file.orElseThrow();
     Path next = path.resolveSibling(path.getFileName() + ".new");
     try {
-      try (DataOutputStream copy =
-          new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(next)))) {
+      try (FileOutputStream raw = new FileOutputStream(next.toFile());
+          BufferedOutputStream copy = new BufferedOutputStream(raw)) {
         for (SignedTransaction transaction : left) {
-          put(copy, transaction.encoded());
+          copy.write(frame(transaction.encoded()));
         }
-        length = copy.size();
+        copy.flush();
+        raw.getFD().sync();
       }
       Files.move(next, path, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+      length = Files.size(path);
+      damaged = false;
     } catch (IOException e) {
-      LOG.warn("cannot compact {}; it will keep growing: {}", path, e + "");
+      ticksUntilRewrite = TICKS_AFTER_FAILURE;
+      if (damaged) {
+        cannotWrite(e);
+      } else {
+        LOG.warn("cannot compact {}; it will keep growing: {}", path, e + "");
+      }
     }
   }
 
-  private static void put(DataOutputStream out, Bytes record) throws IOException {
+  private static byte[] frame(Bytes record) {
     byte[] bytes = record.toByteArray();
-    out.writeInt(bytes.length);
-    out.writeInt(crcOf(bytes));
-    out.write(bytes);
+    return ByteBuffer.allocate(2 * Integer.BYTES + bytes.length)
+        .putInt(bytes.length)
+        .putInt(crcOf(bytes))
+        .put(bytes)
+        .array();
   }
 
   private static int crcOf(byte[] bytes) {
@@ -165,14 +205,19 @@ final class OutboxFile implements AutoCloseable {
 
   @Override
   public void close() {
-    DataOutputStream open = out;
+    sync();
+    closeStream();
+  }
+
+  private void closeStream() {
+    FileOutputStream open = out;
     out = null;
     try {
       if (open != null) {
         open.close();
       }
     } catch (IOException e) {
-      LOG.debug("closing {} failed; all records were already flushed", file, e);
+      LOG.debug("closing {} failed; all records were already written", file, e);
     }
   }
 }

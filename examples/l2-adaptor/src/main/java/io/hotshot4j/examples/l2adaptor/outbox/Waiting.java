@@ -1,24 +1,37 @@
 package io.hotshot4j.examples.l2adaptor.outbox;
 
-import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
-import io.hotshot4j.examples.l2adaptor.Envelope;
+import java.math.BigInteger;
+import org.jspecify.annotations.Nullable;
 
 /** A transaction that was accepted and not executed yet. Guarded by its outbox. */
 final class Waiting {
   final SignedTransaction transaction;
+  final Hash hash;
 
-  /** In which attempt it is; the one before was ordered when the account could not send it. */
-  int attempt;
+  /** The envelope that HotShot has it in, or is just being given. */
+  @Nullable Flight flight;
 
-  /** Whether HotShot has this attempt, or is just being given it. */
-  boolean sent;
+  /** Whether HotShot has ordered it before, so that it would drop the same envelope. */
+  boolean ordered;
 
-  /** When it was, or when that failed. */
-  long lastTryNanos;
+  /** How often the rollup has skipped it in its turn. */
+  int skips;
 
-  Waiting(SignedTransaction transaction) {
+  /** Whether it waits for a state in which it would not be skipped again. */
+  boolean held;
+
+  /** The earliest time at which a held transaction is submitted again. */
+  long retryNanos;
+
+  /** When it was accepted or, if it has been skipped, when that first happened. */
+  long sinceNanos;
+
+  Waiting(SignedTransaction transaction, long nowNanos) {
     this.transaction = transaction;
+    this.hash = transaction.hash();
+    this.sinceNanos = nowNanos;
   }
 
   long nonce() {
@@ -29,7 +42,11 @@ final class Waiting {
     return transaction.encoded().length();
   }
 
-  Bytes envelope() {
-    return new Envelope(attempt, transaction.encoded()).encoded();
+  BigInteger cost() {
+    return transaction.transaction().upfrontCost();
+  }
+
+  BigInteger feeCap() {
+    return transaction.transaction().maxFee();
   }
 }

@@ -13,18 +13,14 @@ final class RpcError extends Exception {
   static final int INVALID_PARAMS = -32602;
   static final int INTERNAL = -32603;
 
-  /** The transaction cannot be taken for a reason without a code of its own. */
+  /** An invalid transaction. As with geth, wallets tell the reasons apart by the message. */
   static final int REFUSED = -32000;
-
-  static final int NONCE_TOO_LOW = -32001;
 
   /** The rollup node or HotShot does not answer. */
   static final int UNAVAILABLE = -32002;
 
-  static final int INTRINSIC_GAS = -32003;
-  static final int BALANCE = -32004;
+  /** A limit on load or size was reached. Some libraries retry after this code. */
   static final int LIMIT = -32005;
-  static final int FEE_TOO_LOW = -32009;
 
   private static final long serialVersionUID = 1L;
 

@@ -22,6 +22,7 @@ final class FakeRollup implements AutoCloseable {
 
   final List<String> called = new CopyOnWriteArrayList<>();
   volatile @Nullable String receipt;
+  volatile String balance = "0xde0b6b3a7640000";
 
   /** What happens after an answer is made and before it is sent. */
   volatile Runnable meanwhile = () -> {};
@@ -66,11 +67,12 @@ final class FakeRollup implements AutoCloseable {
     answer.set("id", request.get("id"));
     switch (method) {
       case "eth_getTransactionCount" -> answer.put("result", "0x5");
-      case "eth_getBalance" -> answer.put("result", "0xde0b6b3a7640000");
+      case "eth_getBalance" -> answer.put("result", balance);
       case "eth_getBlockByNumber" ->
           answer
               .putObject("result")
               .put("baseFeePerGas", "0x3b9aca00")
+              .put("gasUsed", "0x1c9c380")
               .put("gasLimit", "0x1c9c380");
       case "eth_getTransactionReceipt" -> answer.put("result", receipt);
       case "eth_getTransactionByHash" -> answer.putNull("result");

@@ -36,14 +36,16 @@ class RpcServerTest {
   private static final Wallet WALLET = new Wallet(1);
 
   private final FakeRollup rollup = new FakeRollup();
-  private final Outbox outbox = Outbox.open(new DeafHotshot(), account -> 5, Optional.empty());
+  private final JsonRpcClient node = new JsonRpcClient(rollup.address(), Duration.ofSeconds(10));
+  private final Outbox outbox =
+      Outbox.open(new DeafHotshot(), node, new FakeProgress(), Optional.empty());
   private final RpcServer server =
       new RpcServer(
           Optional.of("127.0.0.1"),
           0,
           TrustedProxies.NONE,
           new Backend(
-              new JsonRpcClient(rollup.address(), Duration.ofSeconds(10)),
+              node,
               new Rules(Wallet.CHAIN),
               outbox,
               new FakeProgress(),
@@ -146,28 +148,30 @@ class RpcServerTest {
         send(-32602, "hex digits", "[\"02f8\"]"),
         send(-32602, "hex digits", "[\"0x123\"]"),
         send(-32602, "hex digits", "[\"0xzz\"]"),
-        send(-32602, "empty", "[\"0x\"]"),
-        send(-32602, "cut short", "[\"0x02f86f\"]"),
-        send(-32602, "blob", "[\"0x03f86f\"]"),
-        send(-32602, "set-code", "[\"0x04f86f\"]"),
-        send(-32602, "type 5", "[\"0x05\"]"),
-        send(-32602, "no chain id", "[\"0xc9010101808001" + "1b0101\"]"),
-        send(-32005, "oversized", "[\"0x" + "00".repeat(Rules.MAX_BYTES + 1) + "\"]"),
+        send(-32000, "empty", "[\"0x\"]"),
+        send(-32000, "cut short", "[\"0x02f86f\"]"),
+        send(-32000, "blob", "[\"0x03f86f\"]"),
+        send(-32000, "set-code", "[\"0x04f86f\"]"),
+        send(-32000, "type 5", "[\"0x05\"]"),
+        send(-32000, "only replay-protected", "[\"0xc9010101808001" + "1b0101\"]"),
+        send(-32000, "oversized data", "[\"0x" + "00".repeat(Rules.MAX_BYTES + 1) + "\"]"),
         send(
             -32000, "invalid chain id", WALLET.transfer(1, 5, 2_000_000_000L, 21_000, Bytes.EMPTY)),
         send(
-            -32003,
+            -32000,
             "intrinsic gas too low",
             WALLET.transfer(Wallet.CHAIN, 5, 2_000_000_000L, 20_999, Bytes.EMPTY)),
-        send(-32001, "nonce too low", WALLET.transfer(4)),
-        send(-32004, "insufficient funds", WALLET.transfer(5, 1L << 50)),
-        send(-32009, "less than block base fee", WALLET.transfer(5, 999_999_999)),
+        send(-32000, "nonce too low", WALLET.transfer(4)),
+        send(-32000, "insufficient funds", WALLET.transfer(5, 1L << 50)),
+        // The last block was full, so the next base fee is an eighth higher.
+        send(-32000, "less than block base fee", WALLET.transfer(5, 1_124_999_999)),
+        send(-32000, "nonce has max value", WALLET.transfer(Long.MAX_VALUE)),
         send(
-            -32005,
+            -32000,
             "exceeds block gas limit",
             WALLET.transfer(Wallet.CHAIN, 5, 2_000_000_000L, 30_000_001, Bytes.EMPTY)),
         send(
-            -32005,
+            -32000,
             "oversized",
             WALLET.transfer(Wallet.CHAIN, 5, 2_000_000_000L, 30_000_000, data)));
   }
@@ -206,6 +210,20 @@ class RpcServerTest {
         call("eth_getTransactionByHash", "[\"0x" + "11".repeat(32) + "\"]").get("result").isNull());
     JsonNode again = call("eth_sendRawTransaction", raw(transaction));
     assertEquals(-32000, again.path("error").path("code").intValue());
+  }
+
+  @Test
+  void refusalsRestOnTheLatestState() throws Exception {
+    rollup.balance = "0x0";
+    assertTrue(call("eth_sendRawTransaction", raw(WALLET.transfer(5))).has("error"));
+    rollup.balance = "0xde0b6b3a7640000";
+    SignedTransaction cheapest = WALLET.transfer(5, 1_125_000_000);
+    assertTrue(call("eth_sendRawTransaction", raw(cheapest)).has("result"));
+  }
+
+  @Test
+  void nullParametersAreNone() throws Exception {
+    assertEquals("of eth_gasPrice", call("eth_gasPrice", "null").path("result").asText());
   }
 
   @Test

@@ -1,0 +1,95 @@
+package io.hotshot4j.examples.l2adaptor.outbox;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.ethereum.EthereumTransaction;
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The part of the rollup's state that decides whether an account's transaction can be executed.
+ *
+ * @param nonce the nonce of the account's next transaction
+ * @param balance the account's balance, in wei
+ * @param baseFee the base fee of the next block, in wei
+ * @param gasLimit the gas limit of a block
+ */
+public record AccountState(long nonce, BigInteger balance, BigInteger baseFee, long gasLimit) {
+  private static final String LATEST = "latest";
+
+  /** A block moves the base fee by at most one part in this many (EIP-1559). */
+  private static final int FEE_CHANGE_DIVISOR = 8;
+
+  /** Reads states from the rollup node. */
+  interface Source {
+    AccountState of(EthereumAddress account) throws IOException;
+  }
+
+  /** Returns the calls whose results {@link #parse} takes. */
+  public static List<Call> calls(EthereumAddress account) {
+    return List.of(
+        new Call("eth_getTransactionCount", account.toString(), LATEST),
+        new Call("eth_getBalance", account.toString(), LATEST),
+        new Call("eth_getBlockByNumber", LATEST, false));
+  }
+
+  /**
+   * Parses the results of {@link #calls}.
+   *
+   * @throws IOException if one is malformed
+   */
+  public static AccountState parse(List<JsonNode> results) throws IOException {
+    JsonNode block = results.get(2);
+    long gasLimit = number(block.path("gasLimit")).longValue();
+    long gasUsed = number(block.path("gasUsed")).longValue();
+    return new AccountState(
+        number(results.get(0)).longValue(),
+        number(results.get(1)),
+        nextBaseFee(number(block.path("baseFeePerGas")), gasUsed, Math.max(1, gasLimit / 2)),
+        gasLimit);
+  }
+
+  /** Computed here because anvil answers for the pending block by executing it. */
+  private static BigInteger nextBaseFee(BigInteger baseFee, long gasUsed, long target) {
+    BigInteger change =
+        baseFee
+            .multiply(BigInteger.valueOf(gasUsed - target))
+            .divide(BigInteger.valueOf(target))
+            .divide(BigInteger.valueOf(FEE_CHANGE_DIVISOR));
+    return baseFee.add(gasUsed > target ? change.max(BigInteger.ONE) : change);
+  }
+
+  private static BigInteger number(JsonNode quantity) throws IOException {
+    return JsonRpcClient.quantity(quantity, "the rollup node");
+  }
+
+  /**
+   * Returns why a transaction cannot be executed in this state, apart from its nonce.
+   *
+   * @param committed the maximum cost of the account's other transactions that must also be paid
+   */
+  Optional<String> objection(EthereumTransaction transaction, BigInteger committed) {
+    if (transaction.gasLimit() > gasLimit) {
+      return Optional.of(
+          "exceeds block gas limit: gas %s, limit %s".formatted(transaction.gasLimit(), gasLimit));
+    }
+    if (transaction.maxFee().compareTo(baseFee) < 0) {
+      return Optional.of(
+          "max fee per gas less than block base fee: maxFeePerGas: %s, baseFee: %s"
+              .formatted(transaction.maxFee(), baseFee));
+    }
+    BigInteger cost = transaction.upfrontCost();
+    BigInteger missing = committed.add(cost).subtract(balance);
+    if (missing.signum() > 0) {
+      String queued = committed.signum() == 0 ? "" : ", queued cost " + committed;
+      return Optional.of(
+          "insufficient funds for gas * price + value: balance %s%s, tx cost %s, overshot %s"
+              .formatted(balance, queued, cost, missing));
+    }
+    return Optional.empty();
+  }
+}
