@@ -44,6 +44,13 @@ public final class RpcServer implements AutoCloseable {
     this.subscriptions = new Subscriptions(backend.progress(), reading);
     this.sockets = new Sockets(proxies, methods, subscriptions);
     meters.watch(sockets, subscriptions);
+    backend
+        .outbox()
+        .onAccepted(
+            transaction -> {
+              reading.filters().accepted(transaction.hash().toString());
+              subscriptions.accepted(transaction);
+            });
     this.server =
         Javalin.create(
             config -> {

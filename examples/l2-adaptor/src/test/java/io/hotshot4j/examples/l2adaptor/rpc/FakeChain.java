@@ -29,6 +29,9 @@ final class FakeChain implements AutoCloseable {
   volatile long head;
   volatile long neededGas;
 
+  /** Whether every account has nonce 5 and one ether. */
+  volatile boolean hasAccounts;
+
   private final HttpServer server;
 
   FakeChain() throws IOException {
@@ -84,13 +87,17 @@ final class FakeChain implements AutoCloseable {
   private JsonNode result(String method, JsonNode parameters) {
     JsonNode first = parameters.path(0);
     return switch (method) {
+      case "eth_getTransactionCount" -> hasAccounts ? Values.hex(5) : parameters;
+      case "eth_getBalance" -> hasAccounts ? Values.hex(1_000_000_000_000_000_000L) : parameters;
       case "eth_blockNumber" -> Values.hex(head);
       case "eth_getTransactionByHash" -> JSON.createObjectNode().putNull("blockHash");
       case "eth_getBlockByNumber" ->
           JSON.createObjectNode()
               .put("number", first.asText())
               .put("hash", first.asText())
-              .put("gasLimit", "0x1c9c380");
+              .put("gasLimit", "0x1c9c380")
+              .put("gasUsed", "0x0")
+              .put("baseFeePerGas", "0x1");
       case "eth_getLogs" -> {
         ArrayNode logs = JSON.createArrayNode();
         long last = Long.decode(first.path("toBlock").asText());

@@ -78,6 +78,7 @@ class ServerRoutesTest {
                     chain.progress,
                     Optional.empty(),
                     Optional.empty()))) {
+      chain.hasAccounts = true;
       Inbox inbox = new Inbox();
       WebSocket socket =
           http.newWebSocketBuilder()
@@ -93,6 +94,25 @@ class ServerRoutesTest {
       assertEquals("eth_subscription", notification.path("method").asText());
       assertEquals(id, notification.at("/params/subscription"));
 
+      socket
+          .sendText(
+              FakeChain.json(
+                      "{'id': 4, 'method': 'eth_subscribe', 'params': ['newPendingTransactions']}")
+                  .toString(),
+              true)
+          .get();
+      inbox.messages.take();
+      String raw = "0x" + new Wallet(1).transfer(5).encoded().toHex();
+      socket
+          .sendText(
+              FakeChain.json("{'method': 'eth_sendRawTransaction', 'params': ['" + raw + "']}")
+                  .toString(),
+              true)
+          .get();
+      assertEquals(
+          new Wallet(1).transfer(5).hash().toString(),
+          FakeChain.json(inbox.messages.take()).at("/params/result").asText());
+
       assertEquals(200, get(server, "/readyz").statusCode());
       chain.progress.stage = Optional.empty();
       assertEquals(503, get(server, "/readyz").statusCode());
@@ -102,7 +122,8 @@ class ServerRoutesTest {
           List.of(
               "ready 0.0",
               "feed_lag 10.0",
-              "subscriptions 1.0",
+              "subscriptions 2.0",
+              "pool_transactions 1.0",
               "calls_seconds_count{method=\"eth_chainId\",outcome=\"ok\"} 1",
               "calls_seconds_count{method=\"unknown\",outcome=\"error\"} 1")) {
         assertTrue(metrics.contains("\nhotshot_adaptor_" + line + "\n"), line);
