@@ -241,7 +241,7 @@ final class Subscriptions implements AutoCloseable {
   }
 
   private static Duration failed(RuntimeException failure) {
-    LOG.error("call to {} failed", "eth_subscription", failure);
+    LOG.error("cannot announce new blocks to subscribers", failure);
     return RETRY;
   }
 
