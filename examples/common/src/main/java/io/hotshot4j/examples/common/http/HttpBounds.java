@@ -8,6 +8,7 @@ import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.ContextHandler;
 import org.eclipse.jetty.session.NullSessionCache;
 import org.eclipse.jetty.session.NullSessionDataStore;
@@ -43,6 +44,12 @@ public final class HttpBounds {
 
   /** Sets the bounds of a server; the caller chooses address, port and routes. */
   public static void configure(JavalinConfig config, TrustedProxies proxies) {
+    configure(config, proxies, CONNECTIONS, CONNECTIONS_PER_CLIENT);
+  }
+
+  /** The same with other limits on the connections in total and of one client. */
+  public static void configure(
+      JavalinConfig config, TrustedProxies proxies, int connections, int perClient) {
     config.startup.showJavalinBanner = false;
     config.startup.showOldJavalinVersionWarning = false;
     config.startup.startupWatcherEnabled = false;
@@ -60,7 +67,7 @@ public final class HttpBounds {
           ProxySafety safety = new ProxySafety();
           safety.setHandler(bounds);
           jetty.setHandler(safety);
-          jetty.addEventListener(boundConnections(jetty, proxies));
+          jetty.addEventListener(boundConnections(jetty, proxies, connections, perClient));
         });
     config.jetty.modifyHttpConfiguration(HttpBounds::limit);
     config.jetty.modifyServletContextHandler(
@@ -92,14 +99,18 @@ public final class HttpBounds {
   }
 
   /** Connectors are there by the time the server starts. */
-  private static LifeCycle.Listener boundConnections(Server jetty, TrustedProxies proxies) {
+  private static LifeCycle.Listener boundConnections(
+      Server jetty, TrustedProxies proxies, int connections, int perClient) {
     return new LifeCycle.Listener() {
       @Override
       public void lifeCycleStarting(LifeCycle starting) {
-        ConnectionBounds bounds =
-            new ConnectionBounds(CONNECTIONS, CONNECTIONS_PER_CLIENT, proxies);
+        ConnectionBounds bounds = new ConnectionBounds(connections, perClient, proxies);
         for (Connector connector : jetty.getConnectors()) {
           ((AbstractConnector) connector).addBean(bounds);
+          if (connector instanceof ServerConnector listening) {
+            // A client may open all of its connections at once.
+            listening.setAcceptQueueSize(perClient);
+          }
         }
       }
     };

@@ -13,10 +13,11 @@ import java.util.concurrent.Semaphore;
 
 /** Carries out the calls that concern the pool, and hands on all others. */
 public final class Methods {
-  /** How long the answer about a receipt may wait for it, and how many answers may. */
+  /** How long the answer about a receipt may wait for it. */
   private static final Duration RECEIPT_PATIENCE = Duration.ofSeconds(2);
 
-  private static final int WAITING_ANSWERS = 12;
+  /** Half of the requests that one client may have under way. */
+  private static final int WAITING_ANSWERS = 8;
 
   private final ReadingMethods reading;
   private final Submissions submissions;

@@ -14,6 +14,11 @@ import java.util.Optional;
 
 /** JSON-RPC 2.0 over HTTP and WebSocket. Serves from its construction until it is closed. */
 public final class RpcServer implements AutoCloseable {
+  /** Libraries on Node.js open a connection, or two, for each transaction of a burst. */
+  private static final int CONNECTIONS_PER_CLIENT = 4_096;
+
+  private static final int CONNECTIONS = 2 * CONNECTIONS_PER_CLIENT;
+
   private final Backend backend;
   private final SyncState sync;
   private final AdaptorMeters meters;
@@ -54,7 +59,7 @@ public final class RpcServer implements AutoCloseable {
     this.server =
         Javalin.create(
             config -> {
-              HttpBounds.configure(config, proxies);
+              HttpBounds.configure(config, proxies, CONNECTIONS, CONNECTIONS_PER_CLIENT);
               host.ifPresent(name -> config.jetty.host = name);
               config.jetty.port = port;
               // Pages may read what everybody may read, and send what somebody has signed.

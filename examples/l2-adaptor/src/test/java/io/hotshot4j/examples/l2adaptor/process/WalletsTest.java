@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -73,9 +74,11 @@ class WalletsTest {
 
   private static String withScript(String library, String url) throws Exception {
     Path packages = Tools.wallets(Path.of("target", "tools"), true);
-    try (InputStream script =
-        Objects.requireNonNull(WalletsTest.class.getResourceAsStream("wallets.mjs"))) {
-      Files.write(packages.resolve("wallets.mjs"), script.readAllBytes());
+    for (String name : List.of("wallets.mjs", "burst.mjs")) {
+      try (InputStream script =
+          Objects.requireNonNull(WalletsTest.class.getResourceAsStream(name))) {
+        Files.write(packages.resolve(name), script.readAllBytes());
+      }
     }
     Path output = packages.resolve(library + ".log");
     Process process =

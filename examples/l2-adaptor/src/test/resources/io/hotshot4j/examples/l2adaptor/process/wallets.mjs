@@ -1,7 +1,9 @@
 // Each library deploys a contract and calls it as its documentation shows, with nothing but the address of the rollup.
+// Then it sends bursts of transfers.
 import { ethers } from 'ethers'
 import { createPublicClient, createWalletClient, http } from 'viem'
 import { mnemonicToAccount } from 'viem/accounts'
+import { burst } from './burst.mjs'
 
 const [library, url, mnemonic, bytecode, ...args] = process.argv.slice(2)
 const abi = [
@@ -39,5 +41,9 @@ async function withEthers() {
   return contract.committee()
 }
 
-console.log(await (library === 'viem' ? withViem() : withEthers()))
+const committee = await (library === 'viem' ? withViem() : withEthers())
+// All at once, so that they arrive out of order: from one account, and from two.
+await burst(library, url, mnemonic, [7], 100, 100)
+await burst(library, url, mnemonic, [8, 9], 20, 20)
+console.log(committee)
 process.exit(0)
