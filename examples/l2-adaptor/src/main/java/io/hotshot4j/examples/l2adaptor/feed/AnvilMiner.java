@@ -81,10 +81,10 @@ final class AnvilMiner {
   Tip open(OptionalLong chainId) throws IOException {
     String found = AnvilSetup.check(rpc, chainId);
     rpc.call(List.of(new Call(DROP_ALL), new Call(NO_INTERVAL)));
-    if (found.equals(instance)) {
-      removeUnwanted(head());
-    }
     Header latest = chain.latest();
+    if (found.equals(instance) && isUnwanted(latest)) {
+      latest = remove(latest);
+    }
     requireSameHistory(latest);
     Tip tip = chain.tip(latest);
     // Anvil does not restore the base fee when it is rewound.
@@ -94,20 +94,21 @@ final class AnvilMiner {
     return tip;
   }
 
-  /** Removes blocks that a delayed request, or somebody else, added to the verified ones. */
-  private void removeUnwanted(Header verified) throws IOException {
-    Header latest = chain.latest();
-    if (latest.number() <= verified.number()
-        || !chain.header(verified.number()).hash().equals(verified.hash())
-        || (unverified != null && result(unverified).isPresent())) {
-      return;
-    }
+  /** Returns whether a delayed request, or somebody else, has added to the verified blocks. */
+  private boolean isUnwanted(Header latest) throws IOException {
+    return latest.number() > head().number()
+        && chain.header(head().number()).hash().equals(head().hash())
+        && (unverified == null || !result(unverified).equals(Optional.of(latest)));
+  }
+
+  private Header remove(Header latest) throws IOException {
     if (!latest.hash().equals(unwanted)) {
       unwanted = latest.hash(); // It may still be mining.
       throw new IOException("the rollup node has an unexpected block " + latest.number());
     }
-    LOG.warn("removing blocks after {} that the rollup node should not have", verified.number());
-    rpc.call("anvil_rollback", latest.number() - verified.number());
+    LOG.warn("removing blocks after {} that the rollup node should not have", head().number());
+    rpc.call("anvil_rollback", latest.number() - head().number());
+    return head();
   }
 
   private void requireSameHistory(Header latest) throws IOException {

@@ -34,6 +34,9 @@ public final class AnvilNode implements BlockNode {
   /** The limit of EIP-7825, which anvil applies only with {@code --enable-tx-gas-limit}. */
   private static final long TRANSACTION_GAS_CAP = 1 << 24;
 
+  /** Anvil holds fees and costs in integers of this size. */
+  private static final int COST_BITS = 128;
+
   private final JsonRpcClient rpc;
   private final AnvilChain chain;
   private final AnvilMiner miner;
@@ -131,12 +134,15 @@ public final class AnvilNode implements BlockNode {
   }
 
   /**
-   * Rules 1 leave two limits to the node's options. Any other refusal of a transaction that has
-   * passed the rules is a fault of the node.
+   * Rules 1 leave these limits to the node. Any other refusal of a transaction that has passed the
+   * rules is a fault of the node.
    */
   private static boolean refusedEverywhere(EthereumTransaction transaction, String message) {
     return (transaction.to().isEmpty() && message.contains("max initcode size exceeded"))
-        || (transaction.gasLimit() > TRANSACTION_GAS_CAP && message.contains("tx_gas_limit_cap"));
+        || (transaction.gasLimit() > TRANSACTION_GAS_CAP && message.contains("tx_gas_limit_cap"))
+        || (transaction.maxFee().bitLength() > COST_BITS && message.contains("Failed to decode"))
+        || (transaction.upfrontCost().bitLength() > COST_BITS
+            && message.contains("Insufficient funds"));
   }
 
   private Optional<Skip> mineAlone(SignedTransaction transaction, Position at, long time)

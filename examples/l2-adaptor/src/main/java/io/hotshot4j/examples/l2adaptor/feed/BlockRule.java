@@ -17,11 +17,6 @@ import java.util.Set;
 
 /** Chooses the transactions of one block, as {@code doc/spec/rollup.md} specifies. */
 final class BlockRule {
-  /** The size limit of a contract's creation code (EIP-3860), in bytes. */
-  static final int MAX_INIT_CODE = 49_152;
-
-  private static final int FEE_BITS = 128;
-
   /** The maximum number of accounts that are read ahead in one request. */
   private static final int READ_AHEAD = 128;
 
@@ -79,7 +74,7 @@ final class BlockRule {
       }
       Account sender = Objects.requireNonNull(accounts.get(address));
       EthereumTransaction next = entry.transaction().transaction();
-      Optional<Skip> skip = misfit(next, sender, gasLimit).or(() -> oversized(next));
+      Optional<Skip> skip = misfit(next, sender, gasLimit);
       if (skip.isEmpty() && endsBefore(next, sender)) {
         break;
       }
@@ -138,16 +133,7 @@ final class BlockRule {
     if (next.gasLimit() > gasLimit) {
       return skip("gas limit is " + next.gasLimit() + ", but the block limit is " + gasLimit);
     }
-    if (next.maxFee().bitLength() > FEE_BITS) {
-      return skip("fee cap does not fit in " + FEE_BITS + " bits");
-    }
     return Optional.empty();
-  }
-
-  private static Optional<Skip> oversized(EthereumTransaction next) {
-    return next.to().isEmpty() && next.data().length() > MAX_INIT_CODE
-        ? skip("creation code exceeds " + MAX_INIT_CODE + " bytes")
-        : Optional.empty();
   }
 
   private static Optional<Skip> unpaid(

@@ -211,10 +211,11 @@ public final class Feed implements Progress, AutoCloseable {
         Optional<NamespaceBlocks> blocks = stream.next(stage.isPresent() ? NODE_CHECK : TICK);
         if (blocks.isPresent()) {
           execute(builder, derivation, blocks.get().transactions());
-          pulse.reached(blocks.get().until());
+          publish(derivation.stage(), blocks.get().until());
+          told.reached(blocks.get().until());
+        } else {
+          publish(derivation.stage(), pulse.reached());
         }
-        publish(derivation.stage());
-        blocks.ifPresent(executed -> told.reached(executed.until()));
         watch(builder);
       }
     }
@@ -244,10 +245,12 @@ public final class Feed implements Progress, AutoCloseable {
     }
   }
 
-  private void publish(Stage now) {
-    if (stage.isPresent() || pulse.caughtUp()) {
+  /** The stage comes first, so that it is never older than a height that was read before it. */
+  private void publish(Stage now, long until) {
+    if (stage.isPresent() || pulse.caughtUp(until)) {
       stage = Optional.of(now);
     }
+    pulse.reached(until);
   }
 
   /** Notices a restarted node although there is nothing to execute. */

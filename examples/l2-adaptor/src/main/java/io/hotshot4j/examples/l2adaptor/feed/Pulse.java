@@ -71,9 +71,9 @@ final class Pulse {
     return Math.max(0, Math.max(networkHeight, reached - 1));
   }
 
-  /** Returns whether the feed has executed the highest block that it has heard of. */
-  synchronized boolean caughtUp() {
-    return networkHeight >= 0 && reached > networkHeight;
+  /** Returns whether the blocks below a height include the highest that the feed has heard of. */
+  synchronized boolean caughtUp(long until) {
+    return networkHeight >= 0 && until > networkHeight;
   }
 
   /** Returns whether a HotShot node has responded lately. */

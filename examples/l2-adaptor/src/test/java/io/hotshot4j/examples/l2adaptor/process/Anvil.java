@@ -32,9 +32,17 @@ final class Anvil implements AutoCloseable {
   }
 
   /** A rollup node to be fed. */
-  static Anvil rollup(long chainId) throws IOException, InterruptedException {
-    return new Anvil(
-        List.of("--no-mining", "--timestamp", "1600000000", "--chain-id", "" + chainId));
+  static Anvil rollup(long chainId, String... more) throws IOException, InterruptedException {
+    List<String> options =
+        new ArrayList<>(
+            List.of("--no-mining", "--timestamp", "1600000000", "--chain-id", "" + chainId));
+    options.addAll(List.of(more));
+    return new Anvil(options);
+  }
+
+  /** A node with these options alone. */
+  static Anvil with(String... options) throws IOException, InterruptedException {
+    return new Anvil(List.of(options));
   }
 
   private Process start() throws IOException {
@@ -59,6 +67,12 @@ final class Anvil implements AutoCloseable {
 
   JsonNode call(String method, Object... parameters) throws IOException {
     return rpc.call(method, parameters);
+  }
+
+  /** Returns the block with a tag or number. */
+  JsonNode block(Object which) throws IOException {
+    String tag = which instanceof Number number ? "0x%x".formatted(number.longValue()) : "" + which;
+    return rpc.call("eth_getBlockByNumber", tag, false);
   }
 
   JsonRpcClient rpc() {
