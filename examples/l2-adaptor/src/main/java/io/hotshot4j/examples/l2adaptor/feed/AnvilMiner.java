@@ -27,6 +27,9 @@ final class AnvilMiner {
   /** Anvil usually runs a batch of this size in order, but does not promise to. */
   private static final int BATCH = 30;
 
+  /** Anvil refuses requests above 2 MiB, and hex doubles a transaction's size. */
+  private static final int BATCH_BYTES = 512 * 1024;
+
   private static final Call METADATA = new Call("anvil_metadata");
   private static final String DROP_ALL = "anvil_dropAllTransactions";
   private static final String NO_INTERVAL = "anvil_removeBlockTimestampInterval";
@@ -177,9 +180,13 @@ final class AnvilMiner {
   }
 
   private void sendAll(List<SignedTransaction> transactions, int batch) throws IOException {
-    for (int from = 0; from < transactions.size(); from += batch) {
-      List<SignedTransaction> part =
-          transactions.subList(from, Math.min(from + batch, transactions.size()));
+    for (int from = 0, until = 0; from < transactions.size(); from = until) {
+      for (int bytes = 0;
+          until < transactions.size() && until - from < batch && bytes < BATCH_BYTES;
+          until++) {
+        bytes += transactions.get(until).encoded().length();
+      }
+      List<SignedTransaction> part = transactions.subList(from, until);
       if (part.size() == 1) {
         send(part.get(0));
       } else {

@@ -8,17 +8,19 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Chooses the transactions of one block, as {@code doc/spec/rollup.md} specifies. */
 final class BlockRule {
-  /** The maximum number of accounts that are read ahead in one request. */
-  private static final int READ_AHEAD = 128;
+  /** The number of accounts that a block's first request reads, and the most that any does. */
+  private static final int FIRST_READ = 8;
+
+  private static final int MOST_READ = 128;
 
   private final Accounts node;
   private final BigInteger baseFee;
@@ -87,21 +89,18 @@ final class BlockRule {
     return outcomes;
   }
 
-  /** The unread senders up to the next higher fee cap, where the block probably ends. */
+  /**
+   * The next unread senders. Reading as many as this block has read so far keeps the work small for
+   * short blocks, and the requests few for long runs of skipped transactions.
+   */
   private Set<EthereumAddress> senders(List<Inputs.Entry> ahead) {
-    Set<EthereumAddress> senders = new LinkedHashSet<>();
-    BigInteger fee = ahead.get(0).transaction().transaction().maxFee();
-    for (Inputs.Entry entry : ahead) {
-      SignedTransaction next = entry.transaction();
-      if (senders.size() == READ_AHEAD || next.transaction().maxFee().compareTo(fee) > 0) {
-        break;
-      }
-      fee = next.transaction().maxFee();
-      if (!accounts.containsKey(next.sender())) {
-        senders.add(next.sender());
-      }
-    }
-    return senders;
+    int most = Math.min(MOST_READ, Math.max(FIRST_READ, accounts.size()));
+    return ahead.stream()
+        .map(entry -> entry.transaction().sender())
+        .filter(sender -> !accounts.containsKey(sender))
+        .distinct()
+        .limit(most)
+        .collect(Collectors.toSet());
   }
 
   private boolean endsBefore(EthereumTransaction next, Account sender) {

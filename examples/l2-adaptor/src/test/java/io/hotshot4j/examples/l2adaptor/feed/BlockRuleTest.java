@@ -60,6 +60,13 @@ class BlockRuleTest {
   }
 
   @Test
+  void skippedSendersWithRisingFeeCapsAreReadTogether() throws IOException {
+    balance = 0;
+    assertEquals("--", block(ann(0), BOB.transfer(0, FEE + 1)));
+    assertEquals(1, reads);
+  }
+
+  @Test
   void endsBeforeAHigherFeeCap() throws IOException {
     assertEquals("+", block(ann(0), BOB.transfer(0, FEE + 1)));
   }

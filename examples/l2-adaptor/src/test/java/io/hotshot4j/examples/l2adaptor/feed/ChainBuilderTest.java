@@ -23,8 +23,7 @@ class ChainBuilderTest {
   private static final List<Position> ALL =
       List.of(new Position(1, 3), new Position(3, 0), new Position(3, 1));
   private static final Inputs OLD =
-      new Inputs(
-          1, 10, Optional.empty(), entries(0, 1), Optional.of(new Activation(1, 10, TERMS)));
+      new Inputs(1, 10, Optional.empty(), entries(0, 1), Optional.of(new Activation(1, 10, TERMS)));
   private static final Inputs NEW =
       new Inputs(3, 99, Optional.of(TERMS), entries(1, 3), Optional.empty());
 

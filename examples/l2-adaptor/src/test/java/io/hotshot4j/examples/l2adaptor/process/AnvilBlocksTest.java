@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -150,13 +151,13 @@ class AnvilBlocksTest {
     Random random = new Random(seed);
     Set<String> seen = new HashSet<>();
     try (Anvil anvil = Anvil.rollup(Wallet.CHAIN);
-        FaultyNode faulty =
-            new FaultyNode(anvil.rpc(), request -> choose(request, seen, random))) {
+        FaultyNode faulty = new FaultyNode(anvil.rpc(), request -> choose(request, seen, random))) {
       ChainBuilder builder = new ChainBuilder(new AnvilNode(client(faulty)), Wallet.CHAIN);
       for (Inputs inputs : INPUTS) {
         retry(() -> builder.execute(inputs));
       }
-      assertEquals(BLOCKS.get(BLOCKS.size() - 1).get("hash"), anvil.block(builder.head()).get("hash"));
+      assertEquals(
+          BLOCKS.get(BLOCKS.size() - 1).get("hash"), anvil.block(builder.head()).get("hash"));
     }
   }
 
@@ -199,6 +200,21 @@ class AnvilBlocksTest {
       ChainBuilder again = new ChainBuilder(node, Wallet.CHAIN);
       IOException differs = assertThrows(IOException.class, () -> executeAll(again, INPUTS));
       assertTrue(differs.toString().contains("differs from the one it had"), differs.toString());
+    }
+  }
+
+  @Test
+  void aBlockMayBeLargerThanARequest() throws Exception {
+    Wallet wallet = new Wallet(4);
+    Bytes data = Bytes.wrap(new byte[98_000]);
+    SignedTransaction[] large =
+        IntStream.range(0, 12)
+            .mapToObj(nonce -> wallet.transfer(Wallet.CHAIN, nonce, FEE, 1_100_000, data))
+            .toArray(SignedTransaction[]::new);
+    try (Anvil anvil = Anvil.rollup(Wallet.CHAIN)) {
+      build(anvil.rpc(), List.of(INPUTS.get(RulesOneHistory.transactions().size())))
+          .execute(inputs(21, T, large));
+      assertEquals(large.length, anvil.block(2).path("transactions").size());
     }
   }
 

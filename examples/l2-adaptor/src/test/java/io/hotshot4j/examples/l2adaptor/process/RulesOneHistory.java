@@ -15,7 +15,15 @@ import java.util.Optional;
 /** Transactions of every kind that rules 1 tell apart, and what release 2 made of them. */
 final class RulesOneHistory {
   /** Recorded from the anvil driver of release 2 (c486f2dc), on anvil 1.7.1. */
-  static final List<String> BLOCK_HASHES = List.of("0x733cb57ffdb0159ac9205b47cbb23a36907acab6592d3efd0297d35944414178","0x9f52b92cdfc4d9f2f42bcd85418e1a46d727e01cae1b872e2e3a9d97def9dde0","0x15d642039e7e2757a238523d3a9c2fce598648906b7c6b15af3ff491ca0cfb71","0xf2b58ef1d83cea8d27bb708912b9d400b4ae52fe9a3e84ddda58b1099e60339f","0x27f2c8c6a23d884bec59c3222f8f7cfe13ab022a581d7896a3c0acf794f0ea74","0x488f11b3cca83a0a7222d1778d6ca8bf805c7b3454bb26de1cf43274f27e653a","0xd51fdd5a278338f85bfab9e27ca60090a41612486dd06d4bc6ceb30e025db824");
+  static final List<String> BLOCK_HASHES =
+      List.of(
+          "0x733cb57ffdb0159ac9205b47cbb23a36907acab6592d3efd0297d35944414178",
+          "0x9f52b92cdfc4d9f2f42bcd85418e1a46d727e01cae1b872e2e3a9d97def9dde0",
+          "0x15d642039e7e2757a238523d3a9c2fce598648906b7c6b15af3ff491ca0cfb71",
+          "0xf2b58ef1d83cea8d27bb708912b9d400b4ae52fe9a3e84ddda58b1099e60339f",
+          "0x27f2c8c6a23d884bec59c3222f8f7cfe13ab022a581d7896a3c0acf794f0ea74",
+          "0x488f11b3cca83a0a7222d1778d6ca8bf805c7b3454bb26de1cf43274f27e653a",
+          "0xd51fdd5a278338f85bfab9e27ca60090a41612486dd06d4bc6ceb30e025db824");
 
   static final long START_SECONDS = 1_700_000_000L;
 
