@@ -37,6 +37,12 @@ final class FaultyProvider implements AutoCloseable {
   /** If above zero, it says that a contract of phase I goes on with this height. */
   volatile long ahead;
 
+  /** The most blocks that it searches for events in one request. */
+  volatile long maxLogBlocks = Long.MAX_VALUE;
+
+  /** Whether it leaves out the first event of each response. */
+  volatile boolean omitsAnEvent;
+
   /** The number of contract reads so far. */
   final AtomicInteger reads = new AtomicInteger();
 
@@ -81,10 +87,23 @@ final class FaultyProvider implements AutoCloseable {
     if (isRead && ahead > 0 && result.length() == 2 + 128) {
       ((ObjectNode) answer).put("result", "0x%064x%064x".formatted(ahead, 0));
     }
+    if (request.path("method").asText().equals("eth_getLogs")) {
+      limitEvents(request.at("/params/0"), (ObjectNode) answer);
+    }
     byte[] body = JSON.writeValueAsBytes(answer);
     exchange.sendResponseHeaders(200, body.length);
     exchange.getResponseBody().write(body);
     exchange.close();
+  }
+
+  private void limitEvents(JsonNode filter, ObjectNode answer) {
+    long from = Long.decode(filter.path("fromBlock").asText());
+    if (Long.decode(filter.path("toBlock").asText()) - from >= maxLogBlocks) {
+      answer.remove("result");
+      answer.putObject("error").put("code", -32005).put("message", "too many blocks");
+    } else if (omitsAnEvent) {
+      ((ArrayNode) answer.get("result")).remove(0);
+    }
   }
 
   @Override
