@@ -2,6 +2,7 @@ package io.hotshot4j.examples.l2adaptor.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
@@ -9,6 +10,7 @@ import io.hotshot4j.examples.ethereum.SignedTransaction;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 
 /** Carries out the calls that concern the pool, and hands on all others. */
@@ -18,6 +20,23 @@ public final class Methods {
 
   /** Half of the requests that one client may have under way. */
   private static final int WAITING_ANSWERS = 8;
+
+  /** The fields of the supported transaction types. */
+  private static final Set<String> FIELDS =
+      Set.of(
+          "accessList",
+          "chainId",
+          "data",
+          "from",
+          "gas",
+          "gasPrice",
+          "input",
+          "maxFeePerGas",
+          "maxPriorityFeePerGas",
+          "nonce",
+          "to",
+          "type",
+          "value");
 
   private final ReadingMethods reading;
   private final Submissions submissions;
@@ -35,6 +54,7 @@ public final class Methods {
       case "eth_sendRawTransaction" ->
           TextNode.valueOf(submissions.send(text(method, parameters)).toString());
       case "eth_getTransactionCount" -> count(method, parameters);
+      case "eth_fillTransaction" -> fill(method, parameters.path(0));
       case "eth_getTransactionByHash" -> transaction(method, parameters);
       case "eth_getTransactionReceipt" -> receipt(method, parameters);
       case "eth_accounts" -> JsonNodeFactory.instance.arrayNode(); // No key of anybody is here.
@@ -52,17 +72,44 @@ public final class Methods {
    * The pending nonce follows the transactions in the pool, which the rollup node does not know.
    */
   private JsonNode count(String method, JsonNode parameters) throws RpcError {
-    if (!parameters.path(1).asText().equals("pending")) {
-      return reading.call(method, parameters);
-    }
+    return parameters.path(1).asText().equals("pending")
+        ? pendingNonce(parameters.path(0))
+        : reading.call(method, parameters);
+  }
+
+  private JsonNode pendingNonce(JsonNode address) throws RpcError {
     EthereumAddress account;
     try {
-      account = EthereumAddress.parse(parameters.path(0).asText());
+      account = EthereumAddress.parse(address.asText());
     } catch (IllegalArgumentException e) {
       throw Values.invalid(String.valueOf(e.getMessage()));
     }
-    long latest = Values.quantity(reading.call(method, parameters), "the node's nonce");
-    return Values.hex(outbox.nextNonce(account, latest));
+    JsonNode latest = reading.call("eth_getTransactionCount", Values.JSON.arrayNode().add(address));
+    return Values.hex(outbox.nextNonce(account, Values.quantity(latest, "the node's nonce")));
+  }
+
+  /**
+   * Completes a transaction for signing, which saves viem three requests. The node adds only the
+   * fees: it does not know the pool's nonces, and its own gas estimate has no limit.
+   */
+  private JsonNode fill(String method, JsonNode request) throws RpcError {
+    if (!request.path("from").isTextual()) {
+      throw Values.invalid(method + " takes a transaction object with a 'from' address");
+    }
+    if (!request.path("authorizationList").isEmpty()
+        || !request.path("blobVersionedHashes").isEmpty()
+        || !request.path("blobs").isEmpty()) {
+      throw new RpcError(
+          RpcError.REFUSED, "transaction type not supported: supported types are 0, 1 and 2");
+    }
+    ObjectNode filled = request.<ObjectNode>deepCopy().retain(FIELDS).removeNulls();
+    if (!filled.has("gas")) {
+      filled.set("gas", reading.call("eth_estimateGas", Values.JSON.arrayNode().add(filled)));
+    }
+    if (!filled.has("nonce")) {
+      filled.set("nonce", pendingNonce(filled.path("from")));
+    }
+    return reading.node().read(method, filled);
   }
 
   /** Wallets take a transaction for lost that nobody knows. */

@@ -76,6 +76,8 @@ final class FakeRollup implements AutoCloseable {
               .put("gasLimit", "0x1c9c380");
       case "eth_getTransactionReceipt" -> answer.put("result", receipt);
       case "eth_getTransactionByHash" -> answer.putNull("result");
+      case "eth_estimateGas" -> answer.put("result", "0x5208");
+      case "eth_fillTransaction" -> answer.set("result", request.path("params").path(0));
       case "eth_call" ->
           answer.putObject("error").put("code", 3).put("message", "reverted").put("data", "0x1234");
       default -> answer.put("result", "of " + method);

@@ -222,6 +222,21 @@ class RpcServerTest {
   }
 
   @Test
+  void transactionsAreFilledWithThePoolsNonceAndABoundedEstimate() throws Exception {
+    call("eth_sendRawTransaction", raw(WALLET.transfer(5)));
+    String request = "[{\"from\":\"" + WALLET.address() + "\",%s}]";
+    JsonNode filled =
+        call("eth_fillTransaction", request.formatted("\"gas\":null,\"mint\":\"0x1\""))
+            .path("result");
+    assertEquals("0x6", filled.path("nonce").asText());
+    assertEquals("0x5208", filled.path("gas").asText());
+    assertFalse(filled.has("mint"));
+    JsonNode blobs = call("eth_fillTransaction", request.formatted("\"blobs\":[\"0x\"]"));
+    assertEquals(-32000, blobs.path("error").path("code").intValue());
+    assertEquals(-32602, call("eth_fillTransaction", "[{}]").path("error").path("code").intValue());
+  }
+
+  @Test
   void nullParametersAreNone() throws Exception {
     assertEquals("of eth_gasPrice", call("eth_gasPrice", "null").path("result").asText());
   }
