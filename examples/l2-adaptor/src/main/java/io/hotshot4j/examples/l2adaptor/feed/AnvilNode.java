@@ -50,6 +50,17 @@ public final class AnvilNode implements BlockNode {
   }
 
   @Override
+  public void requireSetup(long chainId) {
+    try {
+      AnvilSetup.check(rpc, OptionalLong.of(chainId));
+    } catch (AnvilSetup.WrongSetupException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    } catch (IOException | JsonRpcException e) {
+      LOG.debug("cannot check the rollup node's setup yet: {}", e.getMessage());
+    }
+  }
+
+  @Override
   public void open(long chainId) throws IOException {
     tip = miner.open(OptionalLong.of(chainId));
   }

@@ -17,6 +17,15 @@ final class AnvilSetup {
 
   private AnvilSetup() {}
 
+  /** Thrown when the node has answered, and its options are wrong. */
+  static final class WrongSetupException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    WrongSetupException(String message) {
+      super(message);
+    }
+  }
+
   /** Returns the id of the anvil process, or throws with what is wrong and how to correct it. */
   static String check(JsonRpcClient rpc, OptionalLong chainId) throws IOException {
     List<JsonNode> answers =
@@ -52,7 +61,7 @@ final class AnvilSetup {
       faults.add("its genesis timestamp is " + genesis);
     }
     if (!faults.isEmpty()) {
-      throw new IOException(
+      throw new WrongSetupException(
           ("the rollup node is set up wrongly: %s; start it with anvil --no-mining --timestamp %d"
                   + " --hardfork %s --chain-id %d")
               .formatted(

@@ -10,6 +10,12 @@ import java.util.List;
  * the requested blocks or throws; after an exception, {@link #open} tells how far the node has got.
  */
 interface BlockNode extends RollupNode, BlockRule.Accounts {
+  /**
+   * Throws {@link IllegalArgumentException} if the node reports a wrong setup. A node that does not
+   * answer is left to {@link #open}.
+   */
+  void requireSetup(long chainId);
+
   /** Checks the node's setup and its last blocks, and reads {@link #tip}. */
   void open(long chainId) throws IOException;
 

@@ -81,8 +81,15 @@ public final class Feed implements Progress, AutoCloseable {
     this.opening = opening;
   }
 
-  /** Starts feeding. Call at most once. */
+  /**
+   * Starts feeding. Call at most once.
+   *
+   * @throws IllegalArgumentException with a message for the operator if the node is set up wrongly
+   */
   public void start(FeedListener listener) {
+    if (node instanceof BlockNode blocks) {
+      blocks.requireSetup(id.chainId());
+    }
     this.listener = listener;
     ticker.start();
     feeder.start();

@@ -232,6 +232,9 @@ class AnvilBlocksTest {
       for (String fault : List.of("id is 31337", "Cancun", "at once", "genesis timestamp")) {
         assertRefused(anvil, fault);
       }
+      assertThrows(
+          IllegalArgumentException.class,
+          () -> new AnvilNode(anvil.rpc()).requireSetup(Wallet.CHAIN));
       anvil.call("evm_setIntervalMining", 1000);
       assertRefused(anvil, "at intervals");
     }
