@@ -53,6 +53,7 @@ public final class AnvilNode implements BlockNode {
   public void requireSetup(long chainId) {
     try {
       AnvilSetup.check(rpc, OptionalLong.of(chainId));
+      LOG.info("the rollup node's block 0 is {}", chain.header(0).hash());
     } catch (AnvilSetup.WrongSetupException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     } catch (IOException | JsonRpcException e) {
@@ -126,6 +127,7 @@ public final class AnvilNode implements BlockNode {
     if (tip == null) {
       position();
     }
+    AnvilSetup.requireGenesisBy(tip(), timeSeconds);
     BlockRule.Account sender =
         Objects.requireNonNull(accounts(Set.of(transaction.sender())).get(transaction.sender()));
     Optional<Skip> skip =
@@ -179,6 +181,7 @@ public final class AnvilNode implements BlockNode {
 
   @Override
   public void activate(Activation activation, long timeSeconds) throws IOException {
+    AnvilSetup.requireUsualGenesis(tip());
     check();
     // An account with a nonce is not empty, so no transaction can clear it (EIP-161).
     rpc.call("anvil_setNonce", Cursor.ACCOUNT.toString(), "0x1");

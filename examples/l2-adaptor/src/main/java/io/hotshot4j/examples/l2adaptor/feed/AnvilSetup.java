@@ -34,9 +34,7 @@ final class AnvilSetup {
                 new Call("anvil_metadata"),
                 new Call("anvil_nodeInfo"),
                 new Call("anvil_getAutomine"),
-                new Call("anvil_getIntervalMining"),
-                AnvilChain.block("0x0"),
-                AnvilChain.block("0x1")));
+                new Call("anvil_getIntervalMining")));
     JsonNode metadata = answers.get(0);
     List<String> faults = new ArrayList<>();
     long actual = metadata.path("chainId").asLong();
@@ -56,10 +54,6 @@ final class AnvilSetup {
     if (!answers.get(3).isNull()) {
       faults.add("it mines at intervals");
     }
-    long genesis = Header.of(answers.get(4)).timeSeconds();
-    if (genesis != GENESIS_SECONDS && !underRulesOne(answers.get(5))) {
-      faults.add("its genesis timestamp is " + genesis);
-    }
     if (!faults.isEmpty()) {
       throw new WrongSetupException(
           ("the rollup node is set up wrongly: %s; start it with anvil --no-mining --timestamp %d"
@@ -70,9 +64,23 @@ final class AnvilSetup {
     return metadata.path("instanceId").asText();
   }
 
-  /** Release 2 accepted any genesis timestamp, and the chains that it began go on. */
-  private static boolean underRulesOne(JsonNode firstBlock) throws IOException {
-    return firstBlock.isObject()
-        && !Cursor.positionOf(Header.of(firstBlock).miner()).equals(Position.START);
+  /** Throws unless a chain under rules 1 starts in time. Release 2 allowed any such genesis. */
+  static void requireGenesisBy(Tip tip, long firstBlockSeconds) throws IOException {
+    if (tip.number() == 0 && tip.timeSeconds() > firstBlockSeconds) {
+      throw wrongGenesis(tip);
+    }
+  }
+
+  /** Throws unless a chain that starts under rules 2 has the usual genesis timestamp. */
+  static void requireUsualGenesis(Tip tip) throws IOException {
+    if (tip.number() == 0 && tip.timeSeconds() != GENESIS_SECONDS) {
+      throw wrongGenesis(tip);
+    }
+  }
+
+  private static IOException wrongGenesis(Tip tip) {
+    return new WrongSetupException(
+        "the rollup node's genesis timestamp is %d; start it with --timestamp %d"
+            .formatted(tip.timeSeconds(), GENESIS_SECONDS));
   }
 }

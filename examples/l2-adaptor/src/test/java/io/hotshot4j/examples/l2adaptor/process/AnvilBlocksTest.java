@@ -227,9 +227,21 @@ class AnvilBlocksTest {
   }
 
   @Test
+  void onlyRulesOneAllowAnotherGenesisTimestamp() throws Exception {
+    try (Anvil anvil = Anvil.with("--no-mining", "--chain-id", "901", "--timestamp", "1000")) {
+      Inputs activation = INPUTS.get(RulesOneHistory.transactions().size());
+      assertThrows(IOException.class, () -> build(anvil.rpc(), List.of(activation)));
+      AnvilNode node = new AnvilNode(anvil.rpc());
+      SignedTransaction any = call(4, 0, FEE, SYSTEM);
+      assertThrows(IOException.class, () -> node.execute(any, new Position(1, 0), 999));
+      assertEquals(2, build(anvil.rpc(), List.of(INPUTS.get(0), activation)).head());
+    }
+  }
+
+  @Test
   void aWrongSetupIsRefused() throws Exception {
     try (Anvil anvil = Anvil.with("--hardfork", "cancun")) {
-      for (String fault : List.of("id is 31337", "Cancun", "at once", "genesis timestamp")) {
+      for (String fault : List.of("id is 31337", "Cancun", "at once")) {
         assertRefused(anvil, fault);
       }
       assertThrows(
