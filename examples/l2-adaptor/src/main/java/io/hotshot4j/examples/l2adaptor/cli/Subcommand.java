@@ -6,6 +6,7 @@ import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.ethereum.JsonRpcException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.ConnectException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,10 @@ abstract class Subcommand implements Callable<Integer> {
     try {
       run();
       return 0;
+    } catch (ConnectException e) {
+      // It has no message of its own.
+      throw new ProgramException(
+          "cannot connect to a JSON-RPC server: check the provider's URL", e);
     } catch (IOException | JsonRpcException | ClientException | IllegalArgumentException e) {
       throw new ProgramException(String.valueOf(e.getMessage()), e);
     }

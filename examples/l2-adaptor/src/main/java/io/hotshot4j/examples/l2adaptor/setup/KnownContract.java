@@ -8,6 +8,7 @@ import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -110,6 +111,8 @@ public final class KnownContract {
     for (JsonRpcClient provider : providers) {
       try {
         answers.putIfAbsent(ContractFacts.read(provider, address), provider);
+      } catch (ConnectException e) {
+        problems.add("cannot connect to " + provider.server());
       } catch (IOException e) {
         problems.add(String.valueOf(e.getMessage()));
       } catch (JsonRpcException e) {
