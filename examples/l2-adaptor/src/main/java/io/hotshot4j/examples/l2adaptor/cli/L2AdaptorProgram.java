@@ -144,6 +144,7 @@ public final class L2AdaptorProgram implements Callable<Integer> {
             L1Arguments.TIMEOUT,
             arguments.gasPerDay,
             arguments.maxGasPrice * WEI_PER_GWEI,
-            Objects.requireNonNullElse(arguments.maxStateAge, arguments.interval.multipliedBy(5))));
+            Objects.requireNonNullElse(
+                arguments.maxStateAge, WriterSettings.defaultMaxStateAge(arguments.interval))));
   }
 }

@@ -29,6 +29,29 @@ public record WriterSettings(
     providers = List.copyOf(providers);
   }
 
+  /** Creates settings with the default maximum age of the light client's state. */
+  public WriterSettings(
+      List<URI> providers,
+      EthereumAddress rollup,
+      Duration interval,
+      Duration patience,
+      long gasPerDay,
+      long maxGasPrice) {
+    this(
+        providers,
+        rollup,
+        interval,
+        patience,
+        gasPerDay,
+        maxGasPrice,
+        defaultMaxStateAge(interval));
+  }
+
+  /** Returns the default maximum age of the light client's state for a batch interval. */
+  public static Duration defaultMaxStateAge(Duration interval) {
+    return interval.multipliedBy(5);
+  }
+
   /** Omits the providers, whose URLs may hold API keys. */
   @Override
   public String toString() {

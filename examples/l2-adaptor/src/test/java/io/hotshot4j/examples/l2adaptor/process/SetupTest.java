@@ -22,9 +22,16 @@ import io.hotshot4j.examples.ethereum.SignedTransaction;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.Envelope;
+import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
+import io.hotshot4j.examples.l2adaptor.chain.Message;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
+import io.hotshot4j.examples.l2adaptor.feed.Feed;
+import io.hotshot4j.examples.l2adaptor.feed.FeedListener;
+import io.hotshot4j.examples.l2adaptor.feed.Position;
+import io.hotshot4j.examples.l2adaptor.feed.RollupNode;
+import io.hotshot4j.examples.l2adaptor.feed.Skip;
 import io.hotshot4j.examples.l2adaptor.process.FaultyProvider.Fault;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
@@ -49,6 +56,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -159,6 +167,53 @@ class SetupTest {
           .succeeds("hash " + last.path("hash").asText())
           .succeeds("state root " + last.path("stateRoot").asText());
     }
+  }
+
+  @Test
+  @SuppressWarnings("deprecation")
+  void aNodeWrittenForRelease2IsFedUnderEitherRules() throws Exception {
+    for (long chain : new long[] {911, 912}) {
+      List<SignedTransaction> sent = List.of(transfer(chain, 0, 0), transfer(chain, 1, 0));
+      Message bundle = new Message.Bundle(0, List.of(sent.get(1).encoded()));
+      if (chain == 912) {
+        run("deploy --phase 1 --namespace 912" + network()).succeeds("rules 2");
+      }
+      order(chain, sent.get(0));
+      Hash bundled = client.submit(chain, bundle.encoded());
+      Eventually.isTrue("the bundle is decided", () -> client.status(bundled).isDecided());
+      SignedTransaction last = transfer(chain, 2, 0);
+      order(chain, last);
+      ListNode node = new ListNode();
+      closing(own, Feed.start(client, chain, new Rules(chain), node, node));
+      Eventually.isTrue("the node is fed", () -> node.executed.contains(last));
+      assertEquals(
+          chain == 912 ? List.of(sent.get(0), sent.get(1), last) : List.of(sent.get(0), last),
+          node.executed);
+    }
+  }
+
+  /** Executes every transaction. */
+  private static final class ListNode implements RollupNode, FeedListener {
+    final List<SignedTransaction> executed = new CopyOnWriteArrayList<>();
+    private Position position = Position.START;
+
+    @Override
+    public Position position() {
+      return position;
+    }
+
+    @Override
+    public Optional<Skip> execute(SignedTransaction transaction, Position at, long timeSeconds) {
+      executed.add(transaction);
+      position = at;
+      return Optional.empty();
+    }
+
+    @Override
+    public void ordered(SignedTransaction transaction, Optional<Skip> skipped) {}
+
+    @Override
+    public void reached(long height) {}
   }
 
   @Test
