@@ -2,6 +2,7 @@ package io.hotshot4j.examples.l2adaptor;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.file.Directories;
+import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.examples.common.text.UserText;
 import io.hotshot4j.examples.ethereum.BoundedHttp;
 import java.io.IOException;
@@ -71,13 +72,16 @@ public final class KnownNetwork {
     BoundedHttp http = new BoundedHttp(PATIENCE, MAX_ANSWER);
     String problem = "";
     for (URI node : nodes) {
+      String origin = Urls.origins(node.toString());
       try {
         Hash genesis = Hash.parse(http.getJson(node, "/v0/config/genesis").path("hash").asText());
         LOG.warn(
-            "trusting {} that the network has genesis {}; set --genesis to pin it", node, genesis);
+            "trusting {} that the network has genesis {}; set --genesis to pin it",
+            origin,
+            genesis);
         return genesis;
       } catch (IOException | IllegalArgumentException e) {
-        problem = node + " did not return the genesis: " + e.getMessage();
+        problem = origin + " did not return the genesis: " + e.getMessage();
       }
     }
     throw new IllegalArgumentException(problem);

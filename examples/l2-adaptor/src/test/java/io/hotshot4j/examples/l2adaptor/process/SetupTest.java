@@ -75,7 +75,7 @@ import picocli.CommandLine;
 class SetupTest {
   private static final Wallet WALLET = new Wallet(3);
   private static final EthereumKey DEPLOYER = Mnemonic.account(Wallet.MNEMONIC, 0);
-  private static final String STRANGER = "abandon ".repeat(11) + "about";
+  private static final String OTHER_MNEMONIC = "abandon ".repeat(11) + "about";
   private static final Duration INTERVAL = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -139,14 +139,14 @@ class SetupTest {
     send(writer, transfer(chain, 0, 90_000), transfer(chain, 1, 90_000), transfer(chain, 2, 0));
     writer.close();
 
-    EthereumKey next = Mnemonic.account(STRANGER, 0);
+    EthereumKey next = Mnemonic.account(OTHER_MNEMONIC, 0);
     l1.call("anvil_setBalance", next.address().toString(), "0xde0b6b3a7640000");
     l1.call("anvil_mine", "0x10");
     String operator = "operator --rollup-address " + rollup;
-    run(STRANGER, operator + " --accept").fails("has not been proposed");
-    run(STRANGER, operator + " --propose " + next.address()).fails("only the operator");
+    run(OTHER_MNEMONIC, operator + " --accept").fails("has not been proposed");
+    run(OTHER_MNEMONIC, operator + " --propose " + next.address()).fails("only the operator");
     run(operator + " --propose " + next.address()).succeeds("proposed " + next.address());
-    run(STRANGER, operator + " --accept").succeeds("operator " + next.address());
+    run(OTHER_MNEMONIC, operator + " --accept").succeeds("operator " + next.address());
     Adaptor successor = adaptor(node, rollup, Optional.of(next));
     long idle = head(node) + 2;
     Eventually.isTrue("empty blocks follow", () -> head(node) >= idle);
@@ -266,7 +266,7 @@ class SetupTest {
 
     String upgrade = "upgrade --rollup-address " + rollup + network();
     run(upgrade).fails("every adaptor");
-    run(STRANGER, upgrade + " --yes").fails("did not deploy");
+    run(OTHER_MNEMONIC, upgrade + " --yes").fails("did not deploy");
     run(upgrade + " --yes").succeeds("rules 2");
     run(upgrade + " --yes --block-time 9s").fails("nothing to upgrade");
     SignedTransaction transfer = transfer(chain, 2, 0);
