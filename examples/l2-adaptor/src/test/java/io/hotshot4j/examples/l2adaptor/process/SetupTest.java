@@ -172,11 +172,11 @@ class SetupTest {
   @Test
   @SuppressWarnings("deprecation")
   void aNodeWrittenForRelease2IsFedUnderEitherRules() throws Exception {
-    for (long chain : new long[] {911, 912}) {
+    for (long chain : new long[] {971, 972}) {
       List<SignedTransaction> sent = List.of(transfer(chain, 0, 0), transfer(chain, 1, 0));
       Message bundle = new Message.Bundle(0, List.of(sent.get(1).encoded()));
-      if (chain == 912) {
-        run("deploy --phase 1 --namespace 912" + network()).succeeds("rules 2");
+      if (chain == 972) {
+        run("deploy --phase 1 --namespace 972" + network()).succeeds("rules 2");
       }
       order(chain, sent.get(0));
       Hash bundled = client.submit(chain, bundle.encoded());
@@ -187,7 +187,7 @@ class SetupTest {
       closing(own, Feed.start(client, chain, new Rules(chain), node, node));
       Eventually.isTrue("the node is fed", () -> node.executed.contains(last));
       assertEquals(
-          chain == 912 ? List.of(sent.get(0), sent.get(1), last) : List.of(sent.get(0), last),
+          chain == 972 ? List.of(sent.get(0), sent.get(1), last) : List.of(sent.get(0), last),
           node.executed);
     }
   }
