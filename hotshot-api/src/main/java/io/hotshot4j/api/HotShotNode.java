@@ -3,10 +3,13 @@ package io.hotshot4j.api;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Proposer;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
@@ -102,6 +105,35 @@ public interface HotShotNode extends AutoCloseable {
   default Optional<PayloadShare> share(BlockHeight height) {
     return Optional.empty();
   }
+
+  /** Returns the node's current epoch, and the change of members or version that is due, if any. */
+  default EpochStatus epochStatus() {
+    throw new UnsupportedOperationException(getClass().getName() + " does not know epochs");
+  }
+
+  /**
+   * Returns the committees and ends of all epochs that this node knows. The result stays current.
+   */
+  default EpochHistory epochs() {
+    throw new UnsupportedOperationException(getClass().getName() + " does not know epochs");
+  }
+
+  /**
+   * Returns the current members, including this node, that are known to run a release with epochs,
+   * and asks the others. Does not block; call it again for their answers. Use it before an
+   * application produces blocks that older releases would reject. Answers are not signed, so never
+   * rely on them for safety. Members on an older release log the question as a rejected frame.
+   */
+  default Set<PublicKey> pollEpochSupport() {
+    return Set.of();
+  }
+
+  /**
+   * Makes an idle network decide another block soon, as a pending transaction would. Use it if the
+   * application has something to put into a header. Does not block, and has no effect on an
+   * observer. To keep blocks coming until this member has led, call it after each decided block.
+   */
+  default void requestBlock() {}
 
   /** Returns a stage that completes normally when the node has stopped, even after a failure. */
   CompletionStage<Termination> termination();

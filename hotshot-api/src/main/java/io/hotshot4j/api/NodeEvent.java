@@ -1,6 +1,8 @@
 package io.hotshot4j.api;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
@@ -8,7 +10,8 @@ import java.util.Optional;
 
 /**
  * A telemetry event. A slow subscriber misses events, which shows as a gap in the sequence numbers.
- * Use {@code Application.onDecide} for anything that must not be missed.
+ * Use {@code Application.onDecide} for anything that must not be missed. Later releases may add
+ * kinds of events for new features, so a switch over events needs a default branch.
  */
 public sealed interface NodeEvent {
   /** Returns the position in this node's stream, from 1. A gap means that events were dropped. */
@@ -41,6 +44,20 @@ public sealed interface NodeEvent {
    */
   record ConnectionChanged(long sequence, boolean connected, Optional<String> problem)
       implements NodeEvent {}
+
+  /**
+   * The application has named another committee, or this node's operator allows a higher protocol
+   * version. The epoch ends once the members are ready.
+   */
+  record ChangeDue(long sequence, Committee committee, int protocolVersion) implements NodeEvent {}
+
+  /** The node has entered a new epoch, whose first block will have this height. */
+  record EpochBegun(
+      long sequence, Epoch epoch, BlockHeight height, Committee committee, int protocolVersion)
+      implements NodeEvent {}
+
+  /** The new epoch needs a newer release. Until the upgrade, the node only serves what it has. */
+  record VersionUnknown(long sequence, Epoch epoch, int protocolVersion) implements NodeEvent {}
 
   /** The application or one of the node's worker threads reported a non-fatal error. */
   record Trouble(long sequence, String what) implements NodeEvent {}

@@ -18,7 +18,9 @@ public interface NodeReadiness {
     /** The application is too far behind the network. */
     CATCHING_UP,
     /** The application disagrees with the last certified block that it validated. */
-    STATE_UNCONFIRMED
+    STATE_UNCONFIRMED,
+    /** The network has moved to a protocol version that needs a newer release. */
+    VERSION_UNKNOWN
   }
 
   /** Returns the reason, for programs. */

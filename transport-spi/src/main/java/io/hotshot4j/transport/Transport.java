@@ -45,6 +45,22 @@ public interface Transport extends AutoCloseable {
     return 0;
   }
 
+  /**
+   * Replaces the topics given to {@link #start}, when a node's role changes with an epoch. Does not
+   * block. The default does nothing, and the node then fetches what it does not receive.
+   */
+  default void subscribe(Set<Topic> topics) {}
+
+  /**
+   * Provides the verified end of an epoch, which names the next committee, for transports that
+   * treat members differently from other peers. Called for each epoch in ascending order, starting
+   * with epoch 1: before {@link #start} for the ends that the node has stored, and later as it
+   * learns them. Does not block. Whatever the committee, peers outside it must stay reachable.
+   *
+   * @param end a heap buffer with an encoded {@code EpochEnd}, which the transport may keep
+   */
+  default void onEpochEnd(ByteBuffer end) {}
+
   /** Stops delivery and all threads of this transport, and waits for running callbacks. */
   @Override
   void close();

@@ -1,6 +1,8 @@
 package io.hotshot4j.api.app;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.ProposerSchedule;
@@ -9,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The replicated state machine. The package documentation defines threading and rules A1 to A6. */
+/** The replicated state machine. The package documentation defines threading and rules A1 to A7. */
 public interface Application {
   /**
    * Provides the schedule that names the proposer of any block. Keep it if your state depends on
@@ -17,6 +19,29 @@ public interface Application {
    * once, before every other method, on the thread that starts the node.
    */
   default void setProposerSchedule(ProposerSchedule proposers) {}
+
+  /**
+   * Provides the committees of all epochs that the node knows. Keep it if your state depends on the
+   * members. Look up only the epoch of a block that you are given, because the history may be ahead
+   * of the application. Called once, right after {@link #setProposerSchedule}.
+   */
+  default void setEpochHistory(EpochHistory epochs) {}
+
+  /**
+   * Returns the committee that should run the network after a block, or empty, the default, for no
+   * change (A7). While the result differs from the current committee in keys, stakes or order, a
+   * change is due. The engine ends the epoch once the old and new members are ready, with a block
+   * whose header has an {@linkplain io.hotshot4j.api.types.BlockHeader#end end}.
+   *
+   * <p>Called on the application thread: after each applied block and at startup, with a state
+   * whose reference is null, and with the parent state of blocks that are built or validated. If it
+   * throws or names an impossible committee, the node reports that and nothing changes.
+   *
+   * @param after the state after a block
+   */
+  default Optional<Committee> committee(StateRef after) {
+    return Optional.empty();
+  }
 
   /**
    * Returns the height at which the application resumes; all higher blocks are then passed to

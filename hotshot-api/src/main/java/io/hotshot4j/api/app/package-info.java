@@ -16,13 +16,16 @@
  *       the one in the block header. Otherwise, or if it fails, the state is unchanged.
  *   <li><b>A6</b> Rejections are permanent: a transaction that {@code objectionTo} or {@code
  *       objectionToPending} has rejected is invalid in every later block.
+ *   <li><b>A7</b> {@code committee} is a deterministic function of the state, and keeps naming the
+ *       same members until they have taken over or the change is withdrawn. If payloads are
+ *       dispersed, it must follow from headers alone.
  * </ul>
  *
  * <p>A4 is about blocks. The same transaction {@linkplain io.hotshot4j.api.HotShotNode#submit can
  * be decided more than once}, so an application that must not execute it twice needs replay
  * protection in its state, such as a sequence number for each sender.
  *
- * <p>{@code onStart}, {@code build}, {@code validate}, {@code onDecide}, {@code
+ * <p>{@code onStart}, {@code build}, {@code validate}, {@code onDecide}, {@code committee}, {@code
  * objectionToPending}, {@code snapshot} and {@code restore} are called on the application thread,
  * one at a time; the stages they return may complete on any thread. {@code commit}, {@code
  * effective}, {@code quotaKey} and {@code objectionTo} are called concurrently. An incomplete

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -99,6 +100,36 @@ public interface ConsensusStorage extends AutoCloseable {
    */
   default Optional<Bytes> snapshot() throws IOException {
     return Optional.empty();
+  }
+
+  /**
+   * Returns whether {@link #keepEnd} stores anything; false by default. Without it, the node reads
+   * the ends of past epochs from the decided blocks. It then prunes nothing above the first end,
+   * and uses no snapshot from a later epoch than its own.
+   */
+  default boolean keepsEnds() {
+    return false;
+  }
+
+  /**
+   * Appends the end of the next epoch to those stored. On return it survives power loss; a crash
+   * during the call leaves the earlier ones. Neither {@link #prune} nor {@link #beginAnew} deletes
+   * ends. Called between {@link #recover} and {@link #close}, by one thread at a time, concurrently
+   * with other methods, and may block on the disk.
+   *
+   * @param end an {@linkplain io.hotshot4j.api.types.EpochEnd#encoded encoded end}
+   * @throws IOException if it cannot be stored, in which case the node stops
+   */
+  default void keepEnd(Bytes end) throws IOException {}
+
+  /**
+   * Returns the stored ends in the order in which they were appended. Called after {@link
+   * #recover}.
+   *
+   * @throws IOException if they are damaged or unreadable, in which case the node does not start
+   */
+  default List<Bytes> ends() throws IOException {
+    return List.of();
   }
 
   /** Flushes all appended batches and releases the storage location. */

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -65,6 +66,21 @@ public abstract class ForwardingStorage implements ConsensusStorage {
   @Override
   public Optional<Bytes> snapshot() throws IOException {
     return storage.snapshot();
+  }
+
+  @Override
+  public boolean keepsEnds() {
+    return storage.keepsEnds();
+  }
+
+  @Override
+  public void keepEnd(Bytes end) throws IOException {
+    storage.keepEnd(end);
+  }
+
+  @Override
+  public List<Bytes> ends() throws IOException {
+    return storage.ends();
   }
 
   @Override

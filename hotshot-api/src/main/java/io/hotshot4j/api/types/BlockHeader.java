@@ -1,5 +1,8 @@
 package io.hotshot4j.api.types;
 
+import java.util.Objects;
+import java.util.Optional;
+
 /**
  * Describes the content of a block.
  *
@@ -25,13 +28,13 @@ public record BlockHeader(
 
   private static final String TAG = "hotshot4j/header";
 
+  /** Set in the length of the application's part if a {@link NextEpoch} follows that part. */
+  private static final int ENDS_EPOCH = 1 << 31;
+
   private static final BlockHeader ZEROS =
       new BlockHeader(Hash.ZERO, 0, 0, Hash.ZERO, 0, Hash.ZERO, Bytes.EMPTY);
 
-  /**
-   * Commitment of the header of zeros. No block has it: a later release closes an epoch with leaves
-   * that do, which belong to nobody's chain.
-   */
+  /** The commitment of the {@linkplain #closing closing} header. */
   static final Hash CLOSING = ZEROS.commitment();
 
   /** Throws an {@link IllegalArgumentException} if a value is out of range. */
@@ -49,6 +52,54 @@ public record BlockHeader(
     }
   }
 
+  /**
+   * Returns the header of a closing block, in which every field is zero. Closing blocks make the
+   * last block of an epoch final. They are never decided themselves, and no application sees them.
+   */
+  public static BlockHeader closing() {
+    return ZEROS;
+  }
+
+  /** Returns whether this is the header of a closing block. */
+  public boolean isClosing() {
+    return timestampMillis == 0 && equals(ZEROS);
+  }
+
+  /** Returns the application-defined data. */
+  @Override
+  public Bytes application() {
+    return application instanceof EndingPart ending ? ending.application : application;
+  }
+
+  /** Returns the next epoch's committee and protocol version, if this block ends its epoch. */
+  public Optional<NextEpoch> end() {
+    return application instanceof EndingPart ending ? Optional.of(ending.next) : Optional.empty();
+  }
+
+  /**
+   * Returns a copy that ends its epoch. A header made with the constructor never does, even from
+   * the components of one that does.
+   */
+  public BlockHeader ending(NextEpoch next) {
+    return with(stateCommitment, new EndingPart(application(), next));
+  }
+
+  /** Returns a copy with this state commitment. */
+  public BlockHeader withStateCommitment(Hash commitment) {
+    return with(commitment, application);
+  }
+
+  private BlockHeader with(Hash state, Bytes part) {
+    return new BlockHeader(
+        payloadCommitment,
+        payloadLength,
+        transactionCount,
+        vidCommitment,
+        timestampMillis,
+        state,
+        part);
+  }
+
   /** Returns the SHA-256 hash of the tagged encoding. */
   public Hash commitment() {
     return write(CanonicalWriter.tagged(TAG, 128 + application.length())).sha256();
@@ -56,40 +107,56 @@ public record BlockHeader(
 
   /** Writes the canonical encoding. */
   public CanonicalWriter write(CanonicalWriter writer) {
-    return writer
+    writer
         .hash(payloadCommitment)
         .i32(payloadLength)
         .i32(transactionCount)
         .hash(vidCommitment)
         .i64(timestampMillis)
-        .hash(stateCommitment)
-        .bytes(application);
+        .hash(stateCommitment);
+    return application instanceof EndingPart ending
+        ? ending.next.write(writer.i32(ending.length() | ENDS_EPOCH).raw(ending.application))
+        : writer.bytes(application);
   }
 
-  /** Reads a header written by {@link #write}. Rejects the forms reserved for ending an epoch. */
+  /** Reads a header written by {@link #write}. */
   public static BlockHeader read(CanonicalReader reader) throws DecodeException {
-    BlockHeader header =
-        new BlockHeader(
-            reader.hash(),
-            reader.count(Integer.MAX_VALUE, "payload length"),
-            reader.count(Integer.MAX_VALUE, "transaction count"),
-            reader.hash(),
-            reader.counter("timestamp"),
-            reader.hash(),
-            readApplication(reader));
-    if (header.equals(ZEROS)) {
-      throw new DecodeException("an all-zero header closes an epoch and needs a newer release");
-    }
-    return header;
+    return new BlockHeader(
+        reader.hash(),
+        reader.count(Integer.MAX_VALUE, "payload length"),
+        reader.count(Integer.MAX_VALUE, "transaction count"),
+        reader.hash(),
+        reader.counter("timestamp"),
+        reader.hash(),
+        readApplication(reader));
   }
 
-  /** The highest bit of the length says that the committee of the next epoch follows. */
   private static Bytes readApplication(CanonicalReader reader) throws DecodeException {
     int length = reader.i32();
-    if (length < 0) {
-      throw new DecodeException("the header ends an epoch and needs a newer release");
-    }
-    return reader.raw(
-        CanonicalReader.within(length, MAX_APPLICATION_BYTES, "length of the application header"));
+    Bytes application =
+        reader.raw(
+            CanonicalReader.within(
+                length & ~ENDS_EPOCH, MAX_APPLICATION_BYTES, "length of the application header"));
+    return (length & ENDS_EPOCH) == 0
+        ? application
+        : new EndingPart(application, NextEpoch.read(reader));
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof BlockHeader that
+        && timestampMillis == that.timestampMillis
+        && payloadLength == that.payloadLength
+        && transactionCount == that.transactionCount
+        && payloadCommitment.equals(that.payloadCommitment)
+        && vidCommitment.equals(that.vidCommitment)
+        && stateCommitment.equals(that.stateCommitment)
+        && application.equals(that.application)
+        && end().equals(that.end());
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(payloadCommitment, timestampMillis, stateCommitment, application);
   }
 }

@@ -59,7 +59,7 @@ public record Statement(
    * Returns a member's progress report for a member that has no safety record.
    *
    * @param nonce the requester's nonce
-   * @param requester the requester's member index; -1 is reserved
+   * @param requester the requester's member index, or -1 if it is named as a future member
    * @param voted the view of the last vote
    * @param timedOut the view of the last timeout
    * @param highQc the view of the highest quorum certificate
@@ -97,6 +97,31 @@ public record Statement(
       SigningDomain domain, Epoch epoch, Hash nonce, int requester, View timedOut) {
     Bytes body = new CanonicalWriter(44).hash(nonce).i32(requester).i64(timedOut.value()).toBytes();
     return new Statement(domain, StatementType.BLANK_REPORT, epoch, View.GENESIS, body);
+  }
+
+  /**
+   * Returns the announcement that a current or named member is ready for the next epoch.
+   *
+   * @param domain the signing domain of the current epoch
+   * @param next the next epoch
+   * @param committee its {@linkplain NextEpoch#committeeHash committee hash}
+   * @param protocolVersion the highest version that the member allows
+   */
+  public static Statement ready(
+      SigningDomain domain, Epoch next, Hash committee, int protocolVersion) {
+    Bytes body = new CanonicalWriter(36).hash(committee).i32(protocolVersion).toBytes();
+    return new Statement(domain, StatementType.READY, next, View.GENESIS, body);
+  }
+
+  /**
+   * Returns a member's approval of a change of members, for applications in which the members
+   * decide that. The engine neither signs nor checks it.
+   *
+   * @param ending the epoch that the change would end
+   * @param change the hash of the change, as the application defines it
+   */
+  public static Statement approval(SigningDomain domain, Epoch ending, Hash change) {
+    return new Statement(domain, StatementType.APPROVAL, ending, View.GENESIS, bodyOf(change));
   }
 
   /** Returns a peer's response to a CDN server's authentication challenge. */

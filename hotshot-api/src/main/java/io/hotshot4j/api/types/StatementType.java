@@ -1,10 +1,6 @@
 package io.hotshot4j.api.types;
 
-/**
- * The kind of a signed statement. Each code is part of the signed bytes and is never reused.
- *
- * <p>Code 6 is reserved for a member's announcement that it is ready for the next epoch.
- */
+/** The kind of a signed statement. Each code is part of the signed bytes and is never reused. */
 public enum StatementType {
   /** A leader proposes a leaf; body: leaf commitment. */
   PROPOSAL(1),
@@ -29,7 +25,14 @@ public enum StatementType {
    */
   BLANK_REPORT(7),
   /** A peer proves to a CDN server that it holds its key; body: the hash of the challenge. */
-  TRANSPORT_CHALLENGE(16);
+  TRANSPORT_CHALLENGE(16),
+  /**
+   * A current or named member is ready for the next epoch; body: the hash of that epoch's
+   * committee, and the highest protocol version that the member allows.
+   */
+  READY(6),
+  /** A member approves a change of members; body: a hash that the application defines. */
+  APPROVAL(17);
 
   private final int code;
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -64,6 +65,23 @@ class GoldenBytesTest {
   }
 
   @Test
+  void endOfAnEpoch() throws IOException {
+    NextEpoch next = NextEpoch.of(2, Fixed.GENESIS.committee());
+    Block ending =
+        Block.extending(Fixed.LEAF, new View(11), Epoch.FIRST, Fixed.GENESIS.header().ending(next));
+    Leaf closing =
+        Block.extending(ending.leaf(), new View(12), Epoch.FIRST, BlockHeader.closing()).leaf();
+    var certificate =
+        new QuorumCertificate(
+            closing.commitment(), closing.view(), Epoch.FIRST, SignerSet.of(0), Bytes.ofHex("aa"));
+    Map<String, String> actual = new TreeMap<>();
+    actual.put("header", written(ending.header()::write));
+    actual.put("committee", next.committeeHash().toString());
+    actual.put("end", new EpochEnd(ending, List.of(closing), certificate).encoded().toHex());
+    compare("epoch-end", actual);
+  }
+
+  @Test
   void statements() throws IOException {
     SigningDomain domain = Fixed.GENESIS.domain();
     Map<String, String> actual = new TreeMap<>();
@@ -94,6 +112,8 @@ class GoldenBytesTest {
       case BLANK_REPORT ->
           Statement.blankReport(domain, Epoch.FIRST, Fixed.hash(0x66), 3, new View(1));
       case TRANSPORT_CHALLENGE -> Statement.transportChallenge(7, Fixed.hash(0x77));
+      case READY -> Statement.ready(domain, new Epoch(2), Fixed.hash(0x55), 3);
+      case APPROVAL -> Statement.approval(domain, Epoch.FIRST, Fixed.hash(0x55));
     };
   }
 

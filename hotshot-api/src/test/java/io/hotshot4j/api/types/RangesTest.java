@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
@@ -88,18 +89,16 @@ class RangesTest {
     assertThrows(IllegalArgumentException.class, () -> header(0, 0, 0, more));
   }
 
-  /** What a later release ends epochs with is no block to this one. */
   @Test
-  void headersOfALaterRelease() throws DecodeException {
-    assertEquals(
-        "an all-zero header closes an epoch and needs a newer release",
-        refusal(header(0, 0, 0, Bytes.EMPTY).write(new CanonicalWriter(128)).toBytes()));
+  void onlyTheHighestBitOfTheApplicationsLengthIsAFlag() throws DecodeException {
     BlockHeader later = header(0, 0, 1, Bytes.EMPTY);
     Bytes written = later.write(new CanonicalWriter(128)).toBytes();
     assertEquals(later, BlockHeader.read(new CanonicalReader(written)));
     byte[] ending = written.toByteArray();
     ending[ending.length - 4] = (byte) 0x80;
-    assertEquals("the header ends an epoch and needs a newer release", refusal(Bytes.wrap(ending)));
+    assertEquals(
+        "a protocol version must be at least 1, not 0",
+        refusal(Bytes.wrap(Arrays.copyOf(ending, ending.length + 4))));
     ending[ending.length - 4] = 0x40;
     assertEquals(
         "length of the application header: 1073741824 is not between 0 and 16384",

@@ -44,6 +44,8 @@ class StatementBytesTest {
       case DA_VOTE -> Statement.daVote(DOMAIN, epoch, view, LEAF, GENESIS);
       case BLANK_REPORT -> Statement.blankReport(DOMAIN, epoch, LEAF, 3, new View(1));
       case TRANSPORT_CHALLENGE -> Statement.transportChallenge(DOMAIN.chainId(), LEAF);
+      case READY -> Statement.ready(DOMAIN, epoch, LEAF, 2);
+      case APPROVAL -> Statement.approval(DOMAIN, epoch, LEAF);
     };
   }
 

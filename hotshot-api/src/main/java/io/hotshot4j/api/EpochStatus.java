@@ -1,0 +1,49 @@
+package io.hotshot4j.api;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** A node's epoch at one point in time, and the change that would end it. */
+public interface EpochStatus {
+
+  /** Returns the epoch that the node is in, with its committee and protocol version. */
+  Membership membership();
+
+  /** Returns the change that is due in the state that this node has applied, if any. */
+  Optional<Change> change();
+
+  /**
+   * Returns whether the network no longer needs this node: it is neither a member nor about to
+   * become one, and the current committee has certified a block. Until then, a former member must
+   * keep running, because the new members may need it to learn that their epoch has begun.
+   */
+  boolean mayLeave();
+
+  /**
+   * Returns whether this release implements the epoch's protocol version. If not, the node only
+   * serves the blocks that it has.
+   */
+  boolean isSupported();
+
+  /** A change of members or protocol version that waits for the members to be ready. */
+  interface Change {
+    /** Returns the committee that the application has named; it may be the current one. */
+    Committee committee();
+
+    /** Returns the highest protocol version that this node's operator allows. */
+    int protocolVersion();
+
+    /** Returns when this node first saw that the change is due, by its own clock. */
+    Instant dueSince();
+
+    /** Returns the current and named members that are ready for this committee and version. */
+    List<PublicKey> ready();
+
+    /** Returns the current and named members that are not. */
+    List<PublicKey> missing();
+  }
+}

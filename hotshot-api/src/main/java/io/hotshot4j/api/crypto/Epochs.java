@@ -1,0 +1,195 @@
+package io.hotshot4j.api.crypto;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.SigningDomain;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Follows a network's committees from its genesis. Each {@linkplain #add added} end is verified
+ * against the committee that the previous end declared. Thread-safe; reads do not lock.
+ */
+public final class Epochs implements EpochHistory {
+  private final QuorumScheme quorums;
+  private final int highestVersion;
+
+  // Written under this. An end is added before the membership that it declares.
+  private final List<EpochEnd> ends = new CopyOnWriteArrayList<>();
+  private final List<Membership> memberships = new CopyOnWriteArrayList<>();
+
+  /** Starts with the first epoch of a network. */
+  public Epochs(Genesis genesis, QuorumScheme quorums) {
+    this(genesis, quorums, SigningDomain.highestVersion());
+  }
+
+  /** Starts with the first epoch, and verifies no epoch above the given protocol version. */
+  public Epochs(Genesis genesis, QuorumScheme quorums, int highestVersion) {
+    this.quorums = quorums;
+    this.highestVersion = highestVersion;
+    memberships.add(Membership.of(genesis));
+  }
+
+  /**
+   * Adds the end of the latest epoch. An end that is already known is accepted and changes nothing.
+   *
+   * @return why the end was not added, or empty if it is part of the history now
+   */
+  public synchronized Optional<String> add(EpochEnd end) {
+    if (end(end.epoch()).filter(known -> known.block().equals(end.block())).isPresent()) {
+      return Optional.empty();
+    }
+    Optional<String> objection = objectionTo(end);
+    if (objection.isEmpty()) {
+      addVerified(end);
+    }
+    return objection;
+  }
+
+  /**
+   * Adds the end of the latest epoch without verifying its proof, for example from trusted storage.
+   *
+   * @throws IllegalArgumentException if it is the end of another epoch
+   */
+  public synchronized void addVerified(EpochEnd end) {
+    Membership next = latest().next(end.block());
+    ends.add(end);
+    memberships.add(next);
+  }
+
+  /** Returns why this is not a valid end of the latest epoch, or empty if it is. */
+  public Optional<String> objectionTo(EpochEnd end) {
+    Membership latest = latest();
+    if (!end.epoch().equals(latest.epoch())) {
+      return Optional.of(
+          "it ends epoch %s, but the latest known epoch is %s"
+              .formatted(end.epoch(), latest.epoch()));
+    }
+    if (!end.isLinked()) {
+      return Optional.of("its closing leaves do not prove that the block is final");
+    }
+    return objectionTo(latest, end.block().leaf(), end.certificate())
+        .or(() -> latest.objectionTo(end.next()));
+  }
+
+  @Override
+  public Optional<String> objectionTo(CommitProof proof) {
+    if (!proof.isLinked()) {
+      return Optional.of("its leaves do not prove that the block is final");
+    }
+    Leaf subject = proof.subject();
+    Optional<Membership> membership = membership(subject.epoch());
+    if (membership.isEmpty()) {
+      return Optional.of(
+          "it is from epoch %s, but the latest known epoch is %s"
+              .formatted(subject.epoch(), latest().epoch()));
+    }
+    Optional<Leaf> last = end(subject.epoch()).map(end -> end.block().leaf());
+    if (last.isPresent() && !last.get().equals(subject) && !isBelow(subject, last.get())) {
+      return Optional.of(
+          "epoch %s ended with another block at height %s"
+              .formatted(subject.epoch(), last.get().height()));
+    }
+    return objectionTo(membership.get(), subject, proof.childQc());
+  }
+
+  private Optional<String> objectionTo(Membership membership, Leaf subject, QuorumCertificate qc) {
+    if (!supports(membership)) {
+      return Optional.of(
+          "epoch %s uses protocol version %d, which needs a newer release"
+              .formatted(membership.epoch(), membership.protocolVersion()));
+    }
+    if (!isBelow(membership.root().leaf(), subject)) {
+      return Optional.of(
+          "epoch %s begins above height %s"
+              .formatted(membership.epoch(), membership.root().height()));
+    }
+    return isCertified(membership, qc)
+        ? Optional.empty()
+        : Optional.of("its certificate is not from a quorum of epoch " + membership.epoch());
+  }
+
+  private static boolean isBelow(Leaf lower, Leaf higher) {
+    return higher.height().isAfter(lower.height()) && higher.view().isAfter(lower.view());
+  }
+
+  /** Returns whether a quorum of a known, supported epoch has signed this certificate. */
+  public boolean isCertified(QuorumCertificate qc) {
+    return membership(qc.epoch())
+        .filter(each -> supports(each) && isCertified(each, qc))
+        .isPresent();
+  }
+
+  private boolean isCertified(Membership membership, QuorumCertificate qc) {
+    Committee committee = membership.committee();
+    return qc.view().isAfter(membership.root().view())
+        && qc.signers().length() <= committee.size()
+        && committee.weightOf(qc.signers()) >= committee.quorum()
+        && quorums.isProven(committee, qc.statement(membership.domain()), qc.signers(), qc.proof());
+  }
+
+  /** Returns whether this release implements the protocol version and scheme of an epoch. */
+  public boolean supports(Membership membership) {
+    return membership.protocolVersion() <= highestVersion
+        && membership.root().header().end().map(NextEpoch::hasKnownScheme).orElse(true);
+  }
+
+  @Override
+  public Membership latest() {
+    return memberships.get(memberships.size() - 1);
+  }
+
+  @Override
+  public Optional<Membership> membership(Epoch epoch) {
+    return element(memberships, epoch);
+  }
+
+  @Override
+  public Optional<EpochEnd> end(Epoch epoch) {
+    return element(ends, epoch);
+  }
+
+  private static <T> Optional<T> element(List<T> byEpoch, Epoch epoch) {
+    long index = epoch.value() - Epoch.FIRST.value();
+    return index >= 0 && index < byEpoch.size()
+        ? Optional.of(byEpoch.get((int) index))
+        : Optional.empty();
+  }
+
+  @Override
+  public Membership at(BlockHeight height) {
+    int low = 0;
+    int high = memberships.size() - 1;
+    while (low < high) {
+      int middle = (low + high + 1) >>> 1;
+      if (height.isAfter(memberships.get(middle).root().height())) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return memberships.get(low);
+  }
+
+  @Override
+  public List<EpochEnd> ends(Epoch from, int most) {
+    List<EpochEnd> found = new ArrayList<>();
+    for (Optional<EpochEnd> next = end(from);
+        next.isPresent() && found.size() < most;
+        next = end(next.get().epoch().next())) {
+      found.add(next.get());
+    }
+    return found;
+  }
+}

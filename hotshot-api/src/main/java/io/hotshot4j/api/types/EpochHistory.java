@@ -1,0 +1,47 @@
+package io.hotshot4j.api.types;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The epochs of a network that are known to have begun, from the first to the latest. The history
+ * only grows. A node that is catching up may know epochs whose blocks it has not decided yet.
+ * Thread-safe.
+ */
+public interface EpochHistory extends ProposerSchedule {
+
+  /** Returns the latest known epoch. */
+  Membership latest();
+
+  /** Returns the membership of an epoch, or empty if the epoch is not known. */
+  Optional<Membership> membership(Epoch epoch);
+
+  /**
+   * Returns the epoch of the block at a height. For a height above the root of the latest known
+   * epoch, that is the latest one.
+   */
+  Membership at(BlockHeight height);
+
+  /** Returns the end of an epoch, or empty if the epoch is not known to have ended. */
+  Optional<EpochEnd> end(Epoch epoch);
+
+  /** Returns up to {@code most} consecutive ends, starting with that of epoch {@code from}. */
+  List<EpochEnd> ends(Epoch from, int most);
+
+  /**
+   * Returns why a proof does not show that its subject is final, or empty if it does. The
+   * certificate must be from the committee of the subject's epoch. If that epoch has ended, the
+   * subject must not be above its end, so a former committee cannot extend its chain.
+   */
+  Optional<String> objectionTo(CommitProof proof);
+
+  @Override
+  default Proposer leader(Epoch epoch, View view) {
+    return membership(epoch)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "epoch " + epoch + " is not known; the latest is " + latest().epoch()))
+        .leader(view);
+  }
+}

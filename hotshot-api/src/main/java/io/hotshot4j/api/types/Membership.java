@@ -1,0 +1,158 @@
+package io.hotshot4j.api.types;
+
+import java.util.Optional;
+
+/**
+ * Everything that is fixed during one epoch: its committee, protocol version and root. The root is
+ * the block that the epoch builds on: the genesis block, or the last block of the previous epoch.
+ * Immutable.
+ */
+public final class Membership {
+  private final Genesis genesis;
+  private final Epoch epoch;
+  private final Committee committee;
+  private final SigningDomain domain;
+  private final Block root;
+  private final QuorumCertificate rootCertificate;
+  private final DaCommittee daCommittee;
+  private final ProposerSchedule proposers;
+
+  private Membership(
+      Genesis genesis, Epoch epoch, Committee committee, SigningDomain domain, Block root) {
+    this.genesis = genesis;
+    this.epoch = epoch;
+    this.committee = committee;
+    this.domain = domain;
+    this.root = root;
+    this.rootCertificate =
+        new QuorumCertificate(root.commitment(), root.view(), epoch, SignerSet.NONE, Bytes.EMPTY);
+    this.daCommittee = DaCommittee.of(committee, genesis.availability());
+    this.proposers =
+        switch (genesis.leaders()) {
+          case ROUND_ROBIN -> new RoundRobin(epoch, committee);
+        };
+  }
+
+  /** Returns the membership of a network's first epoch. */
+  public static Membership of(Genesis genesis) {
+    return new Membership(
+        genesis, Epoch.FIRST, genesis.committee(), genesis.domain(), genesis.block());
+  }
+
+  /**
+   * Returns the membership of the next epoch. The caller must know that the block is final.
+   *
+   * @throws IllegalArgumentException if the block does not end this epoch
+   */
+  public Membership next(Block ending) {
+    if (!isEndedBy(ending)) {
+      throw new IllegalArgumentException(ending + " does not end epoch " + epoch);
+    }
+    NextEpoch next = ending.header().end().orElseThrow();
+    return new Membership(
+        genesis,
+        epoch.next(),
+        next.committee(),
+        new SigningDomain(next.protocolVersion(), domain.chainId(), domain.genesis()),
+        ending);
+  }
+
+  /** Returns whether a block belongs to this epoch and has an ending header. */
+  public boolean isEndedBy(Block block) {
+    return block.header().end().isPresent() && block.leaf().epoch().equals(epoch);
+  }
+
+  /**
+   * Returns why no block may end this epoch with this declaration, or empty if one may. Does not
+   * check that the keys are valid, which depends on the crypto suite.
+   */
+  public Optional<String> objectionTo(NextEpoch next) {
+    if (next.protocolVersion() < protocolVersion()) {
+      return Optional.of(
+          "protocol version %d is lower than the current version %d"
+              .formatted(next.protocolVersion(), protocolVersion()));
+    }
+    if (next.protocolVersion() == protocolVersion()) {
+      if (next.committee().equals(committee)) {
+        return Optional.of("neither the committee nor the protocol version changes");
+      }
+      if (!next.hasKnownScheme()) {
+        return Optional.of("another certificate scheme needs a higher protocol version");
+      }
+    }
+    int least = genesis.availability().committeeSize();
+    if (next.committee().size() < least) {
+      return Optional.of(
+          "the committee has %d members, but the data availability committee needs %d"
+              .formatted(next.committee().size(), least));
+    }
+    if (next.encodedLength() > genesis.maxBlockBytes()) {
+      return Optional.of(
+          "a committee of %d members takes %d bytes, but a block may have at most %d"
+              .formatted(next.committee().size(), next.encodedLength(), genesis.maxBlockBytes()));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the network's genesis, whose rules apply in every epoch. */
+  public Genesis genesis() {
+    return genesis;
+  }
+
+  /** Returns the epoch. */
+  public Epoch epoch() {
+    return epoch;
+  }
+
+  /** Returns the epoch's members. */
+  public Committee committee() {
+    return committee;
+  }
+
+  /** Returns the members that store full payloads of the epoch's blocks. */
+  public DaCommittee daCommittee() {
+    return daCommittee;
+  }
+
+  /** Returns the epoch's protocol version. */
+  public int protocolVersion() {
+    return domain.protocolVersion();
+  }
+
+  /** Returns the signing domain of the epoch's statements. */
+  public SigningDomain domain() {
+    return domain;
+  }
+
+  /** Returns the parent of the epoch's first block. */
+  public Block root() {
+    return root;
+  }
+
+  /**
+   * Returns the root's certificate in this epoch. It has no signers and is verified by equality.
+   */
+  public QuorumCertificate rootCertificate() {
+    return rootCertificate;
+  }
+
+  /** Returns the member that leads a view of this epoch. */
+  public Proposer leader(View view) {
+    return proposers.leader(epoch, view);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Membership that && rootCertificate.equals(that.rootCertificate);
+  }
+
+  @Override
+  public int hashCode() {
+    return rootCertificate.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "epoch " + epoch + " (" + committee + ", protocol version " + protocolVersion() + ")";
+  }
+}
