@@ -131,6 +131,16 @@ class ConnectionTest {
     }
 
     @Override
+    public void subscribe(Set<Topic> topics) {
+      frames.subscribe(topics);
+    }
+
+    @Override
+    public void onEpochEnd(ByteBuffer end) {
+      frames.onEpochEnd(end);
+    }
+
+    @Override
     public int maxFrameLength() {
       return frames.maxFrameLength();
     }

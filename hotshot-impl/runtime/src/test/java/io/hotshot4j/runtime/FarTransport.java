@@ -54,6 +54,16 @@ final class FarTransport implements Transport {
   }
 
   @Override
+  public void subscribe(Set<Topic> topics) {
+    near.subscribe(topics);
+  }
+
+  @Override
+  public void onEpochEnd(ByteBuffer end) {
+    near.onEpochEnd(end);
+  }
+
+  @Override
   public int maxFrameLength() {
     return near.maxFrameLength();
   }

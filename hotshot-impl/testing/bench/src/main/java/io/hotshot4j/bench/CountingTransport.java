@@ -51,6 +51,16 @@ final class CountingTransport implements Transport {
   }
 
   @Override
+  public void subscribe(Set<Topic> topics) {
+    transport.subscribe(topics);
+  }
+
+  @Override
+  public void onEpochEnd(ByteBuffer end) {
+    transport.onEpochEnd(end);
+  }
+
+  @Override
   public int maxFrameLength() {
     return transport.maxFrameLength();
   }

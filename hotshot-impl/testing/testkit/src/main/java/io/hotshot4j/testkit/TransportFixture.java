@@ -41,6 +41,11 @@ public abstract class TransportFixture {
     return false;
   }
 
+  /** Returns whether the transport implements {@link Transport#subscribe}, which is optional. */
+  protected boolean changesTopics() {
+    return false;
+  }
+
   /** Returns a size greater than the total that all queues can hold for one receiver, in bytes. */
   protected long maxQueuedBytes() {
     return 256L << 20;

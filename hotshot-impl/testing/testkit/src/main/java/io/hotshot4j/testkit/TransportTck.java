@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -125,6 +126,37 @@ public abstract class TransportTck extends TransportFixture {
     deliver(b, a, "fence".getBytes(ASCII));
     assertFalse(elsewhere.inbox().has(a.peer(), "news"), "received a frame of another topic");
     assertFalse(a.inbox().has(a.peer(), "news"), "the sender received its own broadcast");
+  }
+
+  @Test
+  @DisplayName("subscribe replaces the topics, if the transport implements it, and loses no peer")
+  void subscribeReplacesTheTopics() {
+    Topic other = new Topic("other");
+    Endpoint a = started(0);
+    Endpoint b = started(1);
+    meet(a, b);
+    b.transport().subscribe(Set.of(other));
+    if (changesTopics()) {
+      waiting()
+          .until(
+              "delivery on the new topic",
+              () -> {
+                a.transport().broadcast(other, frame("new topic"));
+                return b.inbox().has(a.peer(), "new topic");
+              });
+      a.transport().broadcast(TOPIC, frame("old topic"));
+    }
+    deliver(a, b, "fence".getBytes(ASCII));
+    assertFalse(b.inbox().has(a.peer(), "old topic"), "received a frame of a former topic");
+    b.transport().subscribe(Set.of(TOPIC, other));
+    waiting()
+        .until(
+            "delivery on the first topic",
+            () -> {
+              a.transport().broadcast(TOPIC, frame("again"));
+              return b.inbox().has(a.peer(), "again");
+            });
+    meet(a, b);
   }
 
   @Test
@@ -325,7 +357,7 @@ public abstract class TransportTck extends TransportFixture {
     Receiver second = new Receiver();
     assertInstanceOf(
         TransportException.class,
-        waiting().failure("a second start", b.transport().start(java.util.Set.of(TOPIC), second)));
+        waiting().failure("a second start", b.transport().start(Set.of(TOPIC), second)));
     deliver(a, b, "to the first handler".getBytes(ASCII));
     assertEquals(0, second.callbacks(), "the second handler was called");
   }

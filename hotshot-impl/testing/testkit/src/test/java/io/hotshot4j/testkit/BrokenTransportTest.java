@@ -60,6 +60,11 @@ class BrokenTransportTest {
     }
 
     @Override
+    protected boolean changesTopics() {
+      return defect != TransportDefect.KEEPS_THE_DEFAULT_SUBSCRIBE;
+    }
+
+    @Override
     protected boolean keepsOrder() {
       return true;
     }

@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A correct transport inside one JVM, with defects to choose from. */
@@ -146,6 +148,16 @@ final class TinyTransport implements Transport {
       }
     }
     return SendResult.SENT;
+  }
+
+  @Override
+  public void subscribe(Set<Topic> wanted) {
+    if (has(TransportDefect.KEEPS_OLD_TOPICS)) {
+      topics = Stream.concat(topics.stream(), wanted.stream()).collect(Collectors.toSet());
+    } else if (!has(TransportDefect.IGNORES_NEW_TOPICS)
+        && !has(TransportDefect.KEEPS_THE_DEFAULT_SUBSCRIBE)) {
+      topics = wanted;
+    }
   }
 
   private boolean isDead() {

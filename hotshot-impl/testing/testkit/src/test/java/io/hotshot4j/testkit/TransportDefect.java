@@ -5,13 +5,17 @@ import java.util.Set;
 /** What a transport may do wrong. */
 enum TransportDefect implements Defect {
   NONE,
+  /** Allowed, if the kit is told. */
+  KEEPS_THE_DEFAULT_SUBSCRIBE,
   ALTERS_LONG_FRAMES("framesArriveUnaltered"),
   SENDS_THE_WHOLE_ARRAY("onlyTheReadableBytesAreSent"),
   CONSUMES_THE_SENDERS_BUFFER("onlyTheReadableBytesAreSent"),
   REUSES_ITS_BUFFER("receivedFramesStayWhatTheyAre"),
   SHARES_THE_CURSOR("receiversHaveTheirOwnCursor"),
-  IGNORES_TOPICS("broadcastReachesSubscribersOnly"),
+  IGNORES_TOPICS("broadcastReachesSubscribersOnly", "subscribeReplacesTheTopics"),
   HEARS_ITSELF("broadcastReachesSubscribersOnly"),
+  IGNORES_NEW_TOPICS("subscribeReplacesTheTopics"),
+  KEEPS_OLD_TOPICS("subscribeReplacesTheTopics"),
   LOSES_EVERY_SEVENTH_FRAME("orderIsKeptWherePromised"),
   CALLS_TWICE_AT_ONCE("sendersMayBeConcurrent"),
   SENDS_TO_ITSELF("strangersAndOneselfGetNothing"),

@@ -65,6 +65,16 @@ public final class WatchedTransport implements ReportingTransport {
   }
 
   @Override
+  public void subscribe(Set<Topic> topics) {
+    transport.subscribe(topics);
+  }
+
+  @Override
+  public void onEpochEnd(ByteBuffer end) {
+    transport.onEpochEnd(end);
+  }
+
+  @Override
   public int maxFrameLength() {
     return transport.maxFrameLength();
   }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Delivery {
   private record Inbound(PeerId from, ByteBuffer frame) {}
 
-  private final Set<Topic> topics;
+  private volatile Set<Topic> topics;
   private final InboundHandler handler;
   private final Thread thread;
 
@@ -43,6 +43,10 @@ final class Delivery {
 
   void start() {
     thread.start();
+  }
+
+  void subscribe(Set<Topic> wanted) {
+    topics = wanted;
   }
 
   boolean subscribes(Topic topic) {

@@ -81,6 +81,14 @@ final class MemoryEndpoint implements Transport {
     return best;
   }
 
+  @Override
+  public void subscribe(Set<Topic> topics) {
+    Delivery target = delivery;
+    if (target != null) {
+      target.subscribe(Set.copyOf(topics));
+    }
+  }
+
   private void check(ByteBuffer frame) {
     if (!frame.hasArray()) {
       throw new IllegalArgumentException("a frame must be a heap buffer that is not read-only");
