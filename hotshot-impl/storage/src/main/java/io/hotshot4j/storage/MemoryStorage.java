@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.storage.internal.BatchRules;
 import io.hotshot4j.storage.internal.ByteQueue;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -83,6 +84,7 @@ public final class MemoryStorage implements ConsensusStorage {
 
   private final TreeMap<BlockHeight, Hash> decided = new TreeMap<>();
   private final ByteQueue history = new ByteQueue();
+  private final List<Bytes> ends = new ArrayList<>();
   private long decidedBytes;
   private Optional<Bytes> safetyRecord = Optional.empty();
   private Optional<BlockHeight> lastDecided = Optional.empty();
@@ -197,15 +199,35 @@ public final class MemoryStorage implements ConsensusStorage {
 
   @Override
   public synchronized void keepSnapshot(Bytes bytes) throws IOException {
-    if (!open) {
-      throw new IOException("this memory storage is not open");
-    }
+    requireOpen();
     snapshot = Optional.of(bytes);
   }
 
   @Override
   public synchronized Optional<Bytes> snapshot() {
     return snapshot;
+  }
+
+  @Override
+  public boolean keepsEnds() {
+    return true;
+  }
+
+  @Override
+  public synchronized void keepEnd(Bytes end) throws IOException {
+    requireOpen();
+    ends.add(end);
+  }
+
+  @Override
+  public synchronized List<Bytes> ends() {
+    return List.copyOf(ends);
+  }
+
+  private void requireOpen() throws IOException {
+    if (!open) {
+      throw new IOException("this memory storage is not open");
+    }
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.hotshot4j.storage.internal.DiskStorage;
 import io.hotshot4j.storage.internal.ViewDisk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
@@ -100,6 +101,16 @@ public final class StorageView implements AutoCloseable {
    */
   public Optional<Bytes> snapshot() throws IOException {
     return storage.snapshot();
+  }
+
+  /**
+   * Returns the {@linkplain io.hotshot4j.api.types.EpochEnd#encoded encoded ends} of past epochs,
+   * from the first one on. They may reach further than the decided blocks.
+   *
+   * @throws IOException if they are damaged
+   */
+  public List<Bytes> ends() throws IOException {
+    return storage.ends();
   }
 
   /** Returns the number of bytes that {@link #checkLog} has to read. */

@@ -29,6 +29,7 @@ public final class DiskStorage implements ConsensusStorage {
   private final BlockIndex index;
   private final RecordReader records;
   private final SegmentedLog log;
+  private final EndsFile ends;
   private final Supplier<Writing> writing;
   private @Nullable StorageWriter writer;
   private boolean discardsRecord;
@@ -40,6 +41,7 @@ public final class DiskStorage implements ConsensusStorage {
     this.index = new BlockIndex(disk);
     this.records = new RecordReader(disk);
     this.log = log;
+    this.ends = new EndsFile(disk);
     this.writing = writing;
   }
 
@@ -230,6 +232,23 @@ public final class DiskStorage implements ConsensusStorage {
   public Optional<Bytes> snapshot() throws IOException {
     requireOpen();
     return SnapshotFile.read(disk);
+  }
+
+  @Override
+  public boolean keepsEnds() {
+    return true;
+  }
+
+  @Override
+  public void keepEnd(Bytes end) throws IOException {
+    requireOpen();
+    ends.append(end);
+  }
+
+  @Override
+  public List<Bytes> ends() throws IOException {
+    requireOpen();
+    return ends.read();
   }
 
   private synchronized void requireOpen() throws IOException {
