@@ -1,6 +1,9 @@
 package io.hotshot4j.query;
 
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,4 +25,12 @@ public interface BlockReader {
 
   /** Returns the position of the transaction with this hash, if it is stored. */
   Optional<TransactionPlace> transaction(Hash hash);
+
+  /**
+   * Returns up to {@code most} consecutive ends of epochs, starting with that of epoch {@code
+   * from}. They name the committees that certified the stored blocks, and are never pruned.
+   */
+  default List<EpochEnd> ends(Epoch from, int most) {
+    return List.of();
+  }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.query;
 
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
@@ -8,9 +9,13 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
@@ -24,7 +29,9 @@ import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.VidScheme;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -32,8 +39,7 @@ import java.util.stream.IntStream;
 /** A chain as the engine would decide it. */
 public final class SampleChain {
   /** The keys of the members. */
-  public static final List<KeyPair> KEYS =
-      IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
+  public static final List<KeyPair> KEYS = keys(0, 4);
 
   /** Of four members. */
   public static final Genesis GENESIS =
@@ -43,6 +49,8 @@ public final class SampleChain {
   public static final Genesis DISPERSED = GENESIS.withAvailability(Availability.committee(2));
 
   private final Genesis genesis;
+  private final Epochs epochs;
+  private final List<List<KeyPair>> committees = new ArrayList<>(List.of(KEYS));
   private Leaf tip;
   private BlockTree tree = BlockTree.EMPTY;
 
@@ -54,6 +62,7 @@ public final class SampleChain {
   /** Of {@link #GENESIS} or {@link #DISPERSED}. */
   public SampleChain(Genesis genesis) {
     this.genesis = genesis;
+    this.epochs = new Epochs(genesis, Ed25519.quorumScheme());
     this.tip = genesis.block().leaf();
   }
 
@@ -62,17 +71,46 @@ public final class SampleChain {
     return genesis;
   }
 
+  /** The keys with the numbers from one up to another, exclusive. */
+  public static List<KeyPair> keys(int from, int until) {
+    return IntStream.range(from, until).mapToObj(Ed25519::insecureKeyPair).toList();
+  }
+
+  /** The epochs so far. */
+  public EpochHistory epochs() {
+    return epochs;
+  }
+
   private Hash vidCommitment(Payload payload) {
     return genesis.availability().isDispersed()
-        ? VidScheme.of(genesis.committee()).commitment(payload.encoded(), NamespaceRanges.NONE)
+        ? VidScheme.of(epochs.latest().committee())
+            .commitment(payload.encoded(), NamespaceRanges.NONE)
         : Hash.ZERO;
   }
 
   /** The next block, with these transactions. */
   public DecidedBlock next(Transaction... transactions) {
+    return decide(epochs.latest(), Optional.empty(), transactions);
+  }
+
+  /** The next block, which hands over to members with these keys and equal stake. */
+  public DecidedBlock ending(List<KeyPair> next, Transaction... transactions) {
+    NextEpoch declared = NextEpoch.of(1, Committee.ofEqualStake(Ed25519.publicKeys(next)));
+    DecidedBlock last = decide(epochs.latest(), Optional.of(declared), transactions);
+    epochs.addVerified(EpochEnd.of(last.block(), last.proof()).orElseThrow());
+    committees.add(next);
+    return last;
+  }
+
+  /** The next block, as the committee of an epoch that has ended could forge it. */
+  public DecidedBlock forgedBy(Epoch former) {
+    return decide(epochs.membership(former).orElseThrow(), Optional.empty());
+  }
+
+  private DecidedBlock decide(Membership by, Optional<NextEpoch> end, Transaction... transactions) {
     Payload payload = Payload.of(List.of(transactions));
     tree = tree.append(tip.commitment());
-    BlockHeader header =
+    BlockHeader plain =
         new BlockHeader(
             NamespaceTree.of(payload).commitment(),
             payload.encoded().length(),
@@ -81,31 +119,42 @@ public final class SampleChain {
             1_700_000_000_123L + tip.height().value(),
             tree.root(),
             Bytes.EMPTY);
-    Block block = Block.extending(tip, tip.view().next(), Epoch.FIRST, header);
+    Block block =
+        Block.extending(tip, tip.view().next(), by.epoch(), end.map(plain::ending).orElse(plain));
     tip = block.leaf();
-    Leaf child = Block.extending(tip, tip.view().next(), Epoch.FIRST, header).leaf();
-    CommitProof proof = new CommitProof(List.of(tip), child, certificate(genesis, child, 0, 1, 3));
+    BlockHeader above = end.isPresent() ? BlockHeader.closing() : plain;
+    Leaf child = Block.extending(tip, tip.view().next(), by.epoch(), above).leaf();
+    CommitProof proof = new CommitProof(List.of(tip), child, certify(child));
     return new DecidedBlock(block, payload, proof);
   }
 
-  /** A certificate of a leaf by these members. */
-  public static QuorumCertificate certificate(Leaf leaf, int... signers) {
-    return certificate(GENESIS, leaf, signers);
+  /** A certificate of a leaf by a quorum of its epoch. */
+  public QuorumCertificate certify(Leaf leaf) {
+    List<KeyPair> keys = committees.get((int) (leaf.epoch().value() - Epoch.FIRST.value()));
+    int[] signers =
+        IntStream.range(0, keys.size()).filter(i -> i != 2 || keys.size() < 4).toArray();
+    return certificate(epochs.membership(leaf.epoch()).orElseThrow(), keys, leaf, signers);
   }
 
-  private static QuorumCertificate certificate(Genesis genesis, Leaf leaf, int... signers) {
-    Statement vote = Statement.vote(genesis.domain(), Epoch.FIRST, leaf.view(), leaf.commitment());
+  /** A certificate of a leaf by these members of {@link #GENESIS}. */
+  public static QuorumCertificate certificate(Leaf leaf, int... signers) {
+    return certificate(Membership.of(GENESIS), KEYS, leaf, signers);
+  }
+
+  private static QuorumCertificate certificate(
+      Membership by, List<KeyPair> keys, Leaf leaf, int... signers) {
+    Statement vote = Statement.vote(by.domain(), leaf.epoch(), leaf.view(), leaf.commitment());
     SortedMap<Integer, Signature> signatures = new TreeMap<>();
     for (int signer : signers) {
       signatures.put(
-          signer, Ed25519.signer(KEYS.get(signer)).sign(vote).toCompletableFuture().join());
+          signer, Ed25519.signer(keys.get(signer)).sign(vote).toCompletableFuture().join());
     }
     return new QuorumCertificate(
         leaf.commitment(),
         leaf.view(),
-        Epoch.FIRST,
+        leaf.epoch(),
         SignerSet.of(signers),
-        Ed25519.quorumScheme().assemble(GENESIS.committee(), vote, signatures));
+        Ed25519.quorumScheme().assemble(by.committee(), vote, signatures));
   }
 
   /** A transaction of a namespace with a text as payload. */

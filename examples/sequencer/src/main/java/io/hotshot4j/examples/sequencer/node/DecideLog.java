@@ -4,6 +4,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.light.BlockTree;
@@ -35,6 +36,11 @@ final class DecideLog implements BlockArchive {
     this.archive = archive;
     this.activity = activity;
     this.waitingFor = waitingFor;
+  }
+
+  @Override
+  public void follow(EpochHistory epochs) {
+    archive.follow(epochs);
   }
 
   @Override

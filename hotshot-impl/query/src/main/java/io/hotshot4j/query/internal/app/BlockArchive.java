@@ -3,6 +3,7 @@ package io.hotshot4j.query.internal.app;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
 import java.util.List;
@@ -23,6 +24,9 @@ public interface BlockArchive {
   default long resumeFrom(long lastDecided) {
     return Math.min(height(), lastDecided);
   }
+
+  /** Provides the node's epochs, so that their ends are stored with the blocks. Called first. */
+  void follow(EpochHistory epochs);
 
   /** Told at the start: the engine has decided blocks up to a height and gives what is missing. */
   default void expect(long lastDecided) {}

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
@@ -49,6 +50,11 @@ public class SequencerApplication implements DispersedApplication {
   /** Goes on from a state that was not grown here. */
   final void resumeFrom(BlockTree tree) {
     decided = tree;
+  }
+
+  @Override
+  public void setEpochHistory(EpochHistory epochs) {
+    archive.follow(epochs);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.hotshot4j.query.internal.db;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.QueryException;
@@ -108,6 +109,11 @@ public final class Backlog implements BlockArchive, AutoCloseable {
   }
 
   // ---------------------------------------------------------------- called by the engine
+
+  @Override
+  public void follow(EpochHistory epochs) {
+    database.follow(epochs);
+  }
 
   @Override
   public synchronized long height() {

@@ -4,6 +4,8 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.BlockTree;
@@ -230,6 +232,15 @@ public final class ChainReader implements BlockReader {
   public Totals totals(long height) {
     try (Connection connection = database.getConnection()) {
       return RunningTotals.upTo(connection, height);
+    } catch (SQLException e) {
+      throw failed(e);
+    }
+  }
+
+  @Override
+  public List<EpochEnd> ends(Epoch from, int most) {
+    try (Connection connection = database.getConnection()) {
+      return EpochEnds.read(connection, from, most);
     } catch (SQLException e) {
       throw failed(e);
     }

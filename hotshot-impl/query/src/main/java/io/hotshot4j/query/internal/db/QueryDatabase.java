@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
@@ -54,6 +55,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private final Housekeeping housekeeping;
 
   private volatile @Nullable Genesis genesis;
+  private volatile @Nullable EpochHistory epochs;
   private volatile boolean hasOpened;
 
   /** With what checks a server and creates its tables; empty for an embedded database. */
@@ -189,6 +191,11 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
       throw e;
     }
     arrivals.tellListeners();
+  }
+
+  @Override
+  public void follow(EpochHistory known) {
+    epochs = known;
   }
 
   /** From now on only these blocks are kept. */
@@ -395,6 +402,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
               Genesis network = genesis;
               if (network != null) {
                 chain.bind(connection, network);
+              }
+              EpochHistory known = epochs;
+              if (known != null) {
+                EpochEnds.complete(connection, known);
               }
               return update.make(connection, adopt(Extent.read(connection)));
             });

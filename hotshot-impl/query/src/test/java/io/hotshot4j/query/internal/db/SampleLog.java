@@ -18,8 +18,7 @@ final class SampleLog implements DecidedLog {
   volatile long lowest = 1;
   volatile boolean hasPayloads = true;
   volatile Optional<BlockTree> saved = Optional.empty();
-
-  private final SampleChain chain = new SampleChain();
+  final SampleChain chain = new SampleChain();
 
   /** Decides a block. Each transaction of namespace 1 is in two blocks; the first one counts. */
   DecidedBlock decide() {

@@ -1,0 +1,65 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.query.QueryException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The ends of past epochs, without gaps from the first. They are needed to verify any later block,
+ * so they are never pruned. The caller commits.
+ *
+ * <p>They are rows of the settings table. A table of their own would have to be created and granted
+ * to each role, which a sequencer may have no right to do.
+ */
+final class EpochEnds {
+  /** The first epoch whose end is not stored. */
+  private static final String LATEST = "epoch";
+
+  private static final String END_OF = "end_of_epoch_";
+
+  private EpochEnds() {}
+
+  /** Adds the ends that the database lacks. Reads nothing while the first epoch lasts. */
+  static void complete(Connection connection, EpochHistory known) throws SQLException {
+    if (known.end(Epoch.FIRST).isEmpty()) {
+      return;
+    }
+    Epoch latest =
+        Schema.setting(connection, LATEST).map(Long::parseLong).map(Epoch::new).orElse(Epoch.FIRST);
+    for (EpochEnd end : known.ends(latest, Integer.MAX_VALUE)) {
+      String encoded = HexFormat.of().formatHex(end.encoded().toByteArray());
+      Schema.putSetting(connection, END_OF + end.epoch().value(), encoded);
+      Schema.putSetting(connection, LATEST, Long.toString(end.epoch().next().value()));
+    }
+  }
+
+  /** Returns up to {@code most} consecutive ends, starting with that of epoch {@code from}. */
+  static List<EpochEnd> read(Connection connection, Epoch from, int most) throws SQLException {
+    List<EpochEnd> ends = new ArrayList<>();
+    for (Epoch epoch = from; ends.size() < most; epoch = epoch.next()) {
+      Optional<String> stored = Schema.setting(connection, END_OF + epoch.value());
+      if (stored.isEmpty()) {
+        break;
+      }
+      try {
+        ends.add(EpochEnd.decode(Bytes.wrap(HexFormat.of().parseHex(stored.get()))));
+      } catch (DecodeException | IllegalArgumentException e) {
+        throw new QueryException(
+            "the end of epoch "
+                + epoch
+                + " in the query database is damaged; delete the database to rebuild it",
+            e);
+      }
+    }
+    return ends;
+  }
+}
