@@ -1,13 +1,14 @@
 package io.hotshot4j.core;
 
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.core.message.RangeResponse;
-import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.transport.PeerId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
@@ -38,9 +39,9 @@ final class CatchUp {
   private static final long LEAST_PROGRESS = 16;
 
   private final ReplicaState state;
-  private final Presence presence;
+  private final Suppliers suppliers;
   private final RangesAhead ahead;
-  private final Rotation rotation;
+  private Rotation rotation;
   private boolean underway;
   private OptionalLong fruitlessNanos = OptionalLong.empty();
 
@@ -67,11 +68,21 @@ final class CatchUp {
 
   private record Stranded(long height, long nanos) {}
 
-  CatchUp(ReplicaState state, Presence presence) {
+  CatchUp(ReplicaState state, Suppliers suppliers) {
     this.state = state;
-    this.presence = presence;
-    this.ahead = new RangesAhead(state, presence);
+    this.suppliers = suppliers;
+    this.ahead = new RangesAhead(state, suppliers);
     this.rotation = new Rotation(state.committee, state.self.orElse(0));
+  }
+
+  /** Starts over, with the members of the latest epoch as further suppliers. */
+  void alsoAsk(Committee latest, Set<PeerId> present) {
+    suppliers.extend(latest, present);
+    rotation =
+        new Rotation(
+            suppliers.committee(), Math.max(0, suppliers.indexOf(state.config.self().toPeerId())));
+    end();
+    fruitlessNanos = OptionalLong.empty();
   }
 
   /** Whether members have just had nothing to give. */
@@ -102,8 +113,9 @@ final class CatchUp {
   }
 
   /** Somebody can be reached: nobody waits for one that cannot. */
-  void onPresent() {
-    if (underway && !presence.isPresent(rotation.current())) {
+  void onPeer(PeerId peer, boolean present) {
+    suppliers.onPeer(peer, present);
+    if (underway && suppliers.indexOf(peer) >= 0 && !suppliers.isPresent(rotation.current())) {
       if (guessed) {
         rotation.cancel();
       }
@@ -172,7 +184,8 @@ final class CatchUp {
   }
 
   private void nextTurn() {
-    if (pruned.isEmpty() && includesHonest(exhausted)) {
+    // The end of an epoch proves that the blocks exist, whoever lacks them.
+    if (pruned.isEmpty() && includesHonest(exhausted) && !state.ending.isKnown()) {
       end();
     } else if (!others().filter(reachable()).allMatch(passed::contains)) {
       beginTurn();
@@ -227,8 +240,8 @@ final class CatchUp {
             .toList();
     long weight = 0;
     for (Map.Entry<Integer, Long> each : highestFirst) {
-      weight += state.committee.member(each.getKey()).stake();
-      if (weight >= state.config.rules().thresholds().oneHonest()) {
+      weight += suppliers.stake(each.getKey());
+      if (weight >= suppliers.oneHonest()) {
         return OptionalLong.of(each.getValue());
       }
     }
@@ -236,8 +249,7 @@ final class CatchUp {
   }
 
   private boolean includesHonest(TreeSet<Integer> members) {
-    return members.stream().mapToLong(member -> state.committee.member(member).stake()).sum()
-        >= state.config.rules().thresholds().oneHonest();
+    return members.stream().mapToLong(suppliers::stake).sum() >= suppliers.oneHonest();
   }
 
   private void beginTurn() {
@@ -245,7 +257,7 @@ final class CatchUp {
         member -> isOther(member) && !exhausted.contains(member) && !pruned.containsKey(member);
     if (rotation.advance(eligible.and(reachable()))) {
       state.setTimer(TimerKind.CATCH_UP, state.now + TURN_NANOS);
-      guessed = !presence.isPresent(rotation.current());
+      guessed = !suppliers.isPresent(rotation.current());
       ahead.onNewTurn();
       fetch();
     } else {
@@ -262,16 +274,16 @@ final class CatchUp {
    * the transport believes is not worth much, and every member counts.
    */
   private IntPredicate reachable() {
-    long present = others().filter(presence::isPresent).count();
-    return present > 0 && silent <= present ? presence::isPresent : member -> true;
+    long present = others().filter(suppliers::isPresent).count();
+    return present > 0 && silent <= present ? suppliers::isPresent : member -> true;
   }
 
   private IntStream others() {
-    return IntStream.range(0, state.committee.size()).filter(this::isOther);
+    return IntStream.range(0, suppliers.size()).filter(this::isOther);
   }
 
   private boolean isOther(int member) {
-    return !state.isSelf(state.peer(member));
+    return !state.isSelf(suppliers.peer(member));
   }
 
   private long next() {

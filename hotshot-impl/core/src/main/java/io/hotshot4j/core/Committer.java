@@ -3,16 +3,21 @@ package io.hotshot4j.core;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.tree.Entry;
 import io.hotshot4j.core.tree.Path;
+import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Decides: a leaf is final once a child of it in the very next view is certified. */
 final class Committer {
@@ -21,8 +26,10 @@ final class Committer {
 
   private final ReplicaState state;
   private final Synchronizer synchronizer;
+  private final CatchUp catchUp;
 
-  Committer(ReplicaState state, Synchronizer synchronizer) {
+  Committer(ReplicaState state, Synchronizer synchronizer, CatchUp catchUp) {
+    this.catchUp = catchUp;
     this.state = state;
     this.synchronizer = synchronizer;
   }
@@ -31,6 +38,10 @@ final class Committer {
   void decideWhatCanBe() {
     state.forkDetector.check();
     state.storeCertified();
+    if (state.ending.isKnown()) {
+      decideEnd();
+      return;
+    }
     List<Entry> children = decidingChildren();
     children.sort(HIGHEST_FIRST);
     long highestPossible = Long.MAX_VALUE;
@@ -49,12 +60,43 @@ final class Committer {
       }
       List<Block> chain = path.stream().map(Entry::block).toList();
       checkNoneBeside(chain, children);
+      if (state.ending.isReachedBy(chain, child.block())) {
+        state.ending.learn(chain, child.block().leaf(), child.certificate().orElseThrow());
+        decideEnd();
+        return;
+      }
       if (synchronizer.holdsPayloads(path)) {
         emitDecide(chain, List.of(), child.block().leaf(), child.certificate().orElseThrow());
         return;
       }
       Entry lacking = path.stream().filter(entry -> !entry.payloadHeld()).findFirst().orElseThrow();
       highestPossible = lacking.block().height().value() - 1;
+    }
+  }
+
+  /** Decides the blocks up to the end of the epoch, once they are all here. */
+  private void decideEnd() {
+    if (state.ending.isComplete()) {
+      return;
+    }
+    EpochEnd end = state.ending.end().orElseThrow();
+    Optional<Entry> last = state.tree.find(end.block().commitment());
+    if (last.isEmpty() && end.block().view().isAfter(state.tree.decided().view())) {
+      synchronizer.wantEnd(end.block());
+      return;
+    }
+    if (last.isEmpty() || state.tree.pathTo(last.get()) instanceof Path.Abandoned) {
+      throw state.forkDetector.fork(
+          end.block() + " ends the epoch but does not descend from " + state.tree.decided());
+    }
+    List<Entry> path = synchronizer.pathIfKnown(last.get());
+    if (!path.isEmpty() && synchronizer.holdsPayloads(path)) {
+      List<Block> chain = path.stream().map(Entry::block).toList();
+      checkNoneBeside(chain, decidingChildren());
+      path.stream().filter(entry -> !entry.isStored()).forEach(state::store);
+      List<Leaf> closing = end.closing();
+      int child = closing.size() - 1;
+      emitDecide(chain, closing.subList(0, child), closing.get(child), end.certificate());
     }
   }
 
@@ -106,8 +148,26 @@ final class Committer {
                 state.config.rules().commit().decides(parent.block().leaf(), child.block().leaf()));
   }
 
+  /** Processes the verified end of the epoch, which a peer has sent. */
+  void onEnd(EpochEnd end, Committee latest, Set<PeerId> present) {
+    state.ending.learn(end);
+    catchUp.alsoAsk(latest, present);
+  }
+
+  /** Processes a verified range, and passes the certificate of its proof to {@code learn}. */
+  void onRange(Input.Received input, RangeResponse range, Consumer<QuorumCertificate> learn) {
+    if (range.blocks().stream().anyMatch(each -> state.ending.excludes(each.block()))
+        || catchUp.isEarly(input, range)) {
+      return;
+    }
+    BlockHeight before = state.tree.decided().height();
+    decideRange(range);
+    range.proof().ifPresent(proof -> learn.accept(proof.childQc()));
+    catchUp.onRange(input.message().from(), range, state.tree.decided().height().isAfter(before));
+  }
+
   /** Decides verified blocks of a range; those that are decided already must be the same. */
-  void decideRange(RangeResponse response) {
+  private void decideRange(RangeResponse response) {
     BlockHeight decided = state.tree.decided().height();
     List<Block> blocks = new ArrayList<>();
     for (RangeResponse.Entry entry : response.blocks()) {
@@ -130,6 +190,7 @@ final class Committer {
     }
     CommitProof proof = response.proof().orElseThrow();
     checkNoneBeside(blocks, proof);
+    EpochEnd.of(blocks.get(blocks.size() - 1), proof).ifPresent(state.ending::learn);
     for (Block block : blocks) {
       Optional<Entry> known = state.tree.find(block.commitment());
       if (known.filter(Entry::isStored).isEmpty()) {
@@ -160,6 +221,7 @@ final class Committer {
           block + " has a commit proof but cannot descend from " + decided);
     }
     checkNoneBeside(List.of(block), proof);
+    EpochEnd.of(block, proof).ifPresent(state.ending::learn);
     settle(block, proof.path().subList(1, proof.path().size()), proof.child(), proof.childQc());
   }
 
@@ -179,7 +241,9 @@ final class Committer {
   private List<Effect.Decided> proven(
       List<Block> path, List<Leaf> beyond, Leaf child, QuorumCertificate childQc) {
     LinkedList<Effect.Decided> decided = new LinkedList<>();
-    LinkedList<Leaf> leaves = new LinkedList<>(beyond);
+    LinkedList<Leaf> leaves =
+        new LinkedList<>(
+            beyond.subList(Math.max(0, beyond.size() - CommitProof.MAX_PATH), beyond.size()));
     Leaf last = child;
     QuorumCertificate certificate = childQc;
     for (int i = path.size() - 1; i >= 0; i--) {

@@ -35,7 +35,7 @@ final class DataAvailability {
     this.state = state;
     this.synchronizer = synchronizer;
     this.misbehaviour = misbehaviour;
-    this.votes = new DaVoteCollector(state.config.genesis(), state.config.quorums());
+    this.votes = new DaVoteCollector(state.membership, state.config.quorums());
   }
 
   /** V6, for the block of a proposal. Asks for the payload or share if that is what is missing. */

@@ -8,6 +8,7 @@ import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
+import java.util.OptionalInt;
 
 /**
  * Looks for own signatures that the own record does not know of. Nobody can forge them, so either
@@ -16,43 +17,53 @@ import io.hotshot4j.core.message.Vote;
 final class DoubleSignDetector {
   private final ReplicaState state;
   private boolean told;
+  private OptionalInt retired = OptionalInt.empty();
 
   DoubleSignDetector(ReplicaState state) {
     this.state = state;
   }
 
+  /** The member stops signing because its epoch has ended. Its record still covers the epoch. */
+  void onRetired() {
+    retired = state.self;
+  }
+
+  private OptionalInt self() {
+    return state.self.isPresent() ? state.self : retired;
+  }
+
   void check(QuorumCertificate qc) {
-    if (state.self.isPresent() && qc.signers().contains(state.self.getAsInt())) {
+    if (self().isPresent() && qc.signers().contains(self().getAsInt())) {
       check("vote", qc.view(), state.record.lastVotedView());
     }
   }
 
   void check(TimeoutCertificate tc) {
-    if (state.self.isPresent() && tc.signers().contains(state.self.getAsInt())) {
+    if (self().isPresent() && tc.signers().contains(self().getAsInt())) {
       check("timeout", tc.view(), state.record.lastTimeoutView());
     }
   }
 
   void check(Vote vote) {
-    if (state.self.isPresent() && vote.signer() == state.self.getAsInt()) {
+    if (self().isPresent() && vote.signer() == self().getAsInt()) {
       check("vote", vote.view(), state.record.lastVotedView());
     }
   }
 
   void check(Timeout timeout) {
-    if (state.self.isPresent() && timeout.signer() == state.self.getAsInt()) {
+    if (self().isPresent() && timeout.signer() == self().getAsInt()) {
       check("timeout", timeout.view(), state.record.lastTimeoutView());
     }
   }
 
   void check(DaVote vote) {
-    if (state.self.isPresent() && vote.signer() == state.self.getAsInt()) {
+    if (self().isPresent() && vote.signer() == self().getAsInt()) {
       check("DA vote", vote.view(), state.record.lastDaVotedView());
     }
   }
 
   void check(DaCertificate certificate) {
-    if (state.self.isPresent() && certificate.signers().contains(state.self.getAsInt())) {
+    if (self().isPresent() && certificate.signers().contains(self().getAsInt())) {
       check("DA vote", certificate.view(), state.record.lastDaVotedView());
     }
   }

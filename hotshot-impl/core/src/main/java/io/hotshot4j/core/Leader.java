@@ -76,7 +76,7 @@ final class Leader {
    */
   void consider() {
     pipeline.consider(schedule.pending());
-    if (stage == Stage.DONE || stage == Stage.BUILDING || state.hasGivenUp()) {
+    if (stage == Stage.DONE || stage == Stage.BUILDING || !mayPropose()) {
       return;
     }
     QuorumCertificate highQc = state.record.highQc();
@@ -85,6 +85,12 @@ final class Leader {
     }
     Optional<Block> parent = synchronizer.judged(highQc);
     if (parent.isEmpty()) {
+      return;
+    }
+    if (state.ending.closesAfter(parent.get())) {
+      stage = Stage.BUILDING;
+      justify = highQc;
+      propose(state.view(), highQc.leaf(), BlockHeader.closing());
       return;
     }
     if (stage == Stage.WAITING) {
@@ -117,11 +123,15 @@ final class Leader {
     propose(view, parent, header);
   }
 
+  private boolean mayPropose() {
+    return state.self.isPresent() && !state.hasGivenUp();
+  }
+
   private void propose(View view, Hash parent, BlockHeader header) {
     if (stage != Stage.BUILDING
         || !view.equals(state.view())
         || !parent.equals(justify.leaf())
-        || state.hasGivenUp()) {
+        || !mayPropose()) {
       return;
     }
     stage = Stage.DONE;

@@ -73,6 +73,7 @@ final class Pipeline {
     Genesis genesis = state.config.genesis();
     BlockHeader header = block.header();
     return !leadersWait
+        && !state.ending.closesAfter(block)
         && (header.payloadLength() > genesis.maxBlockBytes() / LOADED
             || header.transactionCount() > Math.max(1, genesis.maxTransactions() / LOADED));
   }

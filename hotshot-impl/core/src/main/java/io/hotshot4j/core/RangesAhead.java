@@ -4,7 +4,6 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
-import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +36,7 @@ final class RangesAhead {
   private static final int BLOCK_BYTES = 256;
 
   private final ReplicaState state;
-  private final Presence presence;
+  private final Suppliers suppliers;
   private final List<Request> open = new ArrayList<>();
   private final TreeMap<Integer, Long> restingSince = new TreeMap<>();
   private final TreeMap<Long, Input.Received> kept = new TreeMap<>();
@@ -70,9 +69,9 @@ final class RangesAhead {
    */
   record Request(int member, long from, long sinceNanos, boolean present) {}
 
-  RangesAhead(ReplicaState state, Presence presence) {
+  RangesAhead(ReplicaState state, Suppliers suppliers) {
     this.state = state;
-    this.presence = presence;
+    this.suppliers = suppliers;
   }
 
   void clear() {
@@ -88,13 +87,13 @@ final class RangesAhead {
 
   private void ask(int member, long from) {
     open.removeIf(request -> state.now - request.sinceNanos() >= REST_NANOS);
-    open.add(new Request(member, from, state.now, presence.isPresent(member)));
-    state.send(Recipients.only(state.peer(member)), new RangeRequest(new BlockHeight(from)));
+    open.add(new Request(member, from, state.now, suppliers.isPresent(member)));
+    state.send(Recipients.only(suppliers.peer(member)), new RangeRequest(new BlockHeight(from)));
   }
 
   /** Notes an answer; returns what it answers, if that is known. */
   Optional<Request> onAnswer(PeerId from, RangeResponse range) {
-    int member = state.member(from).orElse(-1);
+    int member = suppliers.indexOf(from);
     Optional<Request> answered = Optional.empty();
     for (Request request : open) {
       if (answered.isEmpty()
@@ -200,7 +199,7 @@ final class RangesAhead {
    * Returns the first height that is neither kept nor expected, if there is room to prefetch it.
    */
   private OptionalLong unrequested(long missing) {
-    if (state.config.memberIndex().isEmpty() // Members give others little, and all together.
+    if (suppliers.indexOf(state.config.self().toPeerId()) < 0 // Members give others little.
         || stride == 0
         || kept.size() + timely().count() >= MOST
         || keptBytes + (open.size() + 1) * strideBytes > Limits.EARLY_BYTES) {
@@ -212,7 +211,8 @@ final class RangesAhead {
         from = firstMissing(Math.max(from, request.from() + stride));
       }
     }
-    return from <= highest ? OptionalLong.of(from) : OptionalLong.empty();
+    long last = state.ending.end().map(end -> end.block().height().value()).orElse(highest);
+    return from <= Math.min(highest, last) ? OptionalLong.of(from) : OptionalLong.empty();
   }
 
   /** The requests that may still be answered in time. */
@@ -222,7 +222,7 @@ final class RangesAhead {
 
   /** Asks the next member that can be reached and has nothing to answer, if there is one. */
   private boolean askAnother(int source, long from) {
-    int size = state.committee.size();
+    int size = suppliers.size();
     for (int i = 1; i <= size; i++) {
       int member = (lastOther + i) % size;
       if (member != source && isIdle(member)) {
@@ -235,8 +235,8 @@ final class RangesAhead {
   }
 
   private boolean isIdle(int member) {
-    return presence.isPresent(member)
-        && !state.isSelf(state.peer(member))
+    return suppliers.isPresent(member)
+        && !state.isSelf(suppliers.peer(member))
         && !isResting(member)
         && open.stream()
             .noneMatch(

@@ -2,13 +2,17 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The stored state from which a replica resumes.
@@ -61,5 +65,24 @@ public record Recovered(
   public static Recovered fresh(Genesis genesis) {
     return new Recovered(
         SafetyRecord.initial(genesis.quorumCertificate()), genesis.block(), List.of());
+  }
+
+  /**
+   * Returns the part of this stored chain that belongs to an epoch, with the record that the guard
+   * has for it. If the guard is in a later epoch, the replica follows and asks for no reports.
+   *
+   * @param guard has {@linkplain SafetyGuard#enter entered} the epoch
+   * @param nonce is asked for a new nonce if the node has no record
+   */
+  public Recovered in(Membership membership, SafetyGuard guard, Supplier<Hash> nonce) {
+    Epoch epoch = membership.epoch();
+    return new Recovered(
+        guard.record().epoch().equals(epoch)
+            ? guard.record()
+            : SafetyRecord.initial(membership.rootCertificate()),
+        decided,
+        proof.filter(last -> last.childQc().epoch().equals(epoch)),
+        undecided.stream().filter(each -> each.block().leaf().epoch().equals(epoch)).toList(),
+        guard.hasRecord() ? Optional.empty() : Optional.of(nonce.get()));
   }
 }

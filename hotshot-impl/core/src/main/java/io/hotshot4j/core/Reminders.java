@@ -28,7 +28,7 @@ final class Reminders {
     this.state = state;
     this.schedule = schedule;
     this.synchronizer = synchronizer;
-    this.self = state.config.memberIndex().orElse(-1);
+    this.self = state.memberIndex.orElse(-1);
   }
 
   /** Looks for a turn of this member among the views that it has left or skipped. */

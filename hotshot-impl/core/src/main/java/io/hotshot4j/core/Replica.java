@@ -1,13 +1,14 @@
 package io.hotshot4j.core;
 
-import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.MisbehaviourReporter.Kind;
 import io.hotshot4j.core.TraceEvent.EntryReason;
 import io.hotshot4j.core.internal.InternalEffect;
+import io.hotshot4j.core.internal.MessageEpoch;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaCertified;
@@ -20,28 +21,27 @@ import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.pacemaker.Presence;
-import io.hotshot4j.core.rules.Ruleset;
-import io.hotshot4j.core.votes.VoteCollector;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The HotShot protocol as a pure state machine: propose ({@link Leader}), vote ({@link Voter}),
  * certify and lock, decide ({@link Committer}), time out. {@code doc/spec/protocol.md} is the
- * specification.
+ * specification. A replica runs one epoch, and does nothing more once it has decided the block that
+ * ends it.
  *
  * <p>Not thread-safe.
  */
 public final class Replica implements Input.Visitor {
-  private final Ruleset rules;
   private final ReplicaState state;
   private final CatchUp catchUp;
   private final Synchronizer synchronizer;
   private final Committer committer;
   private final Leader leader;
   private final Voter voter;
-  private final VoteCollector votes;
+  private final Votes votes;
   private final Timeouts timeouts;
   private final Presence presence;
   private final ViewSchedule schedule;
@@ -53,25 +53,30 @@ public final class Replica implements Input.Visitor {
   private final SafetyRecovery safetyRecovery;
   private boolean certified;
 
-  /** Creates a replica that resumes from stored state. */
+  /** Creates a replica for the first epoch that resumes from stored state. */
   public Replica(ReplicaConfig config, Recovered recovered) {
     this(config, recovered, Limits.VOTE_TO_EVERYONE_MEMBERS);
   }
 
   /** Creates a replica that also broadcasts its votes in larger committees, up to this size. */
   public Replica(ReplicaConfig config, Recovered recovered, int voteBroadcastLimit) {
-    Genesis genesis = config.genesis();
-    rules = config.rules();
-    state = new ReplicaState(config, recovered, voteBroadcastLimit);
-    presence = new Presence(genesis.committee(), config.memberIndex(), rules);
-    catchUp = new CatchUp(state, presence);
+    this(config, Membership.of(config.genesis()), recovered, voteBroadcastLimit);
+  }
+
+  /** Creates a replica for any epoch, from the stored state {@linkplain Recovered#in in} it. */
+  public Replica(
+      ReplicaConfig config, Membership membership, Recovered recovered, int voteBroadcastLimit) {
+    state = new ReplicaState(config, membership, recovered, voteBroadcastLimit);
+    presence = new Presence(state.committee, state.memberIndex, config.rules());
+    Suppliers suppliers = new Suppliers(state, presence);
+    catchUp = new CatchUp(state, suppliers);
     schedule = new ViewSchedule(state, presence);
-    synchronizer = new Synchronizer(state, presence, catchUp, schedule);
-    committer = new Committer(state, synchronizer);
+    synchronizer = new Synchronizer(state, suppliers, catchUp, schedule);
+    committer = new Committer(state, synchronizer, catchUp);
     reminders = new Reminders(state, schedule, synchronizer);
     leader = new Leader(state, synchronizer, schedule);
-    votes = new VoteCollector(genesis, config.quorums(), rules.thresholds().quorum());
     misbehaviour = new MisbehaviourReporter(state);
+    votes = new Votes(state, misbehaviour);
     proposals = new Proposals(state, misbehaviour);
     availability = new DataAvailability(state, synchronizer, misbehaviour);
     voter = new Voter(state, synchronizer, schedule, availability, misbehaviour);
@@ -90,9 +95,42 @@ public final class Replica implements Input.Visitor {
    * @param nowNanos the time on a monotonic clock; only differences matter
    */
   public List<Effect> step(long nowNanos, Input input) {
+    return run(nowNanos, () -> input.accept(this));
+  }
+
+  /**
+   * Processes the verified end of this epoch, like {@link #step}. May precede {@link
+   * Input.Started}.
+   *
+   * @param latest the committee of the latest known epoch, which is asked for missing blocks too
+   * @param present the peers that are reachable now
+   */
+  public List<Effect> onEnd(long nowNanos, EpochEnd end, Committee latest, Set<PeerId> present) {
+    return run(nowNanos, () -> committer.onEnd(end, latest, present));
+  }
+
+  /** Processes the members of the committee that is due, or none, like {@link #step}. */
+  public List<Effect> onNamed(long nowNanos, Set<PeerId> named) {
+    return run(nowNanos, () -> safetyRecovery.onNamed(named));
+  }
+
+  /** Takes over the previous epoch's measurements of the members, like {@link #step}. */
+  public List<Effect> inherit(long nowNanos, Replica previous) {
+    return run(nowNanos, () -> schedule.inherit(previous.schedule));
+  }
+
+  /** Returns the end of this epoch, once the replica knows it. */
+  public Optional<EpochEnd> end() {
+    return state.ending.end();
+  }
+
+  private List<Effect> run(long nowNanos, Runnable input) {
+    if (state.ending.isComplete()) {
+      return state.takeEffects();
+    }
     state.now = nowNanos;
     certified = false;
-    input.accept(this);
+    input.run();
     committer.decideWhatCanBe();
     proposals.of(state.view()).ifPresent(availability::vouch);
     voter.consider();
@@ -166,22 +204,10 @@ public final class Replica implements Input.Visitor {
   // ---------------------------------------------------------------- certify
 
   private void onVote(Vote vote) {
-    state.own.check(vote);
-    if (!vote.view().isAfter(state.record.highQc().view())
-        || state.isForgotten(vote.view())
-        || state.isBeyondWindow(vote.view())) {
-      return;
-    }
     votes
         .add(vote)
         .ifPresent(
-            first -> misbehaviour.equivocation(Kind.VOTE, vote.signer(), vote.view(), first, vote));
-    votes
-        .certificate(vote.view(), vote.leaf())
-        .ifPresent(
             qc -> {
-              state.emit(new InternalEffect.TrustQc(qc));
-              state.trace(new TraceEvent.QcFormed(qc));
               certified = schedule.collects(qc.view());
               learn(qc);
             });
@@ -192,7 +218,7 @@ public final class Replica implements Input.Visitor {
    * highest one is the lock, which {@link io.hotshot4j.core.rules.VoteRule V4} makes good.
    */
   private void learn(QuorumCertificate qc) {
-    if (qc.view().equals(View.GENESIS)) {
+    if (qc.view().equals(state.membership.root().view())) {
       return;
     }
     state.witness(qc);
@@ -296,7 +322,7 @@ public final class Replica implements Input.Visitor {
   @Override
   public void onStarted(Input.Started input) {
     presence.start(state.now);
-    enter(rules.restart().resume(state.record), EntryReason.RESTART);
+    enter(state.config.rules().restart().resume(state.record), EntryReason.RESTART);
     retransmitter.restate();
     safetyRecovery.ask();
     catchUp.begin();
@@ -304,11 +330,15 @@ public final class Replica implements Input.Visitor {
 
   @Override
   public void onReceived(Input.Received input) {
-    presence.hear(input.message().message(), state.leaders, state.view());
-    if (input.message().message() instanceof RangeResponse response) {
-      onRange(input, response);
+    Message message = input.message().message();
+    if (!MessageEpoch.of(message, state.epoch()).equals(state.epoch())) {
+      return; // It was verified for another epoch, whose certificates do not count here.
+    }
+    presence.hear(message, state.leaders, state.view());
+    if (message instanceof RangeResponse response) {
+      committer.onRange(input, response, this::learn);
     } else {
-      hear(input.message().from(), input.message().message());
+      hear(input.message().from(), message);
     }
   }
 
@@ -351,17 +381,6 @@ public final class Replica implements Input.Visitor {
     }
   }
 
-  private void onRange(Input.Received input, RangeResponse response) {
-    if (catchUp.isEarly(input, response)) {
-      return;
-    }
-    BlockHeight before = state.tree.decided().height();
-    committer.decideRange(response);
-    response.proof().ifPresent(proof -> learn(proof.childQc()));
-    catchUp.onRange(
-        input.message().from(), response, state.tree.decided().height().isAfter(before));
-  }
-
   @Override
   public void onSnapshotRestored(Input.SnapshotRestored input) {
     committer.goOnFrom(input.block(), input.proof());
@@ -390,7 +409,10 @@ public final class Replica implements Input.Visitor {
   /** Resumes signing, starting with the first view above the signing floor. */
   @Override
   public void onReturned(Input.Returned input) {
-    state.self = state.config.memberIndex();
+    if (state.ending.isKnown() || state.memberIndex.isEmpty()) {
+      return; // The record is for a later epoch.
+    }
+    state.self = state.memberIndex;
     state.trace(new TraceEvent.Returned(state.record.floor()));
     state.pacemaker.enter(state.view(), state.now);
     schedule.onViewEntered();
@@ -467,13 +489,9 @@ public final class Replica implements Input.Visitor {
 
   @Override
   public void onPeerChanged(Input.PeerChanged input) {
-    state
-        .member(input.peer())
-        .ifPresent(
-            member -> {
-              schedule.onPresence(member, input.present());
-              catchUp.onPresent();
-            });
+
+    state.member(input.peer()).ifPresent(member -> schedule.onPresence(member, input.present()));
+    catchUp.onPeer(input.peer(), input.present());
     if (input.present()) {
       retransmitter.greet(input.peer());
       safetyRecovery.ask(input.peer());

@@ -3,6 +3,7 @@ package io.hotshot4j.core;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Ruleset;
@@ -15,8 +16,8 @@ import java.util.OptionalInt;
  * @param self this node's key
  * @param votes whether it may sign from the start; false for a member that has lost its record
  * @param timing the proposal times and the upper limit of the adaptive view timeout
- * @param rules the protocol's rules
- * @param leaders the leader schedule; that of the genesis, unless a test scripts it
+ * @param rules the protocol's rules, with the thresholds of the replica's epoch
+ * @param leaders the leader schedule; that of the replica's epoch, unless a test scripts it
  * @param quorums the scheme that combines signatures into certificates
  */
 public record ReplicaConfig(
@@ -38,12 +39,27 @@ public record ReplicaConfig(
     this(genesis, self, votes, timing, rules, LeaderSchedule.of(genesis), quorums);
   }
 
-  /** Returns this node's index if it is a member. */
+  /** Returns the standard configuration for an epoch. */
+  public static ReplicaConfig of(
+      Membership membership, PublicKey self, boolean votes, Timing timing, QuorumScheme quorums) {
+    return new ReplicaConfig(
+        membership.genesis(),
+        self,
+        votes,
+        timing,
+        Ruleset.of(membership.committee()),
+        LeaderSchedule.of(membership),
+        quorums);
+  }
+
+  /** Returns this node's index if it is a member of the first epoch. */
   public OptionalInt memberIndex() {
     return genesis.committee().indexOf(self);
   }
 
-  /** Returns this node's index if it is a member that may sign from the start. */
+  /**
+   * Returns this node's index if it is a member of the first epoch that may sign from the start.
+   */
   public OptionalInt votingIndex() {
     return votes ? memberIndex() : OptionalInt.empty();
   }

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
@@ -31,12 +32,18 @@ import java.util.OptionalInt;
 /** What the parts of a replica share: its memory and the effects of the step under way. */
 final class ReplicaState {
   final ReplicaConfig config;
+  final Membership membership;
   final Committee committee;
+
+  /** Index of this node in the epoch's committee. */
+  final OptionalInt memberIndex;
+
   final LeaderSchedule leaders;
   final Pacemaker pacemaker;
   final LeafTree tree;
   final ForkDetector forkDetector = new ForkDetector(this);
   final DoubleSignDetector own = new DoubleSignDetector(this);
+  final Ending ending = new Ending(this);
   private final List<PeerId> peers;
   private final DaCommittee daCommittee;
   private final PayloadKey.Kind kept;
@@ -55,14 +62,17 @@ final class ReplicaState {
   private final Map<TimerKind, Long> timers = new EnumMap<>(TimerKind.class);
   private EffectList<Effect> effects = new EffectList<>();
 
-  ReplicaState(ReplicaConfig config, Recovered recovered, int voteBroadcastLimit) {
+  ReplicaState(
+      ReplicaConfig config, Membership membership, Recovered recovered, int voteBroadcastLimit) {
     this.config = config;
-    this.committee = config.genesis().committee();
+    this.membership = membership;
+    this.committee = membership.committee();
+    this.memberIndex = committee.indexOf(config.self());
     this.broadcastsVotes = votesGoToEveryone() || committee.size() <= voteBroadcastLimit;
-    this.self = config.votingIndex();
+    this.self = config.votes() ? memberIndex : OptionalInt.empty();
     this.leaders = config.leaders();
     this.pacemaker = new Pacemaker(config.timing());
-    this.daCommittee = config.genesis().daCommittee();
+    this.daCommittee = membership.daCommittee();
     this.kept = kept();
     this.tree =
         new LeafTree(recovered.decided(), recovered.settled(), Limits.DETACHED_BLOCKS, kept);
@@ -75,7 +85,7 @@ final class ReplicaState {
   }
 
   Epoch epoch() {
-    return Epoch.FIRST;
+    return membership.epoch();
   }
 
   int leader() {
@@ -112,7 +122,7 @@ final class ReplicaState {
 
   /** Whether this node is one of those who store payloads whole. */
   boolean storesPayloads() {
-    return daCommittee.contains(config.memberIndex().orElse(-1));
+    return daCommittee.contains(memberIndex.orElse(-1));
   }
 
   /** The same of another one. */
@@ -184,6 +194,9 @@ final class ReplicaState {
     BlockHeight decided = tree.decided().height();
     Optional<BlockHeight> certified = tree.block(record.highQc().leaf()).map(Block::height);
     highest = certified.filter(height -> height.isAfter(highest)).orElse(highest);
+    if (ending.isKnown() && ending.end().orElseThrow().block().height().isAfter(highest)) {
+      highest = ending.end().orElseThrow().block().height();
+    }
     return decided.isAfter(highest) ? decided : highest;
   }
 
@@ -274,7 +287,7 @@ final class ReplicaState {
   }
 
   /** Hands a block to the log, with what is held of its payload. */
-  private void store(Entry entry) {
+  void store(Entry entry) {
     entry.stored();
     boolean complete = !dispersed() || entry.payloadHeld();
     emit(new Effect.StoreBlock(entry.block(), Optional.of(entry.justify()), complete));

@@ -3,44 +3,57 @@ package io.hotshot4j.core;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.transport.PeerId;
-import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
- * Tells members that have lost their record how far this one has gone. Each at most twice a second,
- * since an answer costs a signature.
+ * Tells members that have lost their record, and nodes that are named as future members, how far
+ * this one has gone. Each at most twice a second, since an answer costs a signature.
  */
 final class Reporter {
   static final long PATIENCE_NANOS = 500_000_000L;
 
-  private static final long NEVER = Long.MIN_VALUE;
-
   private final ReplicaState state;
-  private final long[] answered;
+  private final Map<PeerId, Long> answered = new TreeMap<>();
+  private final Set<PeerId> named = new TreeSet<>();
 
   Reporter(ReplicaState state) {
     this.state = state;
-    this.answered = new long[state.committee.size()];
-    Arrays.fill(answered, NEVER);
+  }
+
+  /** Answers these nodes too, in place of those named before. */
+  void onNamed(Collection<PeerId> peers) {
+    named.clear();
+    named.addAll(peers);
+    answered.keySet().removeIf(peer -> !mayAsk(peer));
+  }
+
+  private boolean mayAsk(PeerId peer) {
+    return named.contains(peer) || state.member(peer).isPresent();
   }
 
   /** Answers if there is something to say and it can be proven; says whether it did. */
   boolean answer(PeerId from, Hash nonce) {
-    if (state.config.memberIndex().isEmpty()
+    if (state.memberIndex.isEmpty()
+        || state.ending.isKnown()
         || state.isSelf(from)
-        || state.member(from).isEmpty()) {
+        || !mayAsk(from)) {
       return false;
     }
-    int requester = state.member(from).getAsInt();
-    boolean tooSoon =
-        answered[requester] != NEVER && state.now - answered[requester] < PATIENCE_NANOS;
+    int requester = state.member(from).orElse(-1);
+    Long last = answered.get(from);
+    boolean tooSoon = last != null && state.now - last < PATIENCE_NANOS;
     Optional<UnsignedReport> report =
         tooSoon
             ? Optional.empty()
             : report(nonce, requester).filter(said -> said.draft().isPlausible());
     report.ifPresent(
         said -> {
-          answered[requester] = state.now;
+          answered.put(from, state.now);
           state.attest(state.record, said, Recipients.only(from));
         });
     return report.isPresent();
@@ -48,9 +61,11 @@ final class Reporter {
 
   /** Who has no record can only say that it knows of no start, as long as that is so. */
   private Optional<UnsignedReport> report(Hash nonce, int requester) {
-    int self = state.config.memberIndex().getAsInt();
+    int self = state.memberIndex.getAsInt();
     if (state.record.knowsNoStart()) {
-      return Optional.of(UnsignedReport.blank(state.record, nonce, requester, self));
+      return requester < 0
+          ? Optional.empty()
+          : Optional.of(UnsignedReport.blank(state.record, nonce, requester, self));
     }
     return state.self.isPresent()
         ? Optional.of(UnsignedReport.of(state.record, nonce, requester, self))

@@ -1,5 +1,6 @@
 package io.hotshot4j.core;
 
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Report;
@@ -17,7 +18,9 @@ import java.util.TreeMap;
 /**
  * The way to its first signature of a member that has no record and cannot know what it signed: it
  * asks the others how far they have gone. Once a quorum has said so, it signs in views that it
- * cannot have been in. If nobody knows of a start, the network is founded.
+ * cannot have been in. If nobody knows of a start, the network is founded. A node that is named as
+ * a future member asks the current members in the same way, so it has a record when its epoch
+ * begins.
  */
 final class SafetyRecovery {
   private static final long FIRST_REPEAT_NANOS = 1_000_000_000L;
@@ -43,6 +46,7 @@ final class SafetyRecovery {
   /** The first of each member that knew of no start. */
   private final TreeMap<Integer, Report> unaware = new TreeMap<>();
 
+  private boolean named;
   private boolean complete;
   private long askedFirst;
   private long repeatNanos = FIRST_REPEAT_NANOS;
@@ -50,14 +54,25 @@ final class SafetyRecovery {
   SafetyRecovery(ReplicaState state, Optional<Hash> nonce) {
     this.state = state;
     this.reporter = new Reporter(state);
-    this.self = state.config.memberIndex().orElse(-1);
-    this.mayFound = state.record.floor().equals(View.GENESIS);
-    this.nonce = nonce.filter(drawn -> self >= 0);
+    this.self = state.memberIndex.orElse(-1);
+    this.mayFound = state.epoch().equals(Epoch.FIRST) && state.record.floor().equals(View.GENESIS);
+    this.nonce = nonce;
+  }
+
+  /** The application names these nodes as the next committee. */
+  void onNamed(Collection<PeerId> peers) {
+    boolean wasOpen = isOpen();
+    reporter.onNamed(peers);
+    named = peers.contains(state.config.self().toPeerId());
+    if (!wasOpen) {
+      repeatNanos = FIRST_REPEAT_NANOS;
+      ask();
+    }
   }
 
   /** Whether reports are still awaited. */
   private boolean isOpen() {
-    return nonce.isPresent() && !complete;
+    return nonce.isPresent() && !complete && (self >= 0 || named) && !state.ending.isKnown();
   }
 
   /**
@@ -65,7 +80,8 @@ final class SafetyRecovery {
    * be of an earlier start, whose reports are gone.
    */
   Optional<Homecoming> progress() {
-    boolean observes = nonce.isEmpty() && state.self.isEmpty();
+    boolean observes =
+        self < 0 || state.ending.isKnown() || nonce.isEmpty() && state.self.isEmpty();
     if (observes || state.maySign()) {
       return Optional.empty();
     }
@@ -116,7 +132,7 @@ final class SafetyRecovery {
   /** Answers another member, which may not have been there when this one asked. */
   void answer(PeerId from, Hash itsNonce) {
     boolean answered = reporter.answer(from, itsNonce);
-    if (answered && isOpen() && !unaware.containsKey(state.member(from).getAsInt())) {
+    if (answered && isOpen() && !unaware.containsKey(state.member(from).orElse(-1))) {
       ask(from);
     }
   }

@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.ShareRequest;
-import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.core.tree.Entry;
 import io.hotshot4j.core.tree.Path;
 import io.hotshot4j.transport.PeerId;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -38,7 +36,7 @@ final class Synchronizer {
   private static final long GAP_PATIENCE_NANOS = 4_000_000_000L;
 
   private final ReplicaState state;
-  private final Presence presence;
+  private final Suppliers suppliers;
   private final CatchUp catchUp;
   private final ViewSchedule schedule;
   private final BlockFetcher fetcher = new BlockFetcher();
@@ -51,12 +49,12 @@ final class Synchronizer {
   /** The peer that has supplied a block in this step. It probably has the parent too. */
   private Optional<PeerId> supplier = Optional.empty();
 
-  Synchronizer(ReplicaState state, Presence presence, CatchUp catchUp, ViewSchedule schedule) {
+  Synchronizer(ReplicaState state, Suppliers suppliers, CatchUp catchUp, ViewSchedule schedule) {
     this.schedule = schedule;
     this.state = state;
-    this.presence = presence;
+    this.suppliers = suppliers;
     this.catchUp = catchUp;
-    this.belowGap = state.config.genesis().block();
+    this.belowGap = state.membership.root();
   }
 
   /** The certified block, once it and its undecided ancestors are known and accepted here. */
@@ -184,6 +182,19 @@ final class Synchronizer {
     }
   }
 
+  /** Wants the block that is known to end the epoch, and the blocks below it. */
+  void wantEnd(Block ending) {
+    fetcher.want(
+        ending.commitment(),
+        ending.view(),
+        new BlockRequest(ending.commitment(), !state.dispersed()),
+        holders(ending.view(), Optional.empty()),
+        state.now);
+    if (!catchUp.isFruitless()) {
+      catchUp.begin();
+    }
+  }
+
   /** Wants what this node keeps of the payload of a known block. */
   void wantPayload(Entry entry) {
     View view = entry.block().view();
@@ -220,6 +231,7 @@ final class Synchronizer {
     for (int i = 0; i < size; i++) {
       peers.add(state.peer((start + i) % size));
     }
+    peers.addAll(suppliers.later());
     peers.removeIf(state::isSelf);
     return new ArrayList<>(peers);
   }
@@ -306,12 +318,17 @@ final class Synchronizer {
 
   /** Payloads that are dispersed are needed to vote and for nothing else. */
   private boolean isComplete(Entry entry) {
-    return entry.payloadHeld() || state.dispersed() && entry.certificate().isPresent();
+    return entry.payloadHeld() || state.dispersed() && isCertified(entry);
+  }
+
+  /** The end of an epoch proves that its block is certified, without the certificate. */
+  private boolean isCertified(Entry entry) {
+    return entry.certificate().isPresent() || state.ending.isAt(entry.commitment());
   }
 
   private boolean isPresent(PeerId peer) {
-    OptionalInt member = state.member(peer);
-    return member.isPresent() && presence.isPresent(member.getAsInt());
+    int index = suppliers.indexOf(peer);
+    return index >= 0 && suppliers.isPresent(index);
   }
 
   /** Complete, decided over, or never certified although its view is over. */
@@ -319,6 +336,6 @@ final class Synchronizer {
     Optional<Entry> entry = state.tree.find(leaf);
     return !view.isAfter(state.tree.decided().view())
         || entry.filter(this::isComplete).isPresent()
-        || state.view().isAfter(view) && entry.filter(e -> e.certificate().isEmpty()).isPresent();
+        || state.view().isAfter(view) && entry.filter(each -> !isCertified(each)).isPresent();
   }
 }

@@ -178,8 +178,20 @@ final class TimeoutRule {
     return isNew;
   }
 
+  /** Takes over a leader's last view in the previous epoch. Call {@link #summarize} afterwards. */
+  void inherit(int leader, TimeoutRule previous, int before) {
+    duration[leader] = previous.duration[before];
+    failed[leader] = previous.failed[before];
+    silent[leader] = previous.silent[before];
+  }
+
   private void record(int leader, long nanos) {
     duration[leader] = nanos;
+    summarize();
+  }
+
+  /** Updates the slow and the typical duration. */
+  void summarize() {
     sort();
     long measured = 0;
     for (int member = 0; member < duration.length; member++) {
@@ -189,7 +201,7 @@ final class TimeoutRule {
     typicalNanos = reachedByMoreThan(2 * measured / 3);
   }
 
-  /** An insertion sort, which is linear because only one duration has changed. */
+  /** An insertion sort, which is linear if only one duration has changed. */
   private void sort() {
     for (int i = 1; i < slowestFirst.length; i++) {
       int member = slowestFirst[i];

@@ -27,7 +27,7 @@ final class Timeouts {
     this.retransmitter = retransmitter;
     this.misbehaviour = misbehaviour;
     collector =
-        new TimeoutCollector(config.genesis(), config.quorums(), config.rules().thresholds());
+        new TimeoutCollector(state.membership, config.quorums(), config.rules().thresholds());
   }
 
   /** Attests a timeout of the current view, once. */

@@ -8,6 +8,7 @@ import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.core.pacemaker.ProposeTiming;
 import io.hotshot4j.core.tree.Entry;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -219,6 +220,19 @@ final class ViewSchedule {
     changed = true;
   }
 
+  /** Takes over what the previous epoch's schedule knows about members of both epochs. */
+  void inherit(ViewSchedule previous) {
+    for (int member = 0; member < state.committee.size(); member++) {
+      OptionalInt before = previous.state.committee.indexOf(state.committee.member(member).key());
+      if (before.isPresent()) {
+        presence.inherit(member, previous.presence, before.getAsInt());
+        rule.inherit(member, previous.rule, before.getAsInt());
+      }
+    }
+    rule.summarize();
+    changed = true;
+  }
+
   /** The own vote of a view is out: it goes to whoever can be relied on to collect, too. */
   void onVoted(Vote vote) {
     int collector = collector(vote.view());
@@ -337,7 +351,7 @@ final class ViewSchedule {
   private OptionalLong dueNanos() {
     long entered = state.pacemaker.enteredNanos();
     long due;
-    if (rule.hasFailed(state.leader())) {
+    if (rule.hasFailed(state.leader()) || state.ending.isClosing()) {
       due = entered;
     } else if (hasUndecidedTransactions()) {
       due = timing.dueNanos(entered, pending, true);

@@ -3,6 +3,7 @@ package io.hotshot4j.core;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.rules.AvailabilityRule;
 import io.hotshot4j.core.rules.Ballot;
@@ -70,7 +71,7 @@ final class Voter {
             .objectionToVote(
                 new Ballot(
                     proposal, parent.get().leaf(), state.view(), state.epoch(), state.record))
-            .or(() -> objectionToSize(proposal.block().header()));
+            .or(() -> objectionToHeader(proposal.block().header(), parent.get()));
     if (objection.isPresent()) {
       candidate = Optional.empty();
       misbehaviour.notVoted(proposal, objection.get());
@@ -90,11 +91,12 @@ final class Voter {
   }
 
   /** The part of V5 that needs no application. */
-  private Optional<String> objectionToSize(BlockHeader header) {
+  private Optional<String> objectionToHeader(BlockHeader header, Block parent) {
     Genesis genesis = state.config.genesis();
-    return header.transactionCount() > genesis.maxTransactions()
-            || header.payloadLength() > genesis.maxBlockBytes()
+    long bytes =
+        (long) header.payloadLength() + header.end().map(NextEpoch::encodedLength).orElse(0);
+    return header.transactionCount() > genesis.maxTransactions() || bytes > genesis.maxBlockBytes()
         ? Optional.of("V5: the block is larger than the genesis allows")
-        : Optional.empty();
+        : state.ending.objectionToVote(header, parent);
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.core.internal;
 
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 
@@ -18,6 +19,8 @@ public sealed interface InternalEffect {
     void onEnterView(EnterView effect);
 
     void onHalt(Halt effect);
+
+    void onEndEpoch(EndEpoch effect);
   }
 
   /** The replica formed this certificate from verified votes, so it needs no verification. */
@@ -47,6 +50,14 @@ public sealed interface InternalEffect {
     @Override
     public void accept(Visitor visitor) {
       visitor.onHalt(this);
+    }
+  }
+
+  /** The replica knows the end of its epoch. It must be durable before its block is decided. */
+  record EndEpoch(EpochEnd end) implements InternalEffect {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.onEndEpoch(this);
     }
   }
 }

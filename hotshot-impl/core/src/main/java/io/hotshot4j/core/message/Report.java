@@ -20,7 +20,8 @@ import java.util.Optional;
  *
  * @param epoch the epoch of the views
  * @param nonce the request's nonce
- * @param requester the index of the requesting member
+ * @param requester the index of the requesting member, or -1 for a node that is named as a future
+ *     member
  * @param signer the index of the replying member
  * @param votedView the view of its last vote
  * @param timeoutView the view of its last timeout, or its signing floor if that is higher

@@ -59,6 +59,13 @@ public final class Presence {
     }
   }
 
+  /** Takes over how long a member has been offline from the previous epoch's tracker. */
+  public void inherit(int member, Presence previous, int before) {
+    if (!isPresent(member) && !previous.isPresent(before)) {
+      absentSince[member] = previous.absentSince[before];
+    }
+  }
+
   /** Records a verified message. Its signer and view matter, not the peer that delivered it. */
   public void hear(Message message, LeaderSchedule leaders, View current) {
     if (message instanceof Proposal proposal) {

@@ -1,8 +1,7 @@
 package io.hotshot4j.core.rules;
 
-import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.ProposerSchedule;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 
 /** Assigns a leader to each view, identically on every node. */
@@ -11,9 +10,13 @@ public interface LeaderSchedule {
   /** Returns the index of the member that leads a view. */
   int leader(View view);
 
-  /** Returns the schedule that a genesis specifies. */
+  /** Returns the schedule of the first epoch. */
   static LeaderSchedule of(Genesis genesis) {
-    ProposerSchedule schedule = ProposerSchedule.of(genesis);
-    return view -> schedule.leader(Epoch.FIRST, view).index();
+    return of(Membership.of(genesis));
+  }
+
+  /** Returns the schedule of an epoch. */
+  static LeaderSchedule of(Membership membership) {
+    return view -> membership.leader(view).index();
   }
 }

@@ -1,6 +1,8 @@
 package io.hotshot4j.core.safety;
 
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Report;
 import io.hotshot4j.core.safety.SafetyRecord.DaChoice;
@@ -39,6 +41,40 @@ public final class SafetyGuard {
     return guard;
   }
 
+  /** Returns the last record, which is only a placeholder if the member has none. */
+  public SafetyRecord record() {
+    return last;
+  }
+
+  /** Returns whether the member has a safety record. */
+  public boolean hasRecord() {
+    return !recordLost;
+  }
+
+  /** Returns whether the member has a safety record and has not begun a later epoch. */
+  public boolean maySignIn(Epoch epoch) {
+    return !recordLost && last.epoch().equals(epoch);
+  }
+
+  /**
+   * Begins an epoch with a record of nothing signed, unless the record is of that epoch or a later
+   * one already. Nothing can be signed in earlier epochs afterwards. The member is left without a
+   * record if its signing floor does not rule out that it has signed in later epochs before. The
+   * epoch's root and its proof must be durable.
+   *
+   * @param ends gives the view of the block that ended an earlier epoch
+   */
+  public void enter(Membership next, Function<Epoch, View> ends) {
+    if (next.epoch().compareTo(last.epoch()) <= 0) {
+      return;
+    }
+    recordLost = recordLost || !last.isGoodAfter(ends.apply(last.epoch()));
+    last =
+        recordLost
+            ? SafetyRecord.lost(next.rootCertificate())
+            : SafetyRecord.initial(next.rootCertificate()).withFloor(last.floor());
+  }
+
   /**
    * Returns the reason why these reports do not let a member without a safety record sign again.
    * The reports must be verified replies to this start's nonce. If the result is empty, the member
@@ -52,7 +88,12 @@ public final class SafetyGuard {
     if (reports.stream().anyMatch(report -> report.signer() == self)) {
       return Optional.of("the reports include the member's own");
     }
-    boolean founding = SigningFloor.isFounding(committee, reports, self);
+    if (!next.epoch().equals(last.epoch())
+        || reports.stream().anyMatch(report -> !report.epoch().equals(last.epoch()))) {
+      return Optional.of("the record and the reports must be of epoch " + last.epoch());
+    }
+    boolean founding =
+        last.epoch().equals(Epoch.FIRST) && SigningFloor.isFounding(committee, reports, self);
     boolean quorum =
         reports.stream().noneMatch(Report::blank)
             && SigningFloor.weight(committee, reports) >= committee.quorum();
@@ -100,6 +141,10 @@ public final class SafetyGuard {
     if (!next.epoch().equals(last.epoch())) {
       return Optional.of("the epoch would change from " + last.epoch() + " to " + next.epoch());
     }
+    if (!epochOf(statement).equals(last.epoch())) {
+      return Optional.of(
+          "a statement of epoch " + epochOf(statement) + " with a record of epoch " + last.epoch());
+    }
     if (last.highQc().view().isAfter(next.highQc().view())) {
       return Optional.of("the lock would drop to view " + next.highQc().view());
     }
@@ -111,6 +156,19 @@ public final class SafetyGuard {
         .or(() -> takesBack("timeout", last.lastTimeout(), next.lastTimeout(), TimeoutChoice::view))
         .or(() -> takesBack("DA vote", last.lastDaVote(), next.lastDaVote(), DaChoice::view))
         .or(() -> recordsMore(next, statement));
+  }
+
+  private static Epoch epochOf(Unsigned statement) {
+    if (statement instanceof UnsignedVote vote) {
+      return vote.epoch();
+    } else if (statement instanceof UnsignedProposal proposal) {
+      return proposal.block().leaf().epoch();
+    } else if (statement instanceof UnsignedTimeout timeout) {
+      return timeout.epoch();
+    } else if (statement instanceof UnsignedDaVote vote) {
+      return vote.epoch();
+    }
+    return ((UnsignedReport) statement).draft().epoch();
   }
 
   private static <T> Optional<String> takesBack(

@@ -54,7 +54,9 @@ public record SafetyRecord(
   /** The view of a DA vote, and its commitments to the payload and to the shares. */
   public record DaChoice(View view, Hash payload, Hash vid) {}
 
-  /** Returns the record of a member that has signed nothing. */
+  /**
+   * Returns the record of a member that has signed nothing in the epoch of this root certificate.
+   */
   public static SafetyRecord initial(QuorumCertificate genesis) {
     return new SafetyRecord(
         genesis.epoch(),
@@ -73,6 +75,15 @@ public record SafetyRecord(
    */
   public static SafetyRecord lost(QuorumCertificate genesis) {
     return initial(genesis).withFloor(FIRST);
+  }
+
+  /**
+   * Returns whether the floor shows that the member has signed nothing in any later epoch (E3).
+   *
+   * @param ended the view of the block that ended this record's epoch
+   */
+  public boolean isGoodAfter(View ended) {
+    return !floor.isAfter(ended.next());
   }
 
   /** Returns the view of the last vote, or the genesis view if there is none. */

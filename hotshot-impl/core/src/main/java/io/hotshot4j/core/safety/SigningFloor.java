@@ -25,7 +25,8 @@ public final class SigningFloor {
    * because one of them would have signed, and recorded, anything certified by then.
    */
   public static boolean isFounding(Committee committee, Collection<Report> reports, int self) {
-    return reports.stream().allMatch(Report::knowsNoStart)
+    return self >= 0
+        && reports.stream().allMatch(Report::knowsNoStart)
         && weight(committee, reports) + committee.member(self).stake() >= committee.quorum();
   }
 

@@ -22,7 +22,7 @@ public final class Entry {
   private final Block block;
   private final QuorumCertificate justify;
   private Optional<QuorumCertificate> certificate = Optional.empty();
-  private Verdict verdict = Verdict.UNKNOWN;
+  private Verdict verdict;
   private boolean clockChecked;
   private boolean payloadHeld;
   private boolean stored;
@@ -30,6 +30,8 @@ public final class Entry {
   Entry(Block block, QuorumCertificate justify) {
     this.block = block;
     this.justify = justify;
+    // The application is never asked about a closing block; the voter checks where it stands.
+    this.verdict = block.header().isClosing() ? Verdict.ACCEPTED : Verdict.UNKNOWN;
   }
 
   /** Returns the leaf and header. */

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.SigningDomain;
@@ -16,8 +17,8 @@ import java.util.Optional;
 
 /**
  * Verifies all kinds of certificates. The signers must be distinct members of the epoch's committee
- * with enough stake, and the proof must cover exactly the domain-separated statement. The genesis
- * certificate is accepted by equality alone; no other rule mentions view 0.
+ * with enough stake, and the proof must cover exactly the domain-separated statement. The epoch's
+ * root certificate is accepted by equality alone, and no certificate of another epoch is valid.
  *
  * <p>Signatures are checked last, because untrusted peers choose the input, and are skipped for
  * {@link KnownCertificates}. Thread-safe; all threads share the known certificates.
@@ -26,17 +27,22 @@ public final class CertificateVerifier implements CertificateCheck {
   private final Committee committee;
   private final DaCommittee daCommittee;
   private final SigningDomain domain;
-  private final QuorumCertificate genesis;
+  private final QuorumCertificate root;
   private final Thresholds thresholds;
   private final QuorumScheme quorums;
   private final KnownCertificates known = new KnownCertificates();
 
-  /** Creates a verifier for one network. */
+  /** Creates a verifier for the first epoch. */
   public CertificateVerifier(Genesis genesis, Thresholds thresholds, QuorumScheme quorums) {
-    this.committee = genesis.committee();
-    this.daCommittee = genesis.daCommittee();
-    this.domain = genesis.domain();
-    this.genesis = genesis.quorumCertificate();
+    this(Membership.of(genesis), thresholds, quorums);
+  }
+
+  /** Creates a verifier for an epoch. */
+  public CertificateVerifier(Membership membership, Thresholds thresholds, QuorumScheme quorums) {
+    this.committee = membership.committee();
+    this.daCommittee = membership.daCommittee();
+    this.domain = membership.domain();
+    this.root = membership.rootCertificate();
     this.thresholds = thresholds;
     this.quorums = quorums;
   }
@@ -48,7 +54,7 @@ public final class CertificateVerifier implements CertificateCheck {
 
   @Override
   public Optional<QuorumCertificate> verified(QuorumCertificate qc) {
-    if (qc.equals(genesis)) {
+    if (qc.equals(root)) {
       return Optional.of(qc);
     }
     Optional<QuorumCertificate> same = known.sameAs(qc);
@@ -127,8 +133,8 @@ public final class CertificateVerifier implements CertificateCheck {
 
   /** Whether there are signers, all of them members of the epoch, in a view that has votes. */
   private boolean isOfMembers(Epoch epoch, View view, SignerSet signers) {
-    return epoch.equals(Epoch.FIRST)
-        && view.isAfter(View.GENESIS)
+    return epoch.equals(root.epoch())
+        && view.isAfter(root.view())
         && signers.size() > 0
         && signers.length() <= committee.size();
   }

@@ -1,6 +1,7 @@
 package io.hotshot4j.core.verify;
 
 import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
@@ -9,6 +10,7 @@ import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
@@ -36,6 +38,7 @@ import java.util.Optional;
  * attached evidence: a message is accepted or rejected as a whole.
  */
 public final class MessageVerifier {
+  private final Membership membership;
   private final Committee committee;
   private final DaCommittee daCommittee;
   private final boolean dispersed;
@@ -46,23 +49,34 @@ public final class MessageVerifier {
   private final CommitProofVerifier commitProofs;
   private final PayloadCheck payloads;
 
-  /** Creates a verifier for one network. */
+  /** Creates a verifier for the first epoch. */
   public MessageVerifier(
       Genesis genesis, Verifier signatures, CertificateCheck certificates, PayloadCheck payloads) {
     this(genesis, LeaderSchedule.of(genesis), signatures, certificates, payloads);
   }
 
-  /** Creates a verifier for a network with a scripted leader schedule. */
+  /** Creates a verifier for the first epoch with a scripted leader schedule. */
   public MessageVerifier(
       Genesis genesis,
       LeaderSchedule leaders,
       Verifier signatures,
       CertificateCheck certificates,
       PayloadCheck payloads) {
-    this.committee = genesis.committee();
-    this.daCommittee = genesis.daCommittee();
-    this.dispersed = genesis.availability().isDispersed();
-    this.domain = genesis.domain();
+    this(Membership.of(genesis), leaders, signatures, certificates, payloads);
+  }
+
+  /** Creates a verifier for an epoch. It rejects the messages of all other epochs. */
+  public MessageVerifier(
+      Membership membership,
+      LeaderSchedule leaders,
+      Verifier signatures,
+      CertificateCheck certificates,
+      PayloadCheck payloads) {
+    this.membership = membership;
+    this.committee = membership.committee();
+    this.daCommittee = membership.daCommittee();
+    this.dispersed = membership.genesis().availability().isDispersed();
+    this.domain = membership.domain();
     this.leaders = leaders;
     this.signatures = signatures;
     this.certificates = certificates;
@@ -190,8 +204,9 @@ public final class MessageVerifier {
   }
 
   private Optional<Report> checked(Report report) {
-    if (!report.epoch().equals(Epoch.FIRST)
-        || !isMember(report.requester()) // -1 is left to a later release.
+    boolean toNewcomer = report.requester() == -1 && !report.blank();
+    if (!report.epoch().equals(membership.epoch())
+        || !(isMember(report.requester()) || toNewcomer)
         || !isSigned(report.signer(), report.statement(domain), report.signature())) {
       return Optional.empty();
     }
@@ -205,6 +220,7 @@ public final class MessageVerifier {
 
   private Optional<BlockResponse> checked(BlockResponse response) {
     if (!response.justify().leaf().equals(response.block().leaf().parent())
+        || !response.block().leaf().epoch().equals(membership.epoch())
         || !matches(response.block().header(), response.payload())) {
       return Optional.empty();
     }
@@ -224,8 +240,11 @@ public final class MessageVerifier {
       return Optional.empty();
     }
     for (int i = 0; i < entries.size(); i++) {
-      RangeResponse.Entry entry = entries.get(i);
-      if (i > 0 && !entry.block().leaf().isChildOf(entries.get(i - 1).block().leaf())) {
+      Block block = entries.get(i).block();
+      if (!block.leaf().epoch().equals(membership.epoch())
+          || block.header().isClosing()
+          || i > 0 && !block.leaf().isChildOf(entries.get(i - 1).block().leaf())
+          || i < entries.size() - 1 && membership.isEndedBy(block)) {
         return Optional.empty();
       }
     }
@@ -255,7 +274,7 @@ public final class MessageVerifier {
   }
 
   private boolean isView(View view, Epoch epoch) {
-    return view.isAfter(View.GENESIS) && epoch.equals(Epoch.FIRST);
+    return view.isAfter(membership.root().view()) && epoch.equals(membership.epoch());
   }
 
   private boolean isMember(int index) {

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.SigningDomain;
@@ -26,11 +27,16 @@ public final class DaVoteCollector {
   private final QuorumScheme quorums;
   private final TreeMap<View, TreeMap<Integer, DaVote>> votes = new TreeMap<>();
 
-  /** Creates a collector for one network. */
+  /** Creates a collector for the first epoch. */
   public DaVoteCollector(Genesis genesis, QuorumScheme quorums) {
-    this.committee = genesis.committee();
-    this.daCommittee = genesis.daCommittee();
-    this.domain = genesis.domain();
+    this(Membership.of(genesis), quorums);
+  }
+
+  /** Creates a collector for an epoch. */
+  public DaVoteCollector(Membership membership, QuorumScheme quorums) {
+    this.committee = membership.committee();
+    this.daCommittee = membership.daCommittee();
+    this.domain = membership.domain();
     this.quorums = quorums;
   }
 

@@ -3,6 +3,7 @@ package io.hotshot4j.core.votes;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.SigningDomain;
@@ -30,10 +31,15 @@ public final class TimeoutCollector {
   private final TreeMap<View, TreeMap<Integer, Timeout>> timeouts = new TreeMap<>();
   private final View[] highest;
 
-  /** Creates a collector for one network. */
+  /** Creates a collector for the first epoch. */
   public TimeoutCollector(Genesis genesis, QuorumScheme quorums, Thresholds thresholds) {
-    this.committee = genesis.committee();
-    this.domain = genesis.domain();
+    this(Membership.of(genesis), quorums, thresholds);
+  }
+
+  /** Creates a collector for an epoch. */
+  public TimeoutCollector(Membership membership, QuorumScheme quorums, Thresholds thresholds) {
+    this.committee = membership.committee();
+    this.domain = membership.domain();
     this.quorums = quorums;
     this.thresholds = thresholds;
     this.highest = new View[committee.size()];

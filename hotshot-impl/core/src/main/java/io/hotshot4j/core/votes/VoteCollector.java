@@ -4,6 +4,7 @@ import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
@@ -26,10 +27,15 @@ public final class VoteCollector {
   private final long quorum;
   private final TreeMap<View, TreeMap<Integer, Vote>> votes = new TreeMap<>();
 
-  /** Creates a collector for one network, with the stake that a certificate requires. */
+  /** Creates a collector for the first epoch, with the stake that a certificate requires. */
   public VoteCollector(Genesis genesis, QuorumScheme quorums, long quorum) {
-    this.committee = genesis.committee();
-    this.domain = genesis.domain();
+    this(Membership.of(genesis), quorums, quorum);
+  }
+
+  /** Creates a collector for an epoch, with the stake that a certificate requires. */
+  public VoteCollector(Membership membership, QuorumScheme quorums, long quorum) {
+    this.committee = membership.committee();
+    this.domain = membership.domain();
     this.quorums = quorums;
     this.quorum = quorum;
   }

@@ -176,13 +176,12 @@ class MessageVerifierTest {
     assertRejected(new BlockResponse(block, justify, Bytes.ofUtf8("another payload")));
   }
 
-  /** A later release asks with -1 for somebody who is no member yet. */
   @Test
-  void aReportIsForAMember() {
-    for (int requester : new int[] {0, 3}) {
+  void aReportIsForAMemberOrANewcomer() {
+    for (int requester : new int[] {-1, 0, 3}) {
       assertTrue(accepts(reportFor(requester)));
     }
-    for (int requester : new int[] {-1, 4}) {
+    for (int requester : new int[] {-2, 4}) {
       assertRejected(reportFor(requester));
     }
   }

@@ -298,4 +298,10 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
   public void onTrace(Effect.Trace effect) {
     node.reports.trace(effect.event());
   }
+
+  @Override
+  public void onEndEpoch(InternalEffect.EndEpoch effect) {
+    node.onFailure.accept(
+        new IllegalStateException("cannot run the epoch after the " + effect.end()));
+  }
 }

@@ -1,0 +1,122 @@
+package io.hotshot4j.core;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.core.internal.InternalEffect;
+import io.hotshot4j.core.tree.Entry;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/**
+ * The end of the replica's epoch. An ending block is followed only by closing blocks, which make it
+ * final and are never decided themselves. A replica that knows the end signs nothing more, and its
+ * work is complete when it has decided the ending block.
+ */
+final class Ending {
+  private final ReplicaState state;
+  private Optional<EpochEnd> end = Optional.empty();
+
+  Ending(ReplicaState state) {
+    this.state = state;
+  }
+
+  Optional<EpochEnd> end() {
+    return end;
+  }
+
+  boolean isKnown() {
+    return end.isPresent();
+  }
+
+  /** Returns whether the ending block is decided. */
+  boolean isComplete() {
+    return state.membership.isEndedBy(state.tree.decided());
+  }
+
+  /** Returns whether this is the leaf of the known end. */
+  boolean isAt(Hash leaf) {
+    return end.isPresent() && end.get().block().commitment().equals(leaf);
+  }
+
+  /** Returns whether only a closing block may extend this one. */
+  boolean closesAfter(Block parent) {
+    return state.membership.isEndedBy(parent) || parent.header().isClosing();
+  }
+
+  /** Returns whether the next proposal, which extends the highest certificate, must be closing. */
+  boolean isClosing() {
+    Entry parent = state.tree.find(state.record.highQc().leaf()).orElse(null);
+    return parent != null && closesAfter(parent.block());
+  }
+
+  /** The part of V5 that concerns the end and needs no application. */
+  Optional<String> objectionToVote(BlockHeader header, Block parent) {
+    if (header.isClosing() != closesAfter(parent)) {
+      return Optional.of(
+          header.isClosing()
+              ? "V5: a closing block must extend an ending or a closing block"
+              : "V5: only a closing block may extend an ending or a closing block");
+    }
+    return header.end().flatMap(state.membership::objectionTo).map(why -> "V5: " + why);
+  }
+
+  /** Returns whether a chain that is final through this child includes or passes an end. */
+  boolean isReachedBy(List<Block> chain, Block child) {
+    for (Block block : chain) {
+      if (closesAfter(block)) {
+        return true;
+      }
+    }
+    return child.header().isClosing();
+  }
+
+  /** Learns the end from such a chain. */
+  void learn(List<Block> chain, Leaf child, QuorumCertificate childQc) {
+    List<Block> fromEnd = chain.stream().dropWhile(block -> !closesAfter(block)).toList();
+    if (fromEnd.isEmpty() || fromEnd.get(0).header().isClosing()) {
+      throw state.forkDetector.fork("a closing block is certified without an ending block");
+    }
+    learn(
+        new EpochEnd(
+            fromEnd.get(0),
+            Stream.concat(fromEnd.stream().skip(1).map(Block::leaf), Stream.of(child)).toList(),
+            childQc));
+  }
+
+  /** Learns an end whose certificate is verified, unless one is known already. */
+  void learn(EpochEnd learnt) {
+    if (end.isPresent()) {
+      return;
+    }
+    Block decided = state.tree.decided();
+    if (!learnt.isLinked()) {
+      throw state.forkDetector.fork("a block with content is certified above " + learnt.block());
+    }
+    if (!learnt.block().height().isAfter(decided.height())
+        || !learnt.block().view().isAfter(decided.view())) {
+      throw state.forkDetector.fork(
+          learnt.block() + " ends the epoch but cannot descend from " + decided);
+    }
+    state.witness(learnt.certificate());
+    end = Optional.of(learnt);
+    state.own.onRetired();
+    state.self = OptionalInt.empty();
+    state.emit(new InternalEffect.EndEpoch(learnt));
+  }
+
+  /**
+   * Returns whether the known end rules out a block. A committee can still sign such a block after
+   * its epoch, when its members no longer have to be honest.
+   */
+  boolean excludes(Block block) {
+    return end.isPresent()
+        && !isAt(block.commitment())
+        && (closesAfter(block) || !end.get().block().height().isAfter(block.height()));
+  }
+}
