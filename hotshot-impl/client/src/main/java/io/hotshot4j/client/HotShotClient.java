@@ -2,9 +2,11 @@ package io.hotshot4j.client;
 
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.light.NamespacedTransaction;
 import java.net.URI;
 import java.util.ArrayList;
@@ -108,7 +110,7 @@ public final class HotShotClient implements AutoCloseable {
         asked, "no node returned the genesis " + wanted + ": " + String.join("; ", problems), last);
   }
 
-  private static List<URI> checked(List<URI> nodes) {
+  static List<URI> checked(List<URI> nodes) {
     if (nodes.isEmpty()) {
       throw new IllegalArgumentException("a client needs the address of at least one node");
     }
@@ -153,8 +155,38 @@ public final class HotShotClient implements AutoCloseable {
    * default is {@code Ed25519.quorumScheme()}. Closing either client closes both.
    */
   public HotShotClient withQuorumScheme(QuorumScheme scheme) {
-    Network other = new Network(genesis(), Objects.requireNonNull(scheme));
+    Network other = network.with(Objects.requireNonNull(scheme));
     return new HotShotClient(other, uris, connections, pace, listener, token);
+  }
+
+  /**
+   * Returns a copy that accepts only the chain that contains this checkpoint, whatever the
+   * committees up to it sign. Closing either client closes both.
+   *
+   * @param checkpoint from a trusted source, such as {@link #checkpoint} of an earlier run
+   */
+  public HotShotClient withCheckpoint(Checkpoint checkpoint) {
+    return new HotShotClient(network.with(checkpoint), uris, connections, pace, listener, token);
+  }
+
+  /**
+   * Returns the latest end of an epoch that this client has verified, or else the checkpoint that
+   * it was given. Store it with a stream's cursor, for {@link #withCheckpoint} after a restart.
+   * Does not block.
+   */
+  public Optional<Checkpoint> checkpoint() {
+    return network.latestCheckpoint();
+  }
+
+  /**
+   * Fetches the ends of epochs that the current node has and this client lacks, and returns all
+   * verified epochs. The result stays current. A node that lags or lies may withhold later epochs,
+   * but the epoch of each block that this client has returned is included.
+   *
+   * @throws ClientException if no node responds
+   */
+  public EpochHistory epochs() {
+    return ask(Node::epochs);
   }
 
   /** Returns the network's genesis. */
@@ -180,6 +212,7 @@ public final class HotShotClient implements AutoCloseable {
    * only the current node's claim.
    *
    * @throws ClientException if no node responds
+   * @throws UpgradeRequiredException if a node names a block of an unknown protocol version
    */
   public TransactionStatus status(Hash transaction) {
     return ask(node -> node.status(transaction));
@@ -220,6 +253,9 @@ public final class HotShotClient implements AutoCloseable {
         }
         return answer;
       } catch (NodeFault e) {
+        if (e.needsUpgrade()) {
+          throw new UpgradeRequiredException(node.uri(), e);
+        }
         last = e;
         if (!e.isRefusal()) {
           ring.leave(node, e.reason());
@@ -229,7 +265,7 @@ public final class HotShotClient implements AutoCloseable {
     throw new ClientException(order.get(order.size() - 1).uri(), last.reason(), last);
   }
 
-  private static <T> T await(URI node, CompletableFuture<T> answer) {
+  static <T> T await(URI node, CompletableFuture<T> answer) {
     try {
       return answer.get();
     } catch (InterruptedException e) {

@@ -50,6 +50,7 @@ public final class NamespaceStream implements AutoCloseable {
    * Returns the next blocks, waiting for them if necessary.
    *
    * @throws IllegalStateException if the stream or its client is closed, before or during the wait
+   * @throws UpgradeRequiredException if the next block uses an unknown protocol version
    */
   public NamespaceBlocks next() throws InterruptedException {
     while (true) {
@@ -64,6 +65,7 @@ public final class NamespaceStream implements AutoCloseable {
    * Returns the next blocks, or empty if none arrive within the given time.
    *
    * @throws IllegalStateException if the stream or its client is closed, before or during the wait
+   * @throws UpgradeRequiredException if the next block uses an unknown protocol version
    */
   public Optional<NamespaceBlocks> next(Duration most) throws InterruptedException {
     long begin = System.nanoTime();
@@ -108,6 +110,9 @@ public final class NamespaceStream implements AutoCloseable {
       return compare(asked.node(), asked.takenNanos());
     } catch (NodeFault e) {
       request = null;
+      if (e.needsUpgrade()) {
+        throw new UpgradeRequiredException(asked.node().uri(), e);
+      }
       lag.answered(asked.takenNanos(), 0);
       fail(asked.node(), e.reason());
       return Optional.empty();

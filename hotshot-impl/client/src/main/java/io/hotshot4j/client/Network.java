@@ -1,21 +1,27 @@
 package io.hotshot4j.client;
 
 import io.hotshot4j.api.crypto.QuorumScheme;
-import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.light.FinalityVerifier;
-import io.hotshot4j.light.RangeProof;
 import java.util.Optional;
 
-/** A trusted genesis and the signature scheme, which together verify what nodes return. */
+/** What a client trusts, and the epochs that it has verified since. */
 final class Network {
   private final Genesis genesis;
+  private final QuorumScheme quorums;
+  private final Optional<Checkpoint> checkpoint;
   private final FinalityVerifier finality;
 
   /** Throws an {@link IllegalArgumentException} if the network disperses its payloads. */
   Network(Genesis genesis, QuorumScheme quorums) {
+    this(genesis, quorums, Optional.empty());
+  }
+
+  private Network(Genesis genesis, QuorumScheme quorums, Optional<Checkpoint> checkpoint) {
     if (genesis.availability().isDispersed()) {
       throw new IllegalArgumentException(
           "the network with genesis "
@@ -25,7 +31,20 @@ final class Network {
               + "; the client can verify namespaces only if every member stores every payload");
     }
     this.genesis = genesis;
-    this.finality = new FinalityVerifier(genesis, quorums);
+    this.quorums = quorums;
+    this.checkpoint = checkpoint;
+    this.finality =
+        checkpoint
+            .map(trusted -> new FinalityVerifier(genesis, quorums, trusted))
+            .orElseGet(() -> new FinalityVerifier(genesis, quorums));
+  }
+
+  Network with(QuorumScheme other) {
+    return new Network(genesis, other, checkpoint);
+  }
+
+  Network with(Checkpoint other) {
+    return new Network(genesis, quorums, Optional.of(other));
   }
 
   static QuorumScheme defaultScheme() {
@@ -36,12 +55,26 @@ final class Network {
     return genesis;
   }
 
-  boolean isFinal(Leaf leaf, CommitProof proof) {
-    return finality.isFinal(leaf, proof);
+  FinalityVerifier finality() {
+    return finality;
   }
 
-  Optional<String> objection(RangeProof range, long namespace, long from) {
-    return range.objection(namespace, from, finality);
+  /** Returns the latest verified end, or else the checkpoint that was given. */
+  Optional<Checkpoint> latestCheckpoint() {
+    Block root = finality.epochs().latest().root();
+    return finality.isEnd(root.leaf())
+        ? Optional.of(new Checkpoint(root.height(), root.commitment()))
+        : checkpoint;
+  }
+
+  /** Fails if the block at this height is known to need a newer release. */
+  void requireSupported(BlockHeight height) {
+    finality
+        .upgradeFor(height)
+        .ifPresent(
+            reason -> {
+              throw NodeFault.upgrade(reason);
+            });
   }
 
   void requireSame(Genesis other) {

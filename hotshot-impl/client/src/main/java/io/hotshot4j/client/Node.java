@@ -1,13 +1,20 @@
 package io.hotshot4j.client;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.light.BlockProof;
+import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.light.RangeProof;
 import io.hotshot4j.light.TransactionProof;
@@ -42,6 +49,9 @@ final class Node {
 
   /** Whether it has said that it is of the network, since it last failed. */
   private volatile boolean isMember;
+
+  /** The latest fetch of ends; there is one at a time. Guarded by this. */
+  private CompletableFuture<Void> fetching = CompletableFuture.completedFuture(null);
 
   Node(URI uri, Connections connections, Network network, Pace pace, Optional<String> token) {
     this.uri = uri;
@@ -128,27 +138,109 @@ final class Node {
 
   /** The proven height of a decided transaction. */
   private CompletableFuture<Long> place(Hash transaction) {
-    return ask(
-            request(uri, "availability/transaction/hash/" + transaction).build(),
-            network.genesis().maxBlockBytes() + PROOF_BYTES,
-            pace.answer())
-        .thenApplyAsync(
+    return askForProof("availability/transaction/hash/" + transaction, pace.answer())
+        .thenComposeAsync(
             answer -> decode(successful(answer), bytes -> provenPlace(transaction, bytes)),
             connections.threads());
   }
 
-  private long provenPlace(Hash transaction, Bytes answer) throws DecodeException {
+  private CompletableFuture<Long> provenPlace(Hash transaction, Bytes answer)
+      throws DecodeException {
     CanonicalReader reader = new CanonicalReader(answer);
     Block block = Block.read(reader);
-    Bytes finality = reader.bytes(reader.remaining(), "length of a commit proof");
+    CommitProof finality =
+        CommitProof.read(
+            new CanonicalReader(reader.bytes(reader.remaining(), "length of a commit proof")));
     reader.bytes(reader.remaining(), "length of a transaction");
-    TransactionProof proof = TransactionProof.read(reader);
-    if (!proof.verify(transaction, block.header().payloadCommitment())
-        || !network.isFinal(block.leaf(), CommitProof.read(new CanonicalReader(finality)))) {
-      throw NodeFault.of(
-          "the node failed to prove that transaction " + transaction + " is decided");
+    String failure = "the node failed to prove that transaction " + transaction + " is decided";
+    if (!TransactionProof.read(reader).verify(transaction, block.header().payloadCommitment())) {
+      throw NodeFault.of(failure);
     }
-    return block.height().value();
+    Leaf leaf = block.leaf();
+    return evidence(FinalityVerifier.epochAfter(block), leaf.height(), leaf)
+        .thenApply(
+            ancestry -> {
+              boolean isFinal =
+                  ancestry
+                      .map(known -> known.proof().verify(leaf, known.end()))
+                      .orElseGet(() -> network.finality().isFinal(leaf, finality));
+              if (!isFinal) {
+                throw NodeFault.of(failure);
+              }
+              return block.height().value();
+            });
+  }
+
+  /** The verified epochs, including all that the node has. */
+  CompletableFuture<EpochHistory> epochs() {
+    return confirmed()
+        .thenCompose(ignored -> fetchEnds(EndsFetch.ALL))
+        .thenApply(ignored -> network.finality().epochs());
+  }
+
+  /** Waits for a fetch that is under way, which may be for a lower epoch, and then for one more. */
+  private CompletableFuture<Void> fetchEnds(Epoch target) {
+    CompletableFuture<Void> earlier;
+    synchronized (this) {
+      earlier = fetching.isDone() ? CompletableFuture.completedFuture(null) : fetching;
+    }
+    return earlier.thenCompose(ignored -> startOrJoin(target));
+  }
+
+  private synchronized CompletableFuture<Void> startOrJoin(Epoch target) {
+    if (network.finality().knows(target)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    if (fetching.isDone()) {
+      fetching = EndsFetch.start(uri, connections, network.finality(), target, pace);
+    }
+    return fetching;
+  }
+
+  /** The claim that a block is an ancestor of a verified ending block. */
+  private record Ancestry(BlockProof proof, Block end) {}
+
+  /**
+   * Fetches what is needed beside a response to verify it: the ends up to an epoch and, if the last
+   * leaf is below a known end, its ancestry. The certificate of a former committee does not count.
+   *
+   * @param first the height of the response's first block
+   */
+  private CompletableFuture<Optional<Ancestry>> evidence(
+      Epoch epoch, BlockHeight first, Leaf last) {
+    FinalityVerifier verifier = network.finality();
+    CompletableFuture<Void> ends =
+        verifier.knows(epoch) ? CompletableFuture.completedFuture(null) : fetchEnds(epoch);
+    return ends.thenCompose(
+        ignored -> {
+          network.requireSupported(first);
+          if (!verifier.knows(epoch)) {
+            throw NodeFault.of(
+                "the node claims epoch %s, but does not prove the end of epoch %s"
+                    .formatted(epoch, verifier.epochs().latest().epoch()));
+          }
+          return verifier
+              .endAbove(last)
+              .filter(end -> !verifier.isGenesis(last))
+              .map(end -> ancestry(last, end))
+              .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+        });
+  }
+
+  private CompletableFuture<Optional<Ancestry>> ancestry(Leaf leaf, Block end) {
+    return askForProof("block-state/" + end.height() + "/" + leaf.height(), pace.answer())
+        .thenApplyAsync(
+            answer -> Optional.of(new Ancestry(decode(successful(answer), Node::path), end)),
+            connections.threads());
+  }
+
+  /** Skips the two blocks and the commit proof, for which the client has its own. */
+  private static BlockProof path(Bytes answer) throws DecodeException {
+    CanonicalReader reader = new CanonicalReader(answer);
+    Block.read(reader);
+    Block.read(reader);
+    reader.bytes(reader.remaining(), "length of a commit proof");
+    return BlockProof.read(reader);
   }
 
   /** Checked blocks, and how long the answer was that brought them. */
@@ -162,25 +254,29 @@ final class Node {
    * @return as many blocks as it gives at once; none if it has none from that height on
    */
   CompletableFuture<Optional<Batch>> blocks(long namespace, long from, Duration wait) {
+    Optional<String> upgrade = network.finality().upgradeFor(height(from));
+    if (upgrade.isPresent()) {
+      return CompletableFuture.failedFuture(NodeFault.upgrade(upgrade.get()));
+    }
     String path =
         "availability/block/%d/%d/namespace/%s?wait=%d"
             .formatted(from, from + MOST_BLOCKS, Long.toUnsignedString(namespace), wait.toMillis());
-    CompletableFuture<Answer> asked =
-        ask(
-            request(uri, path).build(),
-            network.genesis().maxBlockBytes() + PROOF_BYTES,
-            wait.plus(pace.answer()));
+    CompletableFuture<Answer> asked = askForProof(path, wait.plus(pace.answer()));
     return Connections.linked(
         asked,
-        asked.thenApplyAsync(
+        asked.thenComposeAsync(
             answer ->
                 answer.status() == 404 && answer.code().equals("unknown_height")
-                    ? Optional.empty()
-                    : Optional.of(checked(namespace, from, successful(answer))),
+                    ? CompletableFuture.completedFuture(Optional.empty())
+                    : checked(namespace, from, successful(answer)).thenApply(Optional::of),
             connections.threads()));
   }
 
-  private Batch checked(long namespace, long from, Answer answer) {
+  private static BlockHeight height(long value) {
+    return new BlockHeight(Math.min(value, View.MAX_VALUE));
+  }
+
+  private CompletableFuture<Batch> checked(long namespace, long from, Answer answer) {
     RangeProof range =
         decode(
             answer,
@@ -190,12 +286,21 @@ final class Node {
               reader.end();
               return read;
             });
-    network
-        .objection(range, namespace, from)
-        .ifPresent(
-            objection -> {
-              throw NodeFault.of("the response failed verification: " + objection);
+    return evidence(range.epoch(), height(from), range.last())
+        .thenApply(
+            ancestry -> {
+              Optional<String> objection =
+                  ancestry
+                      .map(known -> range.objection(namespace, from, known.proof(), known.end()))
+                      .orElseGet(() -> range.objection(namespace, from, network.finality()));
+              if (objection.isPresent()) {
+                throw NodeFault.of("the response failed verification: " + objection.get());
+              }
+              return batch(from, range, answer);
             });
+  }
+
+  private static Batch batch(long from, RangeProof range, Answer answer) {
     List<OrderedTransaction> transactions = new ArrayList<>();
     for (RangeProof.Content content : range.blocks()) {
       int index = 0;
@@ -218,37 +323,48 @@ final class Node {
         transaction.hash());
   }
 
+  private CompletableFuture<Answer> askForProof(String path, Duration patience) {
+    return ask(
+        request(uri, path).build(), network.genesis().maxBlockBytes() + PROOF_BYTES, patience);
+  }
+
   /** Sends a request to a node that is of the network. */
   private CompletableFuture<Answer> ask(HttpRequest request, int most, Duration patience) {
+    return isMember
+        ? connections.send(request, most, patience)
+        : confirmed().thenCompose(ignored -> connections.send(request, most, patience));
+  }
+
+  /** Completes once the node has said that it is of the network. */
+  private CompletableFuture<Void> confirmed() {
     if (isMember) {
-      return connections.send(request, most, patience);
+      return CompletableFuture.completedFuture(null);
     }
     return genesis(uri, connections, pace.answer())
-        .thenCompose(
+        .thenAccept(
             found -> {
               network.requireSame(found);
               isMember = true;
-              return connections.send(request, most, patience);
             });
   }
 
-  private static HttpRequest.Builder request(URI uri, String path) {
+  static HttpRequest.Builder request(URI uri, String path) {
     String base = uri.toString().replaceFirst("/+$", "");
     return HttpRequest.newBuilder(URI.create(base + "/v0/" + path)).header("Accept", BINARY);
   }
 
-  private static Answer successful(Answer answer) {
+  static Answer successful(Answer answer) {
     if (!answer.isSuccess()) {
       throw NodeFault.of(answer.problem());
     }
     return answer;
   }
 
-  private interface Decoder<T> {
+  interface Decoder<T> {
     T decode(Bytes bytes) throws DecodeException;
   }
 
-  private static <T> T decode(Answer answer, Decoder<T> decoder) {
+  static <T> T decode(Answer answer, Decoder<T> decoder) {
     try {
       return decoder.decode(Bytes.wrap(answer.body()));
     } catch (DecodeException e) {

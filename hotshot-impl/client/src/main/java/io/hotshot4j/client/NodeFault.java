@@ -4,25 +4,40 @@ package io.hotshot4j.client;
 final class NodeFault extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final boolean isRefusal;
+  private enum Kind {
+    NODE,
+    REQUEST,
+    RELEASE
+  }
 
-  private NodeFault(String reason, boolean isRefusal) {
+  private final Kind kind;
+
+  private NodeFault(String reason, Kind kind) {
     super(reason, null, false, false);
-    this.isRefusal = isRefusal;
+    this.kind = kind;
   }
 
   /** The next node may do better. */
   static NodeFault of(String reason) {
-    return new NodeFault(reason, false);
+    return new NodeFault(reason, Kind.NODE);
   }
 
   /** The request is at fault, and every honest node says so. */
   static NodeFault refusal(String reason) {
-    return new NodeFault(reason, true);
+    return new NodeFault(reason, Kind.REQUEST);
+  }
+
+  /** It is proven that this release cannot verify the answer of any node. */
+  static NodeFault upgrade(String reason) {
+    return new NodeFault(reason, Kind.RELEASE);
   }
 
   boolean isRefusal() {
-    return isRefusal;
+    return kind == Kind.REQUEST;
+  }
+
+  boolean needsUpgrade() {
+    return kind == Kind.RELEASE;
   }
 
   /** The reason. */

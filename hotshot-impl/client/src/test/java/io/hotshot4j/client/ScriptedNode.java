@@ -4,7 +4,10 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.light.RangeProof;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,12 +15,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A node on loopback that answers as a test says, and honestly unless told otherwise. */
 final class ScriptedNode implements AutoCloseable {
@@ -55,6 +61,11 @@ final class ScriptedNode implements AutoCloseable {
   /** Whether it refuses everything. */
   volatile boolean fails;
 
+  /** What it makes of a true page of ends; null if it lacks the route, as release 2 does. */
+  volatile @Nullable UnaryOperator<List<EpochEnd>> ends = UnaryOperator.identity();
+
+  final AtomicInteger askedForEnds = new AtomicInteger();
+
   volatile int asked;
 
   ScriptedNode(TestChain chain) {
@@ -86,6 +97,8 @@ final class ScriptedNode implements AutoCloseable {
     try (exchange) {
       String path = exchange.getRequestURI().toString();
       Matcher range = RANGE.matcher(path);
+      String[] parts = path.split("/", -1);
+      UnaryOperator<List<EpochEnd>> page = ends;
       if (fails) {
         answer(exchange, 503, "{\"status\":503,\"code\":\"busy\",\"message\":\"as told\"}");
       } else if (path.equals("/v0/config/genesis")) {
@@ -94,12 +107,31 @@ final class ScriptedNode implements AutoCloseable {
         answer(exchange, 200, Long.toString(height()));
       } else if (range.matches()) {
         range(exchange, range);
+      } else if (path.startsWith("/v0/node/epoch-ends/") && page != null) {
+        answer(exchange, 200, ends(new Epoch(Long.parseLong(parts[4])), page).toByteArray());
+      } else if (path.startsWith("/v0/block-state/")) {
+        Bytes proof = chain.ancestry(Integer.parseInt(parts[4]), Integer.parseInt(parts[3]));
+        answer(exchange, 200, proof.toByteArray());
+      } else if (path.startsWith("/v0/submit/status/")) {
+        answer(
+            exchange, 200, new byte[] {chain.place(Hash.parse(parts[4])).isEmpty() ? 0 : (byte) 2});
+      } else if (path.startsWith("/v0/availability/transaction/hash/")) {
+        answer(exchange, 200, chain.place(Hash.parse(parts[5])).orElseThrow().toByteArray());
       } else {
         answer(exchange, 404, "{\"status\":404,\"code\":\"unknown_route\",\"message\":\"no\"}");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private Bytes ends(Epoch from, UnaryOperator<List<EpochEnd>> page) {
+    askedForEnds.incrementAndGet();
+    List<EpochEnd> said = page.apply(chain.epochs().ends(from, 64));
+    CanonicalWriter writer = new CanonicalWriter(1024);
+    writer.i64(chain.epochs().latest().epoch().value()).i32(said.size());
+    said.forEach(end -> writer.bytes(end.encoded()));
+    return writer.toBytes();
   }
 
   private long height() {

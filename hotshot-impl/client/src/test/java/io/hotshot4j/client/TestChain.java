@@ -1,14 +1,19 @@
 package io.hotshot4j.client;
 
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
@@ -17,6 +22,9 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.light.BlockProof;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.light.RangeProof;
@@ -27,10 +35,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** A decided chain of four members, which grows. Any thread. */
 final class TestChain {
+  private static final List<KeyPair> ALL_KEYS =
+      IntStream.range(0, 12).mapToObj(Ed25519::insecureKeyPair).toList();
   static final List<KeyPair> KEYS =
       IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
 
@@ -38,6 +49,8 @@ final class TestChain {
   private final IntPredicate hasProof;
   private final List<Block> blocks = new ArrayList<>();
   private final List<NamespaceTree> payloads = new ArrayList<>();
+  private final Epochs epochs;
+  private BlockTree tree = BlockTree.EMPTY;
 
   TestChain() {
     this(0, height -> true);
@@ -52,6 +65,7 @@ final class TestChain {
     this.genesis =
         Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(KEYS))).withChainId(chainId);
     this.hasProof = hasProof;
+    this.epochs = new Epochs(genesis, Ed25519.quorumScheme());
     blocks.add(genesis.block());
     payloads.add(NamespaceTree.of(Payload.EMPTY));
   }
@@ -67,6 +81,48 @@ final class TestChain {
 
   /** Decides a block with these transactions. */
   synchronized TestChain add(NamespacedTransaction... transactions) {
+    return add(UnaryOperator.identity(), transactions);
+  }
+
+  /** Ends the epoch. The next one has the four members from key {@code first} (at most 8) on. */
+  synchronized TestChain end(int first, int version) {
+    Committee next = Committee.ofEqualStake(Ed25519.publicKeys(ALL_KEYS.subList(first, first + 4)));
+    add(header -> header.ending(NextEpoch.of(version, next)));
+    Block ending = blocks.get(blocks.size() - 1);
+    epochs.addVerified(EpochEnd.of(ending, proof(ending.leaf(), 0, 1, 2)).orElseThrow());
+    return this;
+  }
+
+  synchronized EpochHistory epochs() {
+    return epochs;
+  }
+
+  /** The response that proves one block an ancestor of another. */
+  synchronized Bytes ancestry(int older, int newer) {
+    List<Hash> leaves =
+        blocks.stream().limit(newer).map(each -> BlockTree.leafHash(each.commitment())).toList();
+    CanonicalWriter writer = blocks.get(older).write(new CanonicalWriter(1024));
+    blocks.get(newer).write(writer).bytes(Bytes.EMPTY);
+    return new BlockProof(MerklePath.of(leaves, older)).write(writer).toBytes();
+  }
+
+  /** The response that proves a transaction decided, if it is. */
+  synchronized Optional<Bytes> place(Hash transaction) {
+    for (int height = 1; height < blocks.size(); height++) {
+      List<Transaction> all = payloads.get(height).payload().transactions();
+      int index = all.stream().map(Transaction::hash).toList().indexOf(transaction);
+      if (index >= 0) {
+        Block block = blocks.get(height);
+        CanonicalWriter writer = block.write(new CanonicalWriter(1024));
+        writer.bytes(proof(block.leaf(), 0, 1, 3).write(new CanonicalWriter(1024)).toBytes());
+        writer.bytes(all.get(index).bytes());
+        return Optional.of(payloads.get(height).proveTransaction(index).write(writer).toBytes());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private TestChain add(UnaryOperator<BlockHeader> finish, NamespacedTransaction... transactions) {
     List<Transaction> grouped =
         List.of(transactions).stream()
             .map(NamespacedTransaction::toTransaction)
@@ -74,7 +130,10 @@ final class TestChain {
             .toList();
     NamespaceTree payload = NamespaceTree.of(Payload.of(grouped));
     Leaf parent = blocks.get(blocks.size() - 1).leaf();
-    blocks.add(Block.extending(parent, parent.view().next(), Epoch.FIRST, header(payload)));
+    tree = tree.append(parent.commitment());
+    blocks.add(
+        Block.extending(
+            parent, parent.view().next(), epochs.latest().epoch(), finish.apply(header(payload))));
     payloads.add(payload);
     notifyAll();
     return this;
@@ -100,7 +159,7 @@ final class TestChain {
         payload.payload().transactions().size(),
         Hash.ZERO,
         1_000L + blocks.size(),
-        Hash.ZERO,
+        tree.root(),
         Bytes.EMPTY);
   }
 
@@ -120,10 +179,13 @@ final class TestChain {
       contents.add(
           new RangeProof.Content(
               blocks.get(height), payload.prove(namespace), payload.transactions(namespace)));
+      if (blocks.get(height).header().end().isPresent()) {
+        break;
+      }
     }
     List<Leaf> above = new ArrayList<>();
-    int last = (int) until - 1;
-    while (until > 1 && last < height() && !hasProof.test(last)) {
+    int last = (int) from + contents.size() - 1;
+    while (last > 0 && last < height() && !hasProof.test(last)) {
       above.add(blocks.get(++last).leaf());
     }
     return new RangeProof(
@@ -133,20 +195,17 @@ final class TestChain {
   }
 
   /** That a leaf is final, as far as these members say. */
-  CommitProof proof(Leaf leaf, int... signers) {
+  synchronized CommitProof proof(Leaf leaf, int... signers) {
+    Membership in = epochs.membership(leaf.epoch()).orElseThrow();
     Leaf child =
-        new Leaf(
-            leaf.view().next(),
-            Epoch.FIRST,
-            leaf.height().next(),
-            leaf.commitment(),
-            leaf.header());
-    Statement vote =
-        Statement.vote(genesis.domain(), Epoch.FIRST, child.view(), child.commitment());
+        Block.extending(leaf, leaf.view().next(), leaf.epoch(), BlockHeader.closing()).leaf();
+    Statement vote = Statement.vote(in.domain(), in.epoch(), child.view(), child.commitment());
+    int first = Ed25519.publicKeys(ALL_KEYS).indexOf(in.committee().member(0).key());
     SortedMap<Integer, Signature> signatures = new TreeMap<>();
     for (int signer : signers) {
       signatures.put(
-          signer, Ed25519.signer(KEYS.get(signer)).sign(vote).toCompletableFuture().join());
+          signer,
+          Ed25519.signer(ALL_KEYS.get(first + signer)).sign(vote).toCompletableFuture().join());
     }
     return new CommitProof(
         List.of(leaf),
@@ -154,9 +213,9 @@ final class TestChain {
         new QuorumCertificate(
             child.commitment(),
             child.view(),
-            Epoch.FIRST,
+            in.epoch(),
             SignerSet.of(signers),
-            Ed25519.quorumScheme().assemble(genesis.committee(), vote, signatures)));
+            Ed25519.quorumScheme().assemble(in.committee(), vote, signatures)));
   }
 
   /** What a consumer of a namespace has to get from a height on. */

@@ -1,39 +1,105 @@
 package io.hotshot4j.light;
 
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
-import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
+import java.util.Optional;
 
-/** Verifies that blocks are final, given a network's genesis and signature scheme. */
+/**
+ * Verifies that blocks are final, given a network's genesis and signature scheme. To verify blocks
+ * of later epochs, it needs the ends of the earlier ones: see {@link #follow}. Thread-safe.
+ */
 public final class FinalityVerifier {
-  private final Committee committee;
-  private final SigningDomain domain;
-  private final Leaf genesis;
+  private final Genesis genesis;
   private final QuorumScheme quorums;
+  private final Optional<Checkpoint> checkpoint;
+  private final Epochs epochs;
 
-  /** Creates a verifier for one network. */
+  /** Creates a verifier that trusts the genesis, and each committee until it knows its end. */
   public FinalityVerifier(Genesis genesis, QuorumScheme quorums) {
-    this.committee = genesis.committee();
-    this.domain = genesis.domain();
-    this.genesis = genesis.block().leaf();
+    this(genesis, quorums, Optional.empty());
+  }
+
+  /**
+   * Creates a verifier that trusts no committee up to a checkpoint. It accepts no block until it
+   * has a chain of ends that contains the checkpoint, and then accepts blocks below the checkpoint
+   * only as ancestors of a later one.
+   */
+  public FinalityVerifier(Genesis genesis, QuorumScheme quorums, Checkpoint checkpoint) {
+    this(genesis, quorums, Optional.of(checkpoint));
+  }
+
+  private FinalityVerifier(Genesis genesis, QuorumScheme quorums, Optional<Checkpoint> checkpoint) {
+    this.genesis = genesis;
     this.quorums = quorums;
+    this.checkpoint = checkpoint;
+    this.epochs = new Epochs(genesis, quorums);
+  }
+
+  /** Starts to take ends from one untrusted source. Use a new follower for each source. */
+  public EpochFollower follow() {
+    return new EpochFollower(this, epochs, new Epochs(genesis, quorums));
+  }
+
+  /** Returns the epochs that this verifier has accepted. The result stays current. */
+  public EpochHistory epochs() {
+    return epochs;
+  }
+
+  /** Returns whether this verifier has the ends that it needs for the blocks of an epoch. */
+  public boolean knows(Epoch epoch) {
+    return missingCheckpoint().isEmpty() && epochs.latest().epoch().compareTo(epoch) >= 0;
+  }
+
+  /**
+   * Returns the epoch of a block's child. Make a verifier {@linkplain #knows know} it before
+   * accepting the block, so that nobody can continue an epoch past an end that has been seen.
+   */
+  public static Epoch epochAfter(Block block) {
+    Epoch epoch = block.leaf().epoch();
+    return block.header().end().isPresent() && epoch.value() < View.MAX_VALUE
+        ? epoch.next()
+        : epoch;
+  }
+
+  /** Returns the checkpoint, unless the accepted chain of ends contains it. */
+  Optional<Checkpoint> missingCheckpoint() {
+    return checkpoint.filter(wanted -> !wanted.names(root(wanted)));
+  }
+
+  /** The block at the checkpoint's height if it is a known end, otherwise an earlier one. */
+  private Block root(Checkpoint wanted) {
+    return epochs.at(wanted.height().next()).root();
   }
 
   /** Returns whether this is the genesis leaf, which is final by definition. */
   public boolean isGenesis(Leaf leaf) {
-    return leaf.equals(genesis);
+    return leaf.equals(genesis.block().leaf());
+  }
+
+  /** Returns whether this leaf is known to end an epoch, so that it needs no other proof. */
+  public boolean isEnd(Leaf leaf) {
+    return missingCheckpoint().isEmpty()
+        && !isBelowCheckpoint(leaf)
+        && epochs.end(leaf.epoch()).filter(end -> end.block().leaf().equals(leaf)).isPresent();
+  }
+
+  private boolean isBelowCheckpoint(Leaf leaf) {
+    return checkpoint.filter(trusted -> trusted.height().isAfter(leaf.height())).isPresent();
   }
 
   /** Returns whether the proof shows that the leaf is final. */
   public boolean isFinal(Leaf leaf, CommitProof proof) {
-    return proof.isAbout(leaf.commitment()) && proof.isLinked() && isCertified(proof.childQc());
+    return objectionTo(leaf, proof).isEmpty();
   }
 
   /** Returns whether the proofs show that the leaf is an ancestor of a final block. */
@@ -41,11 +107,59 @@ public final class FinalityVerifier {
     return below.verify(leaf, newer) && isFinal(newer.leaf(), proof);
   }
 
-  private boolean isCertified(QuorumCertificate certificate) {
-    return certificate.epoch().equals(Epoch.FIRST)
-        && certificate.view().isAfter(View.GENESIS)
-        && quorums.isProven(
-            committee, certificate.statement(domain), certificate.signers(), certificate.proof())
-        && committee.weightOf(certificate.signers()) >= committee.quorum();
+  /** Returns why the proof does not show that the leaf is final, or empty if it does. */
+  public Optional<String> objectionTo(Leaf leaf, CommitProof proof) {
+    Optional<Checkpoint> missing = missingCheckpoint();
+    if (missing.isPresent()) {
+      return Optional.of("the known ends of epochs do not reach the checkpoint " + missing.get());
+    }
+    if (isEnd(leaf)) {
+      return Optional.empty();
+    }
+    if (isBelowCheckpoint(leaf)) {
+      return Optional.of("it is below the checkpoint, and not shown to be an ancestor of it");
+    }
+    if (!proof.isAbout(leaf.commitment())) {
+      return Optional.of("the commit proof is about another block");
+    }
+    return upgradeFor(leaf.height()).or(() -> epochs.objectionTo(proof));
+  }
+
+  /**
+   * Returns the ending block that the leaf must be an ancestor of, or empty if no such block is
+   * known. A former committee can still certify other blocks below the end of its epoch, but it
+   * cannot forge a {@link BlockProof} against this one.
+   */
+  public Optional<Block> endAbove(Leaf leaf) {
+    if (missingCheckpoint().isPresent()) {
+      return Optional.empty();
+    }
+    if (isBelowCheckpoint(leaf)) {
+      return checkpoint.map(this::root);
+    }
+    return epochs
+        .end(leaf.epoch())
+        .map(EpochEnd::block)
+        .filter(end -> end.height().isAfter(leaf.height()));
+  }
+
+  /**
+   * Returns a message that asks for an upgrade, if the block at this height is known to use a
+   * protocol version that this release cannot verify.
+   */
+  public Optional<String> upgradeFor(BlockHeight height) {
+    return upgradeFor(epochs, epochs.at(height));
+  }
+
+  static Optional<String> upgradeFor(Epochs epochs, Membership membership) {
+    return epochs.supports(membership)
+        ? Optional.empty()
+        : Optional.of(
+            ("epoch %s, from height %s on, uses protocol version %d, which this release cannot"
+                    + " verify: upgrade to a newer release")
+                .formatted(
+                    membership.epoch(),
+                    membership.root().height().next(),
+                    membership.protocolVersion()));
   }
 }

@@ -6,11 +6,14 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Transaction;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Proves the complete content of a namespace in consecutive blocks, and that they are final. Each
@@ -75,8 +78,21 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
     return last().height().value() + 1;
   }
 
-  private Leaf last() {
+  /** Returns the leaf of the last block. */
+  public Leaf last() {
     return blocks.get(blocks.size() - 1).block().leaf();
+  }
+
+  /**
+   * Returns the epoch that a verifier must {@linkplain FinalityVerifier#knows know}: the latest
+   * that the range reaches, or that one of its blocks begins by ending the one before.
+   */
+  public Epoch epoch() {
+    return Stream.concat(
+            blocks.stream().map(content -> FinalityVerifier.epochAfter(content.block())),
+            above.stream().map(Leaf::epoch))
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   /**
@@ -86,17 +102,32 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
    * @param from the expected height of the first block
    */
   public Optional<String> objection(long namespace, long from, FinalityVerifier verifier) {
-    long first = blocks.get(0).block().height().value();
-    if (first != from) {
-      return Optional.of("the range starts at block " + first + " instead of block " + from);
-    }
-    return linkage()
-        .or(() -> isFinal(verifier) ? Optional.empty() : Optional.of(notFinal()))
+    return start(from).or(this::linkage).or(() -> finality(verifier)).or(() -> content(namespace));
+  }
+
+  /**
+   * Verifies this proof without its certificate, by the ancestry of its last block.
+   *
+   * @param newer a block that is known to be final, such as {@link FinalityVerifier#endAbove}
+   */
+  public Optional<String> objection(long namespace, long from, BlockProof below, Block newer) {
+    return start(from)
+        .or(this::linkage)
+        .or(
+            () ->
+                below.verify(last(), newer)
+                    ? Optional.empty()
+                    : Optional.of(
+                        "block %s is not an ancestor of the final block %s"
+                            .formatted(last().height(), newer.height())))
         .or(() -> content(namespace));
   }
 
-  private String notFinal() {
-    return "there is no proof that a quorum decided block " + last().height();
+  private Optional<String> start(long from) {
+    long first = blocks.get(0).block().height().value();
+    return first == from
+        ? Optional.empty()
+        : Optional.of("the range starts at block " + first + " instead of block " + from);
   }
 
   /** What is wrong with the way from the first block to the last leaf. */
@@ -120,12 +151,18 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
     return Optional.empty();
   }
 
-  private boolean isFinal(FinalityVerifier verifier) {
+  private Optional<String> finality(FinalityVerifier verifier) {
+    String unproven = "there is no proof that a quorum decided block " + last().height();
     if (finality.isEmpty()) {
-      return above.isEmpty() && blocks.size() == 1 && verifier.isGenesis(last());
+      boolean isGenesis = above.isEmpty() && blocks.size() == 1 && verifier.isGenesis(last());
+      return isGenesis ? Optional.empty() : Optional.of(unproven);
     }
     Leaf subject = above.isEmpty() ? last() : above.get(above.size() - 1);
-    return verifier.isFinal(subject, finality.get());
+    // With a single epoch, the reason adds nothing.
+    boolean isSingle = verifier.knows(subject.epoch()) && !verifier.knows(Epoch.FIRST.next());
+    return verifier
+        .objectionTo(subject, finality.get())
+        .map(reason -> isSingle ? unproven : unproven + ": " + reason);
   }
 
   private Optional<String> content(long namespace) {

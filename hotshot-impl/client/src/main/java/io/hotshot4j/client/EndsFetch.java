@@ -1,0 +1,116 @@
+package io.hotshot4j.client;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.light.EpochFollower;
+import io.hotshot4j.light.FinalityVerifier;
+import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Fetches the ends of epochs from one node, page by page, and gives them to a verifier. Each page
+ * must bring a valid new end, and the node has a limited time for all pages together.
+ */
+final class EndsFetch {
+  /** As a target: all that the node has. */
+  static final Epoch ALL = new Epoch(View.MAX_VALUE);
+
+  /** A page ends after a mebibyte; an end of the largest committee has less than that. */
+  private static final int PAGE_BYTES = 8 << 20;
+
+  private static final int PAGE_ENDS = 64;
+
+  /** All pages together may take as long as this many responses. */
+  private static final int RESPONSE_TIMES = 6;
+
+  private final URI uri;
+  private final Connections connections;
+  private final FinalityVerifier verifier;
+  private final EpochFollower follower;
+  private final Epoch target;
+  private final Duration responseTime;
+
+  /** Only the node's time counts, not the verification. */
+  private Duration timeLeft;
+
+  private EndsFetch(
+      URI uri, Connections connections, FinalityVerifier verifier, Epoch target, Pace pace) {
+    this.uri = uri;
+    this.connections = connections;
+    this.verifier = verifier;
+    this.follower = verifier.follow();
+    this.target = target;
+    this.responseTime = pace.answer();
+    this.timeLeft = responseTime.multipliedBy(RESPONSE_TIMES);
+  }
+
+  /**
+   * Fetches until the verifier knows the target, or the node has no more that this release can
+   * verify. Fails with a {@link NodeFault} if the verifier still lacks its checkpoint then.
+   */
+  static CompletableFuture<Void> start(
+      URI uri, Connections connections, FinalityVerifier verifier, Epoch target, Pace pace) {
+    return new EndsFetch(uri, connections, verifier, target, pace).nextPage();
+  }
+
+  private CompletableFuture<Void> nextPage() {
+    if (timeLeft.isNegative()) {
+      throw NodeFault.of(
+          "the ends of epochs took more than "
+              + responseTime.multipliedBy(RESPONSE_TIMES).toMillis()
+              + " ms");
+    }
+    Epoch from = follower.next();
+    long askedAt = System.nanoTime();
+    return connections
+        .send(Node.request(uri, "node/epoch-ends/" + from).build(), PAGE_BYTES, responseTime)
+        .thenComposeAsync(
+            answer -> {
+              timeLeft = timeLeft.minusNanos(System.nanoTime() - askedAt);
+              // Releases without epochs lack the route.
+              boolean hasMore =
+                  answer.status() != 404
+                      && Node.decode(Node.successful(answer), page -> take(from, page));
+              return hasMore && !verifier.knows(target) ? nextPage() : finish();
+            },
+            connections.threads());
+  }
+
+  /** Returns whether the node has more. */
+  private boolean take(Epoch from, Bytes page) throws DecodeException {
+    CanonicalReader reader = new CanonicalReader(page);
+    long latest = reader.counter("latest epoch");
+    int count = reader.count(PAGE_ENDS, "number of ends");
+    for (int i = 0; i < count; i++) {
+      if (!follower.canContinue() && verifier.knows(Epoch.FIRST)) {
+        return false; // The node is not at fault for having a newer release.
+      }
+      EpochEnd end = EpochEnd.decode(reader.bytes(reader.remaining(), "length of an end"));
+      if (end.epoch().value() != from.value() + i) {
+        throw NodeFault.of("the node sent the " + end + " for epoch " + (from.value() + i));
+      }
+      follower
+          .add(end)
+          .ifPresent(
+              objection -> {
+                throw NodeFault.of(objection);
+              });
+    }
+    reader.end();
+    return count > 0 && from.value() + count < latest;
+  }
+
+  private CompletableFuture<Void> finish() {
+    if (!verifier.knows(Epoch.FIRST)) {
+      throw NodeFault.of(
+          "the node's ends of epochs do not reach the checkpoint: it is behind, or the checkpoint"
+              + " is not the last block of an epoch of this network");
+    }
+    return CompletableFuture.completedFuture(null);
+  }
+}

@@ -1,0 +1,94 @@
+package io.hotshot4j.light;
+
+import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import java.util.Optional;
+
+/**
+ * Verifies the ends of epochs from one source, in order, and passes them to a {@link
+ * FinalityVerifier}. If the verifier has a checkpoint, it gets no end until this source has reached
+ * the checkpoint, so a forged chain from one source does not block the real one from another. Not
+ * thread-safe.
+ */
+public final class EpochFollower {
+  /** Limits the memory that former committees can fill with ends that lead nowhere. */
+  private static final int MAX_UNCONFIRMED_BYTES = 64 << 20;
+
+  private final FinalityVerifier verifier;
+  private final Epochs accepted;
+  private final Epochs unconfirmed;
+  private long unconfirmedBytes;
+
+  EpochFollower(FinalityVerifier verifier, Epochs accepted, Epochs unconfirmed) {
+    this.verifier = verifier;
+    this.accepted = accepted;
+    this.unconfirmed = unconfirmed;
+  }
+
+  /** Returns the epoch whose end is needed next. */
+  public Epoch next() {
+    return current().latest().epoch();
+  }
+
+  private Epochs current() {
+    return verifier.missingCheckpoint().isPresent() ? unconfirmed : accepted;
+  }
+
+  /** Returns whether this release can verify the end that is needed next. */
+  public boolean canContinue() {
+    Epochs epochs = current();
+    return epochs.supports(epochs.latest());
+  }
+
+  /**
+   * Verifies and adds an end. One that is already known changes nothing.
+   *
+   * @return why the end was refused, or empty if it was not
+   */
+  public Optional<String> add(EpochEnd end) {
+    Optional<Checkpoint> missing = verifier.missingCheckpoint();
+    Optional<String> objection =
+        missing.isPresent() ? addUnconfirmed(end, missing.get()) : add(accepted, end);
+    return objection.map(reason -> "the " + end + " is refused: " + reason);
+  }
+
+  private static Optional<String> add(Epochs epochs, EpochEnd end) {
+    if (epochs.end(end.epoch()).filter(known -> !known.block().equals(end.block())).isPresent()) {
+      return Optional.of("that epoch is known to have ended with another block");
+    }
+    return epochs
+        .membership(end.epoch())
+        .flatMap(membership -> FinalityVerifier.upgradeFor(epochs, membership))
+        .or(() -> epochs.add(end));
+  }
+
+  private Optional<String> addUnconfirmed(EpochEnd end, Checkpoint checkpoint) {
+    boolean isCheckpoint = checkpoint.names(end.block());
+    if (!isCheckpoint && !checkpoint.height().isAfter(end.block().height())) {
+      return Optional.of(
+          "the chain does not contain the checkpoint "
+              + checkpoint
+              + ": it is forged, or the checkpoint is not the last block of an epoch");
+    }
+    unconfirmedBytes += end.encoded().length();
+    if (unconfirmedBytes > MAX_UNCONFIRMED_BYTES) {
+      return Optional.of(
+          "the ends up to the checkpoint exceed " + (MAX_UNCONFIRMED_BYTES >> 20) + " MiB");
+    }
+    Optional<String> objection = add(unconfirmed, end);
+    if (objection.isEmpty() && isCheckpoint) {
+      confirm();
+    }
+    return objection;
+  }
+
+  /** Another source may have reached the checkpoint in the meantime. */
+  private void confirm() {
+    synchronized (accepted) {
+      if (verifier.missingCheckpoint().isPresent()) {
+        unconfirmed.ends(Epoch.FIRST, Integer.MAX_VALUE).forEach(accepted::addVerified);
+      }
+    }
+  }
+}
