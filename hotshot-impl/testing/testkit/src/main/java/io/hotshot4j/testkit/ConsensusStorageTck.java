@@ -353,6 +353,25 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
+  @DisplayName("ends, if they are kept, are returned in order and are never deleted")
+  void endsAreKeptForever() throws Exception {
+    try (ConsensusStorage storage = recovered()) {
+      EpochChecks.keepEnds(storage, waiting());
+    }
+    EpochChecks.expectEnds(recovered());
+  }
+
+  @Test
+  @DisplayName("blocks of a new epoch may have the views of undecided or pruned earlier blocks")
+  void viewsRepeatInANewEpoch() throws Exception {
+    try (ConsensusStorage storage = recovered()) {
+      EpochChecks.crossBoundary(storage, waiting());
+    }
+    ConsensusStorage again = opened();
+    EpochChecks.expectNewEpoch(again, again.recover());
+  }
+
+  @Test
   @DisplayName("C-13: a location cannot be opened twice")
   void placeIsOpenAtMostOnce() throws Exception {
     recovered();

@@ -151,6 +151,47 @@ public abstract class CrashingStorageTck {
   }
 
   @Test
+  @DisplayName("C-03, C-07: power loss leaves all stored ends, and no part of another")
+  void endsSurviveACrash() throws Exception {
+    List<Bytes> ends = Records.ends(3);
+    int kept = 0;
+    for (int operation = 1; kept < ends.size() && operation <= RUNS; operation++) {
+      Medium medium = medium(new Random(operation));
+      ConsensusStorage storage = medium.open();
+      storage.recover();
+      if (!storage.keepsEnds()) {
+        storage.close();
+        return;
+      }
+      medium.failAt(operation);
+      kept = keep(storage, ends);
+      medium.crash();
+      try (ConsensusStorage again = medium.open()) {
+        again.recover();
+        int found = again.ends().size();
+        String context = "operation " + operation + ": kept " + kept + " ends, found " + found;
+        assertTrue(found == kept || found == kept + 1 && found <= ends.size(), context);
+        for (Bytes end : ends.subList(found, ends.size())) {
+          again.keepEnd(end);
+        }
+        assertEquals(ends, again.ends(), context);
+      }
+    }
+  }
+
+  /** Returns how many were stored before the first failure. */
+  private static int keep(ConsensusStorage storage, List<Bytes> ends) {
+    for (int i = 0; i < ends.size(); i++) {
+      try {
+        storage.keepEnd(ends.get(i));
+      } catch (IOException e) {
+        return i;
+      }
+    }
+    return ends.size();
+  }
+
+  @Test
   @DisplayName("C-03: beginAnew is atomic, whenever power is lost")
   void beginningAnewIsOneStep() throws Exception {
     for (int operation = 1; operation <= RUNS; operation++) {

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Batches whose contents follow from small numbers. */
 final class Records {
@@ -67,6 +68,14 @@ final class Records {
   static WriteBatch beginning(long height) {
     return new WriteBatch(
         Optional.empty(), List.of(record(height)), List.of(decision(height, height)));
+  }
+
+  /** The ends of the first epochs; the second is as long as that of a large committee. */
+  static List<Bytes> ends(int count) {
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(
+            epoch -> Bytes.ofUtf8("end of epoch " + epoch + ".".repeat(epoch == 2 ? 200_000 : 0)))
+        .toList();
   }
 
   /** Each longer than the one before. */

@@ -21,6 +21,7 @@ class BrokenStorageTest {
       Set.of(
           "syncedBatchesSurviveACrash",
           "snapshotsSurviveACrash",
+          "endsSurviveACrash",
           "failureIsFinal",
           "beginningAnewIsOneStep",
           "goesOnAfterACrash");
@@ -88,6 +89,7 @@ class BrokenStorageTest {
           }
           place.durable = place.log.size();
           place.snapshot = place.durableSnapshot;
+          place.ends.subList(place.durableEnds, place.ends.size()).clear();
         }
       };
     }

@@ -37,6 +37,8 @@ final class TinyStorage implements ConsensusStorage {
     int durable;
     Optional<Bytes> snapshot = Optional.empty();
     Optional<Bytes> durableSnapshot = Optional.empty();
+    final List<Bytes> ends = new ArrayList<>();
+    int durableEnds;
     int operations;
     int failingOperation = -1;
     int recoveries;
@@ -53,6 +55,7 @@ final class TinyStorage implements ConsensusStorage {
   private final List<CompletableFuture<Void>> late = new ArrayList<>();
   private Optional<Bytes> safety = Optional.empty();
   private final Thread opener = Thread.currentThread();
+  private View pruned = View.GENESIS;
   private boolean running;
   private @Nullable Throwable failure;
 
@@ -124,6 +127,9 @@ final class TinyStorage implements ConsensusStorage {
       WriteBatch forgetting = new WriteBatch(Optional.empty(), batch.blocks(), List.of());
       place.beginnings.add(forgetting);
       write(forgetting, Durability.SYNCED);
+    }
+    if (defect == StorageDefect.LOSES_THE_ENDS_AT_A_NEW_BEGINNING) {
+      place.ends.clear();
     }
     place.beginnings.add(batch);
     return write(batch, Durability.SYNCED);
@@ -217,7 +223,7 @@ final class TinyStorage implements ConsensusStorage {
       Held held = new Held(block.leaf(), block.view(), joined(block));
       if (defect == StorageDefect.REPLACES_A_BLOCK || block.supersedes()) {
         supersede(held);
-      } else {
+      } else if (!isIgnored(block.view())) {
         blocks.putIfAbsent(block.leaf(), held);
       }
     }
@@ -230,6 +236,12 @@ final class TinyStorage implements ConsensusStorage {
         decided.putIfAbsent(record.height().value(), new StoredBlock(held.bytes(), record.proof()));
       }
     }
+  }
+
+  private boolean isIgnored(View view) {
+    return defect == StorageDefect.IGNORES_BLOCKS_OF_PRUNED_VIEWS && pruned.isAfter(view)
+        || defect == StorageDefect.KEEPS_ONE_BLOCK_OF_A_VIEW
+            && blocks.values().stream().anyMatch(held -> held.view().equals(view));
   }
 
   private void supersede(Held held) {
@@ -291,6 +303,33 @@ final class TinyStorage implements ConsensusStorage {
   public synchronized void prune(View view, BlockHeight height) {
     long below = height.value() + (defect == StorageDefect.PRUNES_ONE_HEIGHT_TOO_MANY ? 1 : 0);
     decided.headMap(below).clear();
+    pruned = view;
+    if (defect == StorageDefect.PRUNES_ENDS) {
+      place.ends.clear();
+    }
+  }
+
+  @Override
+  public boolean keepsEnds() {
+    return true;
+  }
+
+  @Override
+  public synchronized void keepEnd(Bytes end) throws IOException {
+    place.ends.add(end.slice(0, end.length() / 2));
+    if (defect == StorageDefect.KEEPS_HALF_AN_END) {
+      place.durableEnds = place.ends.size();
+    }
+    operation();
+    place.ends.set(place.ends.size() - 1, end);
+    if (defect != StorageDefect.KEEPS_AN_END_WITHOUT_A_SYNC) {
+      place.durableEnds = place.ends.size();
+    }
+  }
+
+  @Override
+  public synchronized List<Bytes> ends() {
+    return List.copyOf(place.ends);
   }
 
   @Override
