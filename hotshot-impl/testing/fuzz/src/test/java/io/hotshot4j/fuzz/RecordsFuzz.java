@@ -83,6 +83,9 @@ public final class RecordsFuzz {
         Samples.selected(
             2,
             joined(new BlockRecord(Samples.BLOCK, Optional.empty(), Samples.PAYLOAD.encoded()))));
+    BlockRecord ending =
+        new BlockRecord(EndSamples.END.block(), Optional.of(Samples.QC), Samples.PAYLOAD.encoded());
+    seeds.put("block-ending", Samples.selected(2, joined(ending)));
     seeds.put("proof", Samples.selected(3, ProofRecord.encode(Samples.PROOF)));
     seeds.put(
         "snapshot",

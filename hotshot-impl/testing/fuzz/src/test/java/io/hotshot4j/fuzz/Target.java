@@ -5,6 +5,7 @@ import io.hotshot4j.crypto.KeyTableFuzz;
 import io.hotshot4j.examples.sequencer.cli.OptionsFuzz;
 import io.hotshot4j.examples.sequencer.http.HttpFuzz;
 import io.hotshot4j.examples.sequencer.node.GenesisFileFuzz;
+import io.hotshot4j.storage.internal.EndsFileFuzz;
 import io.hotshot4j.storage.internal.SnapshotFileFuzz;
 import io.hotshot4j.storage.internal.StorageFuzz;
 import io.hotshot4j.transport.cdn.internal.client.CdnClientFuzz;
@@ -26,6 +27,7 @@ enum Target {
   STORAGE(StorageFuzz.class, StorageFuzz::fuzzerTestOneInput, StorageFuzz::seeds),
   SNAPSHOT_FILE(
       SnapshotFileFuzz.class, SnapshotFileFuzz::fuzzerTestOneInput, SnapshotFileFuzz::seeds),
+  ENDS_FILE(EndsFileFuzz.class, EndsFileFuzz::fuzzerTestOneInput, EndsFileFuzz::seeds),
   KEY_FILES(KeyFilesFuzz.class, KeyFilesFuzz::fuzzerTestOneInput, KeyFilesFuzz::seeds),
   KEY_TABLE(KeyTableFuzz.class, KeyTableFuzz::fuzzerTestOneInput, KeyTableFuzz::seeds),
   SIGNATURES(SignaturesFuzz.class, SignaturesFuzz::fuzzerTestOneInput, SignaturesFuzz::seeds),

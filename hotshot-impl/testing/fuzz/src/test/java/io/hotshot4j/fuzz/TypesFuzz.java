@@ -4,11 +4,13 @@ import static io.hotshot4j.fuzz.Laws.canonical;
 import static io.hotshot4j.fuzz.Laws.require;
 import static io.hotshot4j.fuzz.Laws.whole;
 
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
@@ -16,11 +18,13 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** B-15, B-19, B-28, B-34: the canonical encodings of hotshot-api. The first byte selects one. */
 public final class TypesFuzz {
@@ -42,6 +46,7 @@ public final class TypesFuzz {
       case 6 -> canonical(body, 32, whole(CommitProof::read), v -> Samples.written(v::write));
       case 7 -> payload(body);
       case 8 -> signers(body);
+      case 9 -> end(body);
       default -> {}
     }
   }
@@ -105,12 +110,31 @@ public final class TypesFuzz {
             });
   }
 
-  /** What a later release ends an epoch with: a bit of the last length, and members behind it. */
-  private static Bytes ending(Bytes header) {
+  /** An end that decodes can be judged, and its proof is about its block unless it is too long. */
+  private static void end(byte[] body) {
+    canonical(body, 64, EpochEnd::decode, EpochEnd::encoded)
+        .ifPresent(
+            end -> {
+              Epochs epochs = new Epochs(Samples.GENESIS, Ed25519.quorumScheme());
+              require(epochs.add(end).isPresent(), "an end without signatures is accepted");
+              require(
+                  end.closing().size() > CommitProof.MAX_PATH
+                      || EpochEnd.of(end.block(), end.proof()).equals(Optional.of(end)),
+                  "the proof gives another end");
+            });
+  }
+
+  /** An ending header with members of a certificate scheme that this release does not know. */
+  private static Bytes ending(Bytes header, int count) {
     int length = Samples.BLOCK.header().application().length();
     byte[] bytes = header.toByteArray();
     bytes[bytes.length - length - 4] |= (byte) 0x80;
-    return new CanonicalWriter(256).raw(Bytes.wrap(bytes)).i32(1).i32(0).toBytes();
+    CanonicalWriter writer =
+        new CanonicalWriter(256).raw(Bytes.wrap(bytes)).i32(2).u8(1).i32(count);
+    for (int i = 0; i < count; i++) {
+      writer.bytes(Samples.KEYS.get(i).publicKey().encoded()).i64(1).bytes(Bytes.ofUtf8("data"));
+    }
+    return writer.toBytes();
   }
 
   /** Inputs to begin with. */
@@ -136,7 +160,13 @@ public final class TypesFuzz {
     seeds.put("genesis-state", Samples.selected(0, named));
     Bytes later = new CanonicalWriter(256).raw(Samples.GENESIS.encoded()).i32(2).toBytes();
     seeds.put("genesis-later-version", Samples.selected(0, later));
-    seeds.put("header-ending", Samples.selected(2, ending(encodings.get(2))));
+    Block last = EndSamples.END.block();
+    seeds.put("header-ending", Samples.selected(2, Samples.written(last.header()::write)));
+    seeds.put("header-ending-no-members", Samples.selected(2, ending(encodings.get(2), 0)));
+    seeds.put("header-ending-later-scheme", Samples.selected(2, ending(encodings.get(2), 1)));
+    seeds.put("block-ending", Samples.selected(3, Samples.written(last::write)));
+    seeds.put("proof-closing", Samples.selected(6, Samples.written(EndSamples.END.proof()::write)));
+    seeds.put("end", Samples.selected(9, EndSamples.END.encoded()));
     seeds.put("header-closing", Samples.selected(2, Samples.written(Samples.ZEROS::write)));
     return seeds;
   }
