@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Verifies the whole chain in a state directory against its genesis: checksums,"
+        "Verifies the whole chain in a state directory against its genesis: checksums, changes of members,"
             + " certificates, parent links, payloads and block Merkle roots. The sequencer may be"
             + " running. Exits with 0 if the chain is valid; otherwise prints the first error and"
             + " exits with 1.")

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats an {@link Inspection} as text. */
 final class InspectionText {
+  private static final int MOST_LISTED = 20;
+
   private final List<String> lines = new ArrayList<>();
 
   private InspectionText() {}
@@ -16,7 +18,8 @@ final class InspectionText {
     InspectionText text = new InspectionText();
     text.add("directory", found.directory() + (found.inUse() ? ", in use by a sequencer" : ""));
     text.network(found.network());
-    text.key(found.key());
+    text.epoch(found.epoch());
+    text.key(found.key(), found.network() == null || found.epoch() != null);
     text.chain(found.chain());
     text.signed(found.signed());
     if (found.snapshotHeight() != null) {
@@ -48,24 +51,39 @@ final class InspectionText {
       return;
     }
     add("network", "chain " + network.chainId() + ", genesis " + network.genesisHash());
-    add(
-        "members",
-        network.members()
-            + (network.payloadKeepers() == network.members()
-                ? ", all of them store payloads"
-                : ", " + network.payloadKeepers() + " of them store payloads"));
   }
 
-  private void key(Inspection.Key key) {
+  private void epoch(Inspection.@Nullable LatestEpoch epoch) {
+    if (epoch == null) {
+      return;
+    }
+    add(
+        "epoch",
+        "%s, from block %s, protocol version %s"
+            .formatted(epoch.number(), epoch.firstHeight(), epoch.protocolVersion()));
+    int members = epoch.members().size();
+    add(
+        "members",
+        members
+            + (epoch.payloadKeepers() == members
+                ? ", all of them store payloads"
+                : ", " + epoch.payloadKeepers() + " of them store payloads"));
+    for (int i = 0; i < Math.min(members, MOST_LISTED); i++) {
+      Inspection.Seat member = epoch.members().get(i);
+      add("", "%s: %s, stake %s".formatted(i, member.publicKey(), member.stake()));
+    }
+    if (members > MOST_LISTED) {
+      add("", "and " + (members - MOST_LISTED) + " more; --json lists all");
+    }
+  }
+
+  private void key(Inspection.Key key, boolean isRoleKnown) {
     String file = key.hasFile() ? "" : "; key.pem is missing, so start the node with --key";
     if (key.publicKey() == null) {
       add("key", (key.hasFile() ? "encrypted" : "unknown") + file);
     } else {
-      add(
-          "key",
-          key.publicKey()
-              + (key.member() == null ? ", not a member" : ", member " + key.member())
-              + file);
+      String role = key.member() == null ? ", not a member" : ", member " + key.member();
+      add("key", key.publicKey() + (isRoleKnown ? role : "") + file);
     }
   }
 

@@ -1,5 +1,8 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.state.StateBackup;
@@ -41,6 +44,7 @@ final class RestoreProgram extends StateProgram {
               return restored[0].chain();
             });
     say("restored " + chain + " to " + to);
+    sayEpoch(restored[0]);
     if (!restored[0].hasKey()) {
       String whose = restored[0].member().map(PublicKey::toString).orElse("this node");
       say("copy the key of " + whose + " to key.pem in that directory, or specify it with --key");
@@ -59,5 +63,25 @@ final class RestoreProgram extends StateProgram {
     if (restored[0].smallNetwork()) {
       say("if no member has its state, stop all observers until the chain grows again");
     }
+  }
+
+  /** The advice that follows holds for these members only. */
+  private void sayEpoch(StateBackup.Restored restored) {
+    Membership present = restored.present();
+    if (present.epoch().equals(Epoch.FIRST)) {
+      return;
+    }
+    Committee committee = present.committee();
+    say(
+        "the backup ends in epoch %s, which has %s member%s%s"
+            .formatted(
+                present.epoch(),
+                committee.size(),
+                committee.size() == 1 ? "" : "s",
+                restored
+                    .member()
+                    .map(key -> committee.indexOf(key).isPresent() ? "one of them" : "an observer")
+                    .map(role -> "; this node is " + role)
+                    .orElse("")));
   }
 }

@@ -180,6 +180,11 @@ public final class StateDirectory implements AutoCloseable {
     return directory.resolve("accepted.log");
   }
 
+  /** The file with the signatures of former committees on the ends of their epochs. */
+  public Path endSignatures() {
+    return directory.resolve("end-signatures");
+  }
+
   /** Returns the stored genesis, if there is one. */
   public Optional<Genesis> genesis() {
     return Files.exists(genesisFile())

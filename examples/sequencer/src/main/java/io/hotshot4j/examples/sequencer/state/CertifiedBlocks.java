@@ -4,11 +4,13 @@ import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.examples.sequencer.node.StateDirectory;
@@ -32,17 +34,22 @@ final class CertifiedBlocks {
   private CertifiedBlocks() {}
 
   /** Returns the members without which the others are not a quorum. */
-  static Stream<PublicKey> indispensable(Genesis genesis) {
-    Committee committee = genesis.committee();
+  static Stream<PublicKey> indispensable(Committee committee) {
     return IntStream.range(0, committee.size())
         .filter(committee::isInEveryQuorum)
         .mapToObj(index -> committee.member(index).key());
   }
 
-  /** Returns their records, or none if no member can need a forced rejoin. */
+  /**
+   * Returns their records, or none if no member of the present epoch can need a forced rejoin. An
+   * epoch that begins after the last block builds on that block and needs none.
+   */
   static List<Bytes> toBackUp(StoredState state) {
     List<Bytes> records = new ArrayList<>();
-    if (indispensable(state.genesis()).findAny().isPresent()) {
+    BlockHeight last = new BlockHeight(state.last());
+    Membership present = state.epochs().at(last.next());
+    if (last.isAfter(present.root().height())
+        && indispensable(present.committee()).findAny().isPresent()) {
       try {
         CommitProof proof = StoredRecords.proof(state.block(state.last()).proof());
         for (Bytes record : state.storage().state().undecided()) {
@@ -60,11 +67,10 @@ final class CertifiedBlocks {
   }
 
   /** Verifies the records and adds them to a directory that has the decided blocks. */
-  static void restore(List<Bytes> records, Path path, Genesis genesis) throws IOException {
+  static void restore(List<Bytes> records, Path path, EpochHistory epochs) throws IOException {
     if (records.isEmpty()) {
       return;
     }
-    ChainCheck check = new ChainCheck(genesis);
     try (StateDirectory directory = StateDirectory.open(path);
         FileStorage storage = FileStorage.open(directory.consensus())) {
       StoredBlock last = storage.recover().lastDecided().flatMap(storage::decided).orElseThrow();
@@ -75,7 +81,7 @@ final class CertifiedBlocks {
         Block block = kept.block();
         Optional<String> objection =
             certifies(proof, block)
-                ? check.objectionToPayload(kept)
+                ? objectionToPayload(epochs, kept)
                 : Optional.of("it is not in the commit proof of the last decided block");
         if (objection.isPresent()) {
           throw new SequencerException(
@@ -90,6 +96,13 @@ final class CertifiedBlocks {
     } catch (CompletionException e) {
       throw new SequencerException("cannot write to " + path + ": " + e.getCause(), e);
     }
+  }
+
+  /** A closing block commits to no payload, not even to the empty one. */
+  private static Optional<String> objectionToPayload(EpochHistory epochs, StoredRecords.Kept kept) {
+    return kept.block().header().isClosing() && kept.payload().orElse(Bytes.EMPTY).isEmpty()
+        ? Optional.empty()
+        : ChainCheck.objectionToPayload(epochs, kept);
   }
 
   private static boolean certifies(CommitProof proof, Block block) {

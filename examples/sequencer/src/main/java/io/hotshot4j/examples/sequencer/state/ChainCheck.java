@@ -1,15 +1,19 @@
 package io.hotshot4j.examples.sequencer.state;
 
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
-import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.light.PayloadVerifier;
 import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import io.hotshot4j.runtime.StoredRecords;
@@ -19,14 +23,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies blocks against a genesis, as a light client does, and checks that they form a chain. The
- * expensive checks are in {@link #objection}, which any thread may call for any block; {@link
- * #follow} must receive the blocks in order.
+ * Verifies each block against the committee of its epoch, as a light client does, and checks that
+ * they form a chain. The expensive checks are in {@link #objection}, which any thread may call for
+ * any block; {@link #follow} must receive the blocks in order.
  */
 final class ChainCheck {
-  private final FinalityVerifier finality;
-  private final PayloadVerifier payloads;
-  private final boolean payloadsAreKept;
+  private static final Hash CLOSING = BlockHeader.closing().commitment();
+
+  private final Epochs epochs;
 
   /** The block below the next one; absent before one that begins a chain. */
   private @Nullable Leaf last;
@@ -50,14 +54,10 @@ final class ChainCheck {
     }
   }
 
-  /** Of the blocks from the first one on. */
-  ChainCheck(Genesis genesis) {
-    this.finality = new FinalityVerifier(genesis, Ed25519.quorumScheme());
-    this.payloads =
-        new PayloadVerifier(
-            genesis,
-            bytes -> VidScheme.of(genesis.committee()).commitment(bytes, NamespaceRanges.NONE));
-    this.payloadsAreKept = !genesis.availability().isDispersed();
+  /** Of the blocks from the first one on; the epochs must include the ends among them. */
+  ChainCheck(Epochs epochs) {
+    this.epochs = epochs;
+    Genesis genesis = epochs.latest().genesis();
     this.last = genesis.block().leaf();
     this.tree = BlockTree.EMPTY.append(genesis.block().commitment());
     this.lastState = genesis.block().header().stateCommitment();
@@ -84,26 +84,84 @@ final class ChainCheck {
 
   /** What is wrong with a block by itself. */
   Optional<String> objection(ChainBlock said) {
-    CommitProof proof = said.proof();
-    Block block = said.block();
-    if (!proof.isLinked()) {
-      return Optional.of("the leaves of its commit proof are not linked");
+    return objectionToEpoch(said.block())
+        .or(() -> objectionToProof(said.block(), said.proof()))
+        .or(() -> objectionToPayload(epochs, said.kept()));
+  }
+
+  private Optional<String> objectionToEpoch(Block block) {
+    Epoch said = block.leaf().epoch();
+    Epoch due = epochs.at(block.height()).epoch();
+    Optional<EpochEnd> own = epochs.end(said);
+    if (own.isPresent() && said.compareTo(due) < 0) {
+      return Optional.of(
+          "it is from epoch %s, but that committee was replaced after block %s"
+              .formatted(said, own.get().block().height()));
     }
-    if (!finality.isFinal(proof.subject(), proof)) {
-      return Optional.of("its certificate is not signed by a quorum of the genesis members");
+    Optional<Block> ending = epochs.end(due).map(EpochEnd::block);
+    if (ending.isEmpty() && (block.header().end().isPresent() || !said.equals(due))) {
+      return Optional.of("it needs the end of epoch " + due + ", which is missing");
     }
-    if (!proof.isAbout(block.commitment()) && !proof.subject().height().isAfter(block.height())) {
-      return Optional.of("its commit proof is about another block");
+    boolean isLast = ending.filter(known -> known.height().equals(block.height())).isPresent();
+    if (isLast
+        ? !ending.get().equals(block)
+        : block.header().end().isPresent() || !said.equals(due)) {
+      return Optional.of(
+          "epoch %s ends with another block, at height %s"
+              .formatted(due, ending.orElseThrow().height()));
     }
-    return objectionToPayload(said.kept());
+    return block.header().isClosing()
+        ? Optional.of("it has the header of a closing block, which is never decided")
+        : Optional.empty();
+  }
+
+  private Optional<String> objectionToProof(Block block, CommitProof proof) {
+    if (!epochs.supports(epochs.at(block.height()))) {
+      return Optional.of("the protocol version of its epoch needs a newer release");
+    }
+    if (isTopOfAnEnd(proof)) {
+      if (!epochs.isCertified(proof.childQc())) {
+        return Optional.of("its certificate is not signed by a quorum of its epoch");
+      }
+    } else {
+      Optional<String> objection = epochs.objectionTo(proof);
+      if (objection.isPresent()) {
+        return Optional.of("its commit proof is invalid: " + objection.get());
+      }
+    }
+    Leaf subject = subjectOf(proof);
+    return subject.equals(block.leaf()) || subject.height().isAfter(block.height())
+        ? Optional.empty()
+        : Optional.of("its commit proof is about another block");
+  }
+
+  /** If an end has more closing leaves than a proof can hold, its blocks have only the highest. */
+  private static boolean isTopOfAnEnd(CommitProof proof) {
+    return proof.path().size() == CommitProof.MAX_PATH && proof.subject().header().equals(CLOSING);
+  }
+
+  /** The block that a proof stands for. A closing leaf never comes, so it proves nothing. */
+  private Leaf subjectOf(CommitProof proof) {
+    return epochs
+        .end(proof.childQc().epoch())
+        .filter(end -> isTopOfAnEnd(proof))
+        .map(end -> end.block().leaf())
+        .orElse(proof.subject());
   }
 
   /** What is wrong with the payload of a block. */
-  Optional<String> objectionToPayload(StoredRecords.Kept kept) {
+  static Optional<String> objectionToPayload(EpochHistory epochs, StoredRecords.Kept kept) {
+    Membership membership = epochs.at(kept.block().height());
     Optional<Bytes> payload = kept.payload();
     if (payload.isEmpty()) {
-      return payloadsAreKept ? Optional.of("its payload is missing") : Optional.empty();
+      return membership.genesis().availability().isDispersed()
+          ? Optional.empty()
+          : Optional.of("its payload is missing");
     }
+    PayloadVerifier payloads =
+        new PayloadVerifier(
+            membership.genesis(),
+            bytes -> VidScheme.of(membership.committee()).commitment(bytes, NamespaceRanges.NONE));
     return payloads.payload(kept.block().header(), payload.get()).isPresent()
         ? Optional.empty()
         : Optional.of("its payload does not match the commitment in its header");
@@ -135,7 +193,7 @@ final class ChainCheck {
       below = expected.below();
       snapshot = null;
     }
-    Leaf subject = next.proof().subject();
+    Leaf subject = subjectOf(next.proof());
     if (awaited == null || subject.height().isAfter(awaited.height())) {
       proven = subject;
     }

@@ -44,6 +44,7 @@ public final class ChainExport {
       }
       ChainFileWriter file =
           new ChainFileWriter(out, ChainFile.Kind.EXPORT, state.genesis(), first, last);
+      file.ends(state.epochs(), last);
       // Only who has all blocks from there on can begin with it.
       if (first == state.first() && last == state.last() && state.snapshot().isPresent()) {
         file.snapshot(state.snapshot().get(), BlockTreeFile.read(directory));
@@ -69,6 +70,11 @@ public final class ChainExport {
       }
       if (withKey) {
         file.key(Bytes.wrap(key(state.directory().key())));
+      }
+      file.ends(state.epochs(), state.last());
+      Path signatures = state.directory().endSignatures();
+      if (Files.exists(signatures)) {
+        file.endSignatures(Bytes.wrap(Files.readAllBytes(signatures)));
       }
       if (state.snapshot().isPresent()) {
         file.snapshot(state.snapshot().get(), BlockTreeFile.read(directory));

@@ -13,12 +13,17 @@ final class ChainFile {
   static final byte SNAPSHOT = 4;
   static final byte BLOCK = 5;
   static final byte CERTIFIED = 6;
+  static final byte END = 7;
+  static final byte END_SIGNATURES = 8;
 
   /** In front of the data of each record. */
   static final int HEAD_BYTES = 1 + 4;
 
   /** Of a commit proof with its leaves and signatures, and of a header. */
   private static final int MOST_BESIDE_PAYLOAD = 2 << 20;
+
+  /** Of the closing leaves of one end, and of the signatures on all ends. */
+  private static final int MOST_ABOUT_ENDS = 64 << 20;
 
   /** What a file is for. */
   enum Kind {
@@ -51,6 +56,7 @@ final class ChainFile {
       case KEY -> 1 << 16;
       // A share comes with what proves it, and both are shorter than the payload twice.
       case SNAPSHOT, BLOCK, CERTIFIED -> 2L * genesis.maxBlockBytes() + MOST_BESIDE_PAYLOAD;
+      case END, END_SIGNATURES -> (long) genesis.maxBlockBytes() + MOST_ABOUT_ENDS;
       default -> 0;
     };
   }

@@ -1,12 +1,15 @@
 package io.hotshot4j.examples.sequencer.state;
 
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.light.BlockTree;
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a chain file sequentially, one record at a time. Memory use depends on the actual data, not
- * on declared lengths. Does not verify the chain.
+ * on declared lengths. Verifies the ends of epochs, but not the blocks.
  */
 final class ChainFileReader {
   private static final int MAX_GENESIS_BYTES = 4 << 20;
@@ -32,10 +35,12 @@ final class ChainFileReader {
   private final String name;
   private final DataInputStream in;
   private final Genesis genesis;
+  private final Epochs epochs;
   private final long first;
   private final long last;
   private @Nullable PublicKey member;
   private @Nullable Bytes key;
+  private @Nullable Bytes endSignatures;
   private @Nullable Bytes snapshot;
   private final List<Bytes> certified = new ArrayList<>();
   private @Nullable Bytes tree;
@@ -77,6 +82,7 @@ final class ChainFileReader {
       throw damaged(String.valueOf(e.getMessage()));
     }
     next = first;
+    epochs = new Epochs(genesis, Ed25519.quorumScheme());
     while (readExtra()) {
       // One after the other.
     }
@@ -118,6 +124,13 @@ final class ChainFileReader {
         }
         certified.add(data);
       }
+      case ChainFile.END -> {
+        Optional<String> objection = StoredEnds.append(epochs, data);
+        if (objection.isPresent()) {
+          throw new SequencerException(name + " cannot be used: " + objection.get());
+        }
+      }
+      case ChainFile.END_SIGNATURES -> endSignatures = data;
       default -> {
         ahead = true;
         return false;
@@ -136,6 +149,16 @@ final class ChainFileReader {
 
   Genesis genesis() {
     return genesis;
+  }
+
+  /** The epochs that the file's ends declare. */
+  EpochHistory epochs() {
+    return epochs;
+  }
+
+  /** The node's file of signatures on those ends; unverified. */
+  Optional<Bytes> endSignatures() {
+    return Optional.ofNullable(endSignatures);
   }
 
   /** Height of the first block. */

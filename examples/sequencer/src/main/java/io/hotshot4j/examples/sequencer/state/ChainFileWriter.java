@@ -2,6 +2,9 @@ package io.hotshot4j.examples.sequencer.state;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
@@ -43,6 +46,19 @@ final class ChainFileWriter {
       record(ChainFile.SNAPSHOT, List.of(ForgettingSequencer.encode(earlier.get())));
     }
     record(ChainFile.SNAPSHOT, List.of(snapshot));
+  }
+
+  /** Writes the ends of all epochs that end at or below a height. */
+  void ends(EpochHistory epochs, long last) throws IOException {
+    for (EpochEnd end : epochs.ends(Epoch.FIRST, Integer.MAX_VALUE)) {
+      if (end.block().height().value() <= last) {
+        record(ChainFile.END, List.of(end.encoded()));
+      }
+    }
+  }
+
+  void endSignatures(Bytes file) throws IOException {
+    record(ChainFile.END_SIGNATURES, List.of(file));
   }
 
   /** Writes the record of a block above the last one. */

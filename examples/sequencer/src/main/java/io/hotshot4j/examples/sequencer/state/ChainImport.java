@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.state;
 
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.storage.StoredBlock;
@@ -8,7 +9,10 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.node.BlockTreeFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.examples.sequencer.node.StateDirectory;
@@ -47,7 +51,11 @@ public final class ChainImport {
   private final FileStorage storage;
   private final boolean own;
   private final Progress progress;
+  private final Epochs epochs;
   private final ChainCheck check;
+
+  /** The first epoch whose end is not in the storage. */
+  private Epoch unended = Epoch.FIRST;
 
   /** The highest block that was there before. */
   private long present;
@@ -62,13 +70,19 @@ public final class ChainImport {
   private @Nullable SequencerException early;
 
   private ChainImport(
-      Path directory, ChainFileReader file, FileStorage storage, boolean own, Progress progress) {
+      Path directory,
+      ChainFileReader file,
+      FileStorage storage,
+      Epochs epochs,
+      boolean own,
+      Progress progress) {
     this.place = directory;
     this.file = file;
     this.storage = storage;
     this.own = own;
     this.progress = progress;
-    this.check = new ChainCheck(file.genesis());
+    this.epochs = epochs;
+    this.check = new ChainCheck(epochs);
   }
 
   /**
@@ -95,10 +109,10 @@ public final class ChainImport {
           .ifPresent(
               genesis ->
                   requireSame(name, file.genesis(), genesis, "the genesis in " + directory.path()));
-      requireImported(directory);
+      Epochs epochs = importedEpochs(directory, file.genesis());
       directory.store(file.genesis());
       try (FileStorage storage = FileStorage.open(directory.consensus())) {
-        return new ChainImport(directory.path(), file, storage, own, progress).run();
+        return new ChainImport(directory.path(), file, storage, epochs, own, progress).run();
       }
     } catch (IOException e) {
       throw new SequencerException(String.valueOf(e.getMessage()), e);
@@ -115,18 +129,24 @@ public final class ChainImport {
     }
   }
 
-  /** A node that has signed anything goes on by itself; nobody else may write to its storage. */
-  private static void requireImported(StateDirectory directory) throws IOException {
+  /** Returns the epochs of what was imported before. */
+  private static Epochs importedEpochs(StateDirectory directory, Genesis genesis)
+      throws IOException {
     if (!directory.hasRun()) {
-      return;
+      return new Epochs(genesis, Ed25519.quorumScheme());
     }
-    boolean isImported;
     try (StorageView view = StorageView.open(directory.consensus())) {
-      isImported =
-          StoredState.signed(view)
-              .map(signed -> signed.key().isEmpty())
-              .orElse(view.state().lastDecided().isEmpty());
+      requireImported(directory, view);
+      return StoredEnds.read(directory, genesis, view);
     }
+  }
+
+  /** A node that has signed anything goes on by itself; nobody else may write to its storage. */
+  private static void requireImported(StateDirectory directory, StorageView view) {
+    boolean isImported =
+        StoredState.signed(view)
+            .map(signed -> signed.key().isEmpty())
+            .orElse(view.state().lastDecided().isEmpty());
     if (!isImported) {
       throw new SequencerException(
           directory.path()
@@ -137,7 +157,9 @@ public final class ChainImport {
 
   private ChainReport run() throws IOException {
     RecoveredState state = storage.recover();
+    unended = new Epoch(Epoch.FIRST.value() + storage.ends().size());
     present = state.lastDecided().map(BlockHeight::value).orElse(0L);
+    addEnds();
     beginCheck();
     if (state.safetyRecord().isEmpty()) {
       append(StoredRecords.withoutMemory(file.genesis(), file.member()), Durability.SYNCED);
@@ -159,6 +181,27 @@ public final class ChainImport {
       throw fault(file.last(), "the snapshot refers to a block that is not in the file");
     }
     return new ChainReport(file.first(), height - 1 - unproven.size(), file.read());
+  }
+
+  /** A former committee could sign a second end, so the file must agree with the directory. */
+  private void addEnds() {
+    for (EpochEnd end : file.epochs().ends(Epoch.FIRST, Integer.MAX_VALUE)) {
+      Block block = end.block();
+      boolean isOther = storage.decided(block.height()).isPresent() && !isPresent(block);
+      if (isOther || epochs.add(end).isPresent()) {
+        throw new SequencerException(
+            "the file ends epoch %s with block %s, but %s holds another chain: check where both came from"
+                .formatted(end.epoch(), block.height(), place));
+      }
+    }
+  }
+
+  /** Each end is stored before its block, but not before a block of the file has reached it. */
+  private void keepEnds(BlockHeight reached) throws IOException {
+    while (epochs.at(reached.next()).epoch().compareTo(unended) > 0) {
+      storage.keepEnd(epochs.end(unended).orElseThrow().encoded());
+      unended = unended.next();
+    }
   }
 
   private void beginCheck() {
@@ -210,7 +253,7 @@ public final class ChainImport {
     return blocks;
   }
 
-  private List<ChainBlock> checked(long from, List<StoredBlock> stored) {
+  private List<ChainBlock> checked(long from, List<StoredBlock> stored) throws IOException {
     List<ChainBlock> blocks = new ArrayList<>();
     for (StoredBlock each : stored) {
       blocks.add(decoded(from + blocks.size(), each));
@@ -237,7 +280,7 @@ public final class ChainImport {
     }
   }
 
-  private void take(long height, ChainBlock next) {
+  private void take(long height, ChainBlock next) throws IOException {
     Block block = next.block();
     Optional<String> objection =
         block.height().value() == height
@@ -246,10 +289,14 @@ public final class ChainImport {
     if (objection.isPresent()) {
       throw fault(height, objection.get());
     }
-    if (height <= present) {
-      if (height == present && !isPresent(block)) {
-        throw fault(height, place + " has a different block at this height");
-      }
+    if (height < present) {
+      return;
+    }
+    if (height == present && !isPresent(block)) {
+      throw fault(height, place + " has a different block at this height");
+    }
+    keepEnds(block.height());
+    if (height == present) {
       return;
     }
     unproven.add(

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inUse whether a sequencer has it open
  * @param network the contents of {@code genesis.json}
+ * @param epoch the latest epoch that the node knows
  * @param chain the decided blocks
  * @param signed the safety record
  * @param snapshotHeight the height of the latest snapshot
@@ -23,6 +24,7 @@ public record Inspection(
     String directory,
     boolean inUse,
     @Nullable Network network,
+    @Nullable LatestEpoch epoch,
     Key key,
     @Nullable Chain chain,
     @Nullable Signed signed,
@@ -33,18 +35,30 @@ public record Inspection(
     List<String> repairs) {
 
   /**
-   * A network.
+   * A network, with the members of its first epoch.
    *
    * @param payloadKeepers how many members keep payloads
    */
   public record Network(long chainId, String genesisHash, int members, int payloadKeepers) {}
 
   /**
+   * An epoch.
+   *
+   * @param firstHeight the height of its first block, which the node may not have yet
+   * @param payloadKeepers how many members keep payloads
+   */
+  public record LatestEpoch(
+      long number, int protocolVersion, long firstHeight, List<Seat> members, int payloadKeepers) {}
+
+  /** A member of an epoch. */
+  public record Seat(String publicKey, long stake) {}
+
+  /**
    * A node's key.
    *
    * @param publicKey null if the file is encrypted or missing and the safety record has no key
    * @param hasFile whether {@code key.pem} exists
-   * @param member the node's index in the committee, or null for a non-member
+   * @param member the node's index in the latest epoch's committee, or null for a non-member
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Key(@Nullable String publicKey, boolean hasFile, @Nullable Integer member) {}

@@ -1,13 +1,17 @@
 package io.hotshot4j.examples.sequencer.state;
 
 import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.KeyFileException;
@@ -29,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,16 +71,20 @@ public final class Inspector {
     Optional<StorageView> storage = storage();
     try {
       Optional<StoredRecords.Signed> signed = storage.flatMap(this::signed);
+      Optional<Membership> latest = genesis.map(Membership::of);
       if (signed.isPresent()
           && genesis.isPresent()
           && !signed.get().genesis().equals(genesis.get().hash())) {
         problems.add("consensus/ belongs to the network with genesis " + signed.get().genesis());
+      } else if (genesis.isPresent() && storage.isPresent()) {
+        latest = latestEpoch(genesis.get(), storage.get());
       }
       return new Inspection(
           directory.path().toString(),
           directory.isInUse(),
           genesis.map(Inspector::network).orElse(null),
-          key(genesis, signed),
+          latest.map(Inspector::epoch).orElse(null),
+          key(latest, signed),
           storage.map(this::chain).orElse(null),
           signed.map(Inspector::signed).orElse(null),
           storage.flatMap(this::snapshotHeight).orElse(null),
@@ -123,12 +132,47 @@ public final class Inspector {
   }
 
   private static Inspection.Network network(Genesis genesis) {
-    int members = genesis.committee().size();
     return new Inspection.Network(
         genesis.chainId(),
         genesis.hash().toString(),
-        members,
-        genesis.availability().isDispersed() ? genesis.availability().committeeSize() : members);
+        genesis.committee().size(),
+        payloadKeepers(Membership.of(genesis)));
+  }
+
+  private static int payloadKeepers(Membership membership) {
+    Availability availability = membership.genesis().availability();
+    return availability.isDispersed()
+        ? availability.committeeSize()
+        : membership.committee().size();
+  }
+
+  private Optional<Membership> latestEpoch(Genesis genesis, StorageView storage) {
+    try {
+      Epochs epochs = StoredEnds.read(directory, genesis, storage);
+      Membership latest = epochs.latest();
+      if (!epochs.supports(latest)) {
+        problems.add(
+            "epoch %s uses protocol version %s, which needs a newer release"
+                .formatted(latest.epoch(), latest.protocolVersion()));
+      }
+      return Optional.of(latest);
+    } catch (IOException | SequencerException e) {
+      problems.add(String.valueOf(e.getMessage()));
+      return Optional.empty();
+    }
+  }
+
+  private static Inspection.LatestEpoch epoch(Membership latest) {
+    Committee committee = latest.committee();
+    return new Inspection.LatestEpoch(
+        latest.epoch().value(),
+        latest.protocolVersion(),
+        latest.root().height().next().value(),
+        IntStream.range(0, committee.size())
+            .mapToObj(committee::member)
+            .map(member -> new Inspection.Seat(member.key().toString(), member.stake()))
+            .toList(),
+        payloadKeepers(latest));
   }
 
   private Optional<StoredRecords.Signed> signed(StorageView storage) {
@@ -155,7 +199,7 @@ public final class Inspector {
         .orElseGet(() -> new Inspection.Signed(signed.lost(), 0, 0, 0, 0, 0));
   }
 
-  private Inspection.Key key(Optional<Genesis> genesis, Optional<StoredRecords.Signed> signed) {
+  private Inspection.Key key(Optional<Membership> latest, Optional<StoredRecords.Signed> signed) {
     boolean hasFile = Files.exists(directory.key());
     Optional<PublicKey> key = Optional.empty();
     if (hasFile) {
@@ -167,8 +211,8 @@ public final class Inspector {
     }
     Optional<PublicKey> known = key.or(() -> signed.flatMap(StoredRecords.Signed::key));
     @Nullable Integer member = null;
-    if (known.isPresent() && genesis.isPresent()) {
-      var index = genesis.get().committee().indexOf(known.get());
+    if (known.isPresent() && latest.isPresent()) {
+      var index = latest.get().committee().indexOf(known.get());
       member = index.isPresent() ? index.getAsInt() : null;
     }
     return new Inspection.Key(known.map(PublicKey::toString).orElse(null), hasFile, member);
@@ -284,6 +328,9 @@ public final class Inspector {
     }
     if (place.equals(directory.path())) {
       return name.startsWith("accepted") ? "accepted" : "other";
+    }
+    if (name.startsWith("ends")) {
+      return "ends";
     }
     return name.endsWith(".index")
         ? "indexes"

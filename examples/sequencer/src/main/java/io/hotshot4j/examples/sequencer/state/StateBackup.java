@@ -1,5 +1,8 @@
 package io.hotshot4j.examples.sequencer.state;
 
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.examples.sequencer.node.StateDirectory;
@@ -19,6 +22,7 @@ public final class StateBackup {
   /**
    * The result of a restore.
    *
+   * @param present the epoch that follows the last block
    * @param member the node's public key, if known
    * @param hasKey whether the backup included the private key
    * @param needsForce whether the node is a member without which the others are not a quorum
@@ -26,6 +30,7 @@ public final class StateBackup {
    */
   public record Restored(
       ChainReport chain,
+      Membership present,
       Optional<PublicKey> member,
       boolean hasKey,
       boolean needsForce,
@@ -49,24 +54,33 @@ public final class StateBackup {
     try (InputStream in = open(file)) {
       ChainFileReader reader = reader(file, in);
       ChainReport chain = ChainImport.fill(file.toString(), reader, directory, true, progress);
-      CertifiedBlocks.restore(reader.certified(), directory, reader.genesis());
+      CertifiedBlocks.restore(reader.certified(), directory, reader.epochs());
+      StateDirectory restored = StateDirectory.look(directory);
+      reader.endSignatures().ifPresent(content -> write(restored.endSignatures(), content));
       // Last, since without the rest the node would take itself for a new one.
-      if (reader.key().isPresent()) {
-        byte[] key = reader.key().get().toByteArray();
-        NewFile.write(
-            StateDirectory.look(directory).key(),
-            out -> {
-              out.write(key);
-              return key.length;
-            });
-      }
-      List<PublicKey> indispensable = CertifiedBlocks.indispensable(reader.genesis()).toList();
+      reader.key().ifPresent(content -> write(restored.key(), content));
+      Membership present = reader.epochs().at(new BlockHeight(chain.last()).next());
+      List<PublicKey> indispensable = CertifiedBlocks.indispensable(present.committee()).toList();
       boolean needsForce = reader.member().filter(indispensable::contains).isPresent();
       return new Restored(
-          chain, reader.member(), reader.key().isPresent(), needsForce, !indispensable.isEmpty());
+          chain,
+          present,
+          reader.member(),
+          reader.key().isPresent(),
+          needsForce,
+          !indispensable.isEmpty());
     } catch (IOException e) {
       throw new SequencerException("cannot read " + file + ": " + e, e);
     }
+  }
+
+  private static void write(Path file, Bytes content) {
+    NewFile.write(
+        file,
+        out -> {
+          out.write(content.toByteArray());
+          return content.length();
+        });
   }
 
   private static void requireEmpty(Path directory) {

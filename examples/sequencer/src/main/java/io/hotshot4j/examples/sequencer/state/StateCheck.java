@@ -3,9 +3,7 @@ package io.hotshot4j.examples.sequencer.state;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
-import io.hotshot4j.runtime.StoredRecords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +28,7 @@ public final class StateCheck {
 
   private StateCheck(StoredState state, Progress progress) {
     this.state = state;
-    this.check = new ChainCheck(state.genesis());
+    this.check = new ChainCheck(state.epochs());
     this.progress = progress;
   }
 
@@ -64,7 +62,6 @@ public final class StateCheck {
 
   private ChainReport run() {
     checkLog();
-    checkSafetyRecord();
     long first = state.first();
     long last = state.last();
     if (first > 1) {
@@ -94,17 +91,6 @@ public final class StateCheck {
           .checkLog(more -> progress.at("MiB of the log read", read.addAndGet(more) >> 20, total));
     } catch (IOException e) {
       throw new SequencerException(String.valueOf(e.getMessage()), e);
-    }
-  }
-
-  private void checkSafetyRecord() {
-    Hash expected = state.genesis().hash();
-    Hash found =
-        StoredState.signed(state.storage()).map(StoredRecords.Signed::genesis).orElse(expected);
-    if (!found.equals(expected)) {
-      throw new SequencerException(
-          "%s belongs to the network with genesis %s, but genesis.json has hash %s"
-              .formatted(state.directory().consensus(), found, expected));
     }
   }
 

@@ -1,10 +1,12 @@
 package io.hotshot4j.examples.sequencer.state;
 
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.examples.sequencer.node.StateDirectory;
 import io.hotshot4j.runtime.StoredRecords;
@@ -25,14 +27,17 @@ final class StoredState implements AutoCloseable {
   private final StateDirectory directory;
   private final Genesis genesis;
   private final StorageView storage;
+  private final Epochs epochs;
   private final Optional<Bytes> snapshot;
 
-  private StoredState(
-      StateDirectory directory, Genesis genesis, StorageView storage, Optional<Bytes> snapshot) {
+  private StoredState(StateDirectory directory, Genesis genesis, StorageView storage)
+      throws IOException {
     this.directory = directory;
     this.genesis = genesis;
     this.storage = storage;
-    this.snapshot = snapshot;
+    this.snapshot = snapshotIfNeeded(storage);
+    requireSameNetwork();
+    this.epochs = StoredEnds.read(directory, genesis, storage);
   }
 
   /**
@@ -72,7 +77,7 @@ final class StoredState implements AutoCloseable {
       throws IOException {
     StorageView storage = view(directory);
     try {
-      StoredState state = new StoredState(directory, genesis, storage, snapshotIfNeeded(storage));
+      StoredState state = new StoredState(directory, genesis, storage);
       if (state.holdsSnapshotBlock()) {
         return Optional.of(state);
       }
@@ -101,6 +106,16 @@ final class StoredState implements AutoCloseable {
     }
   }
 
+  private void requireSameNetwork() {
+    Hash expected = genesis.hash();
+    Hash found = signed(storage).map(StoredRecords.Signed::genesis).orElse(expected);
+    if (!found.equals(expected)) {
+      throw new SequencerException(
+          "%s belongs to the network with genesis %s, but genesis.json has hash %s"
+              .formatted(directory.consensus(), found, expected));
+    }
+  }
+
   /** A chain from the first block on is all that a node needs. */
   private static Optional<Bytes> snapshotIfNeeded(StorageView storage) throws IOException {
     boolean isWhole = storage.lowestDecided().filter(lowest -> lowest.value() > 1).isEmpty();
@@ -125,6 +140,11 @@ final class StoredState implements AutoCloseable {
 
   Genesis genesis() {
     return genesis;
+  }
+
+  /** The verified epochs, which may reach further than the blocks. */
+  Epochs epochs() {
+    return epochs;
   }
 
   StorageView storage() {

@@ -83,7 +83,9 @@ class StateProgramsTest {
     for (String part :
         List.of(
             "chain 0, genesis " + SampleChain.GENESIS.hash(),
+            "1, from block 1, protocol version 1",
             "4, all of them store payloads",
+            "3: " + Ed25519.insecureKeyPair(3).publicKey() + ", stake 1",
             Ed25519.insecureKeyPair(2).publicKey() + ", member 2",
             "1 to 20, the last one in view 20",
             "will rejoin before it signs")) {
@@ -92,6 +94,7 @@ class StateProgramsTest {
     JsonNode json =
         StrictJson.tree(good("inspect", "--json", state).getBytes(StandardCharsets.UTF_8));
     assertEquals(20, json.path("chain").path("lastHeight").asLong(), json.toString());
+    assertEquals(4, json.path("epoch").path("members").size(), json.toString());
     assertEquals(2, json.path("key").path("member").asInt(), json.toString());
     assertTrue(json.path("signed").path("isLost").asBoolean(), json.toString());
     assertTrue(json.path("bytes").path("blocks").asLong() > 1000, json.toString());

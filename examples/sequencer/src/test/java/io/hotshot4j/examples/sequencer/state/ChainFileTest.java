@@ -187,7 +187,7 @@ class ChainFileTest {
   @Test
   void blocksOfAnotherChainAreToldWithTheirHeight() {
     DecidedBlock tenth = BLOCKS.get(9);
-    assertRefused("signed by a quorum", SampleFile.badlySigned(tenth));
+    assertRefused("not from a quorum of epoch 1", SampleFile.badlySigned(tenth));
     assertRefused("payload", new DecidedBlock(tenth.block(), Payload.EMPTY, tenth.proof()));
     assertRefused("not the previous block", other(10, "another"));
     assertRefused("another block", new DecidedBlock(tenth.block(), tenth.payload(), proofOf(3)));

@@ -4,6 +4,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.examples.sequencer.text.GenesisText;
@@ -57,12 +58,24 @@ final class SampleFile {
     long first = blocks.get(0).height().value();
     SampleFile file =
         new SampleFile("HS4JCHN1", SampleChain.GENESIS, first, first + blocks.size() - 1);
+    return file.snapshot(snapshot, below).all(blocks).bytes();
+  }
+
+  SampleFile snapshot(DecidedBlock snapshot, BlockTree below) {
     CanonicalWriter record = snapshot.block().write(new CanonicalWriter(1024).u8(1));
     snapshot.proof().write(record).bytes(snapshot.payload().encoded()).i64(below.size());
     below.peaks().forEach(record::hash);
-    file.record(4, record.toBytes());
-    blocks.forEach(file::block);
-    return file.bytes();
+    return record(4, record.toBytes());
+  }
+
+  SampleFile ends(List<EpochEnd> ends) {
+    ends.forEach(end -> record(7, end.encoded()));
+    return this;
+  }
+
+  SampleFile all(List<DecidedBlock> blocks) {
+    blocks.forEach(this::block);
+    return this;
   }
 
   SampleFile block(DecidedBlock block) {

@@ -1,0 +1,112 @@
+package io.hotshot4j.examples.sequencer.state;
+
+import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.examples.sequencer.node.SequencerException;
+import io.hotshot4j.examples.sequencer.node.StateDirectory;
+import io.hotshot4j.storage.StorageView;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads and verifies the ends of past epochs in a state directory. */
+final class StoredEnds {
+  private static final String REMEDY =
+      "; replace it with a copy of that file from another node of this network";
+
+  private StoredEnds() {}
+
+  private static Epochs verify(StateDirectory directory, Genesis genesis, List<Bytes> ends) {
+    Epochs epochs = new Epochs(genesis, Ed25519.quorumScheme());
+    for (Bytes end : ends) {
+      Optional<String> objection = append(epochs, end);
+      if (objection.isPresent()) {
+        throw new SequencerException(file(directory) + ": " + objection.get() + REMEDY);
+      }
+    }
+    return epochs;
+  }
+
+  /** Verifies the encoded end of the latest epoch and adds it, or returns why it is invalid. */
+  static Optional<String> append(Epochs epochs, Bytes encoded) {
+    String invalid = "the end of epoch " + epochs.latest().epoch() + " is invalid: ";
+    try {
+      EpochEnd end = EpochEnd.decode(encoded);
+      Optional<String> objection = epochs.objectionTo(end);
+      if (objection.isEmpty()) {
+        epochs.addVerified(end);
+      }
+      return objection.map(why -> invalid + why);
+    } catch (DecodeException e) {
+      return Optional.of(invalid + e.getMessage());
+    }
+  }
+
+  /**
+   * Returns the epochs that a node would start with. As a node does, it takes the ends that the
+   * file lacks from the decided blocks.
+   *
+   * @throws IOException if the file is damaged
+   * @throws SequencerException if an end is invalid or lost
+   */
+  static Epochs read(StateDirectory directory, Genesis genesis, StorageView storage)
+      throws IOException {
+    Epochs epochs = verify(directory, genesis, storage.ends());
+    long first = storage.lowestDecided().map(BlockHeight::value).orElse(1L);
+    long last = storage.state().lastDecided().map(BlockHeight::value).orElse(0L);
+    Optional<ChainBlock> top = block(storage, last);
+    while (top.filter(block -> isPast(block, epochs.latest().epoch())).isPresent()) {
+      Epoch epoch = epochs.latest().epoch();
+      Optional<EpochEnd> end = search(storage, epoch, first, last);
+      if (end.isEmpty() || epochs.add(end.get()).isPresent()) {
+        throw new SequencerException(file(directory) + " lacks the end of epoch " + epoch + REMEDY);
+      }
+    }
+    return epochs;
+  }
+
+  private static Optional<EpochEnd> search(StorageView storage, Epoch epoch, long from, long to) {
+    long low = from;
+    long high = to;
+    while (low < high) {
+      long middle = (low + high) >>> 1;
+      if (block(storage, middle).filter(block -> isPast(block, epoch)).isPresent()) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return block(storage, low)
+        .flatMap(block -> EpochEnd.of(block.block(), block.proof()))
+        .filter(end -> end.epoch().equals(epoch));
+  }
+
+  /** Whether an epoch ends with this block or below it. */
+  private static boolean isPast(ChainBlock stored, Epoch epoch) {
+    int order = stored.block().leaf().epoch().compareTo(epoch);
+    return order > 0 || order == 0 && stored.block().header().end().isPresent();
+  }
+
+  /** Empty also if it is damaged, which is reported when the block itself is needed. */
+  private static Optional<ChainBlock> block(StorageView storage, long height) {
+    try {
+      Optional<StoredBlock> stored = storage.decided(new BlockHeight(height));
+      return stored.isEmpty() ? Optional.empty() : Optional.of(ChainBlock.of(stored.get()));
+    } catch (DecodeException | UncheckedIOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Path file(StateDirectory directory) {
+    return directory.consensus().resolve("ends");
+  }
+}
