@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -39,6 +40,22 @@ class StorageModelTest {
     private long blocks;
     private long height;
 
+    /** The bits in which the view of a block differs from its number. */
+    private final long flipped;
+
+    Pair(long flipped) {
+      this.flipped = flipped;
+    }
+
+    private WriteBatch.BlockRecord block(long number) {
+      return new WriteBatch.BlockRecord(
+          Batches.leaf(number), new View(number ^ flipped), Batches.block(number).parts());
+    }
+
+    private long highestView(Collection<Long> numbers) {
+      return numbers.stream().map(number -> number ^ flipped).reduce(0L, Long::max);
+    }
+
     void reopen(int choice) throws IOException {
       model.close();
       real.close();
@@ -64,7 +81,7 @@ class StorageModelTest {
       switch (choice % ACTIONS) {
         case 0, 1 -> vote(Durability.SYNCED);
         case 2 -> vote(Durability.BUFFERED);
-        case 3 -> append(WriteBatch.ofBlock(Batches.block(choice % (blocks + 1))), choice);
+        case 3 -> append(WriteBatch.ofBlock(block(choice % (blocks + 1))), choice);
         case 4 -> decide(choice);
         case 5 -> prune(choice);
         case 6 -> supersede(choice);
@@ -77,7 +94,9 @@ class StorageModelTest {
     private void vote(Durability durability) {
       blocks++;
       undecided.add(blocks);
-      both(Batches.vote(blocks), durability);
+      both(
+          new WriteBatch(Optional.of(Batches.safety(blocks)), List.of(block(blocks)), List.of()),
+          durability);
     }
 
     private void decide(int choice) {
@@ -92,7 +111,8 @@ class StorageModelTest {
 
     /** At any height above, with a block that is new or one that is stored. */
     private void beginAnew(int choice) {
-      long highest = decided.values().stream().reduce(0L, Long::max);
+      long highest = highestView(decided.values()) | flipped;
+      blocks |= flipped;
       boolean stored = choice % 2 == 0 && undecided.ceiling(highest + 1) != null;
       long number = stored ? undecided.last() : ++blocks;
       height += 1 + choice % 7;
@@ -100,9 +120,7 @@ class StorageModelTest {
       decided.put(height, number);
       WriteBatch first =
           new WriteBatch(
-              Optional.empty(),
-              List.of(Batches.block(number)),
-              List.of(Batches.decided(height, number)));
+              Optional.empty(), List.of(block(number)), List.of(Batches.decided(height, number)));
       model.beginAnew(first).toCompletableFuture().join();
       real.beginAnew(first).toCompletableFuture().join();
     }
@@ -113,10 +131,7 @@ class StorageModelTest {
      */
     private void prune(int choice) {
       BlockHeight below = new BlockHeight(choice / 3 % (height + 2));
-      long least =
-          superseded
-              ? decided.headMap(below.value()).values().stream().reduce(0L, Long::max) + 1
-              : 0;
+      long least = superseded ? highestView(decided.headMap(below.value()).values()) + 1 : 0;
       View view = new View(Math.max(least, choice % (blocks + 2)));
       model.prune(view, below);
       real.prune(view, below);
@@ -127,7 +142,7 @@ class StorageModelTest {
     /** What is kept of a block came later than the block, which may be decided by then. */
     private void supersede(int choice) {
       superseded = true;
-      WriteBatch.BlockRecord before = Batches.block(choice % (blocks + 1));
+      WriteBatch.BlockRecord before = block(choice % (blocks + 1));
       Bytes more = Bytes.ofUtf8("came later, " + choice);
       append(
           WriteBatch.ofBlock(
@@ -157,7 +172,17 @@ class StorageModelTest {
   void behavesLikeMemoryStorage(
       @ForAll @Size(max = 60) List<@IntRange(max = 10_000) Integer> choices) throws IOException {
     // S-29, J-23.
-    Pair pair = new Pair();
+    play(new Pair(0), choices);
+  }
+
+  /** A new epoch may begin below the views of the old one's closing blocks. */
+  @Property(tries = 60)
+  void alsoIfLaterBlocksHaveLowerViews(
+      @ForAll @Size(max = 60) List<@IntRange(max = 10_000) Integer> choices) throws IOException {
+    play(new Pair(3), choices);
+  }
+
+  private static void play(Pair pair, List<Integer> choices) throws IOException {
     pair.model.recover();
     assertEquals(Optional.empty(), pair.real.recover().safetyRecord());
     for (int choice : choices) {
