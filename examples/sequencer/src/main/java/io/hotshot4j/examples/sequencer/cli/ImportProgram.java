@@ -5,6 +5,7 @@ import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.state.ChainImport;
 import io.hotshot4j.examples.sequencer.state.ChainReport;
+import io.hotshot4j.light.Checkpoint;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,8 +15,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** Creates a new node's state from an exported chain. */
 @Command(
@@ -46,6 +49,26 @@ final class ImportProgram extends StateProgram {
               + " DIR is used if it exists; otherwise the genesis in FILE is trusted.")
   private @Nullable Path genesis;
 
+  @Option(
+      names = "--checkpoint",
+      paramLabel = "HEIGHT:HASH",
+      converter = ToCheckpoint.class,
+      description =
+          "Last block of an epoch that the chain must contain, from a source that you trust. It"
+              + " protects against a chain that former members have forged.")
+  private @Nullable Checkpoint checkpoint;
+
+  static final class ToCheckpoint implements ITypeConverter<Checkpoint> {
+    @Override
+    public Checkpoint convert(String value) {
+      try {
+        return Checkpoint.parse(value);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
   ImportProgram(InputStream standardInput) {
     this.standardInput = standardInput;
   }
@@ -71,6 +94,7 @@ final class ImportProgram extends StateProgram {
           in,
           Objects.requireNonNull(directory),
           Optional.ofNullable(genesis).map(GenesisFile::read),
+          Optional.ofNullable(checkpoint),
           progress());
     } catch (IOException e) {
       throw new ProgramException("cannot read " + source + ": " + e, e);

@@ -61,6 +61,9 @@ final class InspectionText {
         "epoch",
         "%s, from block %s, protocol version %s"
             .formatted(epoch.number(), epoch.firstHeight(), epoch.protocolVersion()));
+    if (epoch.checkpoint() != null) {
+      add("checkpoint", epoch.checkpoint());
+    }
     int members = epoch.members().size();
     add(
         "members",

@@ -17,6 +17,7 @@ import io.hotshot4j.examples.sequencer.node.BlockTreeFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.examples.sequencer.node.StateDirectory;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.StorageView;
@@ -94,10 +95,36 @@ public final class ChainImport {
    */
   public static ChainReport run(
       String name, InputStream in, Path directory, Optional<Genesis> expected, Progress progress) {
+    return run(name, in, directory, expected, Optional.empty(), progress);
+  }
+
+  /** The same, but refuses a file that lacks the checkpoint before it writes anything. */
+  public static ChainReport run(
+      String name,
+      InputStream in,
+      Path directory,
+      Optional<Genesis> expected,
+      Optional<Checkpoint> checkpoint,
+      Progress progress) {
     ChainFileReader file = new ChainFileReader(name, in, ChainFile.Kind.EXPORT);
     expected.ifPresent(
         genesis -> requireSame(name, file.genesis(), genesis, "the expected genesis"));
+    checkpoint.ifPresent(trusted -> requireCheckpoint(name, file, trusted));
     return fill(name, file, directory, false, progress);
+  }
+
+  private static void requireCheckpoint(String name, ChainFileReader file, Checkpoint trusted) {
+    if (trusted.height().value() > file.last()) {
+      throw new SequencerException(
+          "%s ends with block %s, before the checkpoint: use a later export, or an earlier checkpoint"
+              .formatted(name, file.last()));
+    }
+    Optional<EpochEnd> end = file.epochs().end(file.epochs().at(trusted.height()).epoch());
+    if (!end.map(Checkpoint::of).equals(Optional.of(trusted))) {
+      throw new SequencerException(
+          "no epoch in %s ends with the checkpoint %s: the file holds another chain, or the checkpoint is not the last block of an epoch"
+              .formatted(name, trusted));
+    }
   }
 
   /** The same with a file that was opened, whose records may be a node's own. */

@@ -45,10 +45,17 @@ public record Inspection(
    * An epoch.
    *
    * @param firstHeight the height of its first block, which the node may not have yet
+   * @param checkpoint the last block of the previous epoch, as {@code --checkpoint} takes it
    * @param payloadKeepers how many members keep payloads
    */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
   public record LatestEpoch(
-      long number, int protocolVersion, long firstHeight, List<Seat> members, int payloadKeepers) {}
+      long number,
+      int protocolVersion,
+      long firstHeight,
+      @Nullable String checkpoint,
+      List<Seat> members,
+      int payloadKeepers) {}
 
   /** A member of an epoch. */
   public record Seat(String publicKey, long stake) {}

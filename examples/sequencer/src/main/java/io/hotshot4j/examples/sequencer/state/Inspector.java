@@ -19,6 +19,7 @@ import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.sequencer.node.AcceptedLog;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.examples.sequencer.node.StateDirectory;
+import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
 import java.io.IOException;
@@ -164,10 +165,14 @@ public final class Inspector {
 
   private static Inspection.LatestEpoch epoch(Membership latest) {
     Committee committee = latest.committee();
+    Block root = latest.root();
     return new Inspection.LatestEpoch(
         latest.epoch().value(),
         latest.protocolVersion(),
-        latest.root().height().next().value(),
+        root.height().next().value(),
+        root.header().end().isEmpty()
+            ? null
+            : new Checkpoint(root.height(), root.commitment()).toString(),
         IntStream.range(0, committee.size())
             .mapToObj(committee::member)
             .map(member -> new Inspection.Seat(member.key().toString(), member.stake()))

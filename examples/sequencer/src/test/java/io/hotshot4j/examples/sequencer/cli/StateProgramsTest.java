@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.common.cli.LogLevel;
@@ -164,6 +165,28 @@ class StateProgramsTest {
     assertTrue(taken.out().contains("imported blocks 1 to 20"), taken.out());
     assertTrue(taken.out().contains(SampleChain.GENESIS.hash().toString()), taken.out());
     good("check", other);
+  }
+
+  @Test
+  void theProgramsShowAndRequireAChangeOfMembers() {
+    Path changed = temporary.resolve("changed");
+    Hash end = SampleChains.fillWithAChange(changed);
+    String text = good("inspect", changed);
+    assertTrue(text.contains("2, from block 3") && text.contains("checkpoint  2:" + end), text);
+    good("backup", changed, temporary.resolve("backup"));
+    text = good("restore", temporary.resolve("backup"), temporary.resolve("restored"));
+    assertTrue(text.contains("epoch 2, which has 2 members") && text.contains("--force"), text);
+
+    Path file = temporary.resolve("chain");
+    Path other = temporary.resolve("other");
+    good("export", changed, file);
+    fails("holds another chain", "import", file, other, "--checkpoint", "2:" + Hash.ZERO);
+    fails("holds another chain", "import", file, other, "--checkpoint", "1:" + end);
+    fails("before the checkpoint", "import", file, other, "--checkpoint", "4:" + end);
+    assertTrue(
+        run("import", file, other, "--checkpoint", "2").err().contains("must be HEIGHT:HASH"));
+    assertFalse(Files.exists(other));
+    good("import", file, other, "--checkpoint", "2:" + end);
   }
 
   @Test

@@ -263,9 +263,10 @@ class ChangedMembersTest {
     assertNull(Inspector.inspect(temporary.resolve("9-0")).key().member());
 
     Inspection found = Inspector.inspect(temporary.resolve("6-8"));
+    String checkpoint = "6:" + BLOCKS.get(5).block().commitment();
     List<Inspection.Seat> seats =
         List.of(new Inspection.Seat(key(8) + "", 1), new Inspection.Seat(key(9) + "", 1));
-    assertEquals(new Inspection.LatestEpoch(3, 1, 7, seats, 2), found.epoch());
+    assertEquals(new Inspection.LatestEpoch(3, 1, 7, checkpoint, seats, 2), found.epoch());
     assertEquals(0, found.key().member());
     assertEquals(4, Objects.requireNonNull(found.network()).members());
   }
