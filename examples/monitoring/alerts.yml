@@ -50,6 +50,18 @@ groups:
         annotations:
           summary: "member {{ $labels.member }} has signed conflicting messages"
           description: "Two nodes are using its key, or the member is malicious. Stop it and find out who has the key."
+      - alert: HotShotChangePending
+        expr: max(hotshot_change_pending_seconds) > 900
+        labels: {severity: warning}
+        annotations:
+          summary: "a change of members or protocol version has been pending for {{ $value | humanizeDuration }}"
+          description: "The status page at / on any node shows who is not ready. The current members go on meanwhile."
+      - alert: HotShotVersionUnknown
+        expr: hotshot_protocol_supported == 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not implement the network's protocol version"
+          description: "Upgrade it to a newer release. Until then it does not vote, and serves only the blocks that it has."
       - alert: HotShotDiskFills
         expr: hotshot_disk_free_bytes < 0.15 * hotshot_disk_total_bytes
         for: 5m

@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-common</artifactId>
     </dependency>
     <dependency>
@@ -87,11 +91,6 @@
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-transport-memory</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-client</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -89,11 +89,52 @@ const blockRow = block =>
     make('td', block.leader < 0 ? '–' : 'member ' + block.leader, 'wide'),
   ])
 
+const duration = seconds => (seconds < 120 ? seconds + ' s' : seconds < 7200 ? Math.floor(seconds / 60) + ' min' : Math.floor(seconds / 3600) + ' h')
+
+/** The members that the change affects or waits for; those that are not ready come first. */
+function changeRows(state, change) {
+  const before = new Map(state.members.map(member => ['0x' + member.key, member.stake]))
+  const after = new Map(change.members.map(member => [member.key, member.stake]))
+  const missing = new Set(change.missing)
+  const what = key =>
+    !before.has(key) ? 'joins' : !after.has(key) ? 'leaves' : before.get(key) === after.get(key) ? 'stays' : `stake ${before.get(key)} to ${after.get(key)}`
+  return [...new Set([...missing, ...before.keys(), ...after.keys()])]
+    .filter(key => missing.has(key) || what(key) !== 'stays')
+    .map(key => {
+      const name = make('th', key.slice(2, 10))
+      name.scope = 'row'
+      name.title = key
+      return make('tr', [name, make('td', what(key)), missing.has(key) ? make('td', 'not ready', 'bad') : make('td', 'ready', 'good')])
+    })
+}
+
+function showEpoch(state) {
+  const epoch = state.epoch
+  setText('epoch', epoch ? whole.format(epoch.epoch) : '–')
+  setText('protocol', epoch ? 'protocol version ' + epoch.protocol_version : '')
+  find('upgrade').hidden = !epoch || epoch.supported
+  find('leave').hidden = !epoch?.former_member
+  find('checkpoint-line').hidden = !epoch?.checkpoint
+  find('change').hidden = !epoch?.change
+  if (!epoch) return
+  setText('upgrade', `This release does not implement protocol version ${epoch.protocol_version}. Upgrade this node; until then it only serves the blocks that it has.`)
+  setText('leave', 'This node is no longer a member. ' + (epoch.may_leave ? 'You can stop it now.' : 'Keep it running: the network still needs it.'))
+  find('leave').className = 'notice' + (epoch.may_leave ? ' good' : '')
+  setText('checkpoint', epoch.checkpoint ?? '')
+  const change = epoch.change
+  if (!change) return
+  const due = duration(Math.max(0, Math.floor((state.now - change.due_since_millis) / 1000)))
+  const waiting = change.missing.length ? `Waiting for ${count(change.missing.length, 'member')}.` : 'All members are ready.'
+  setText('change-summary', `Epoch ${epoch.epoch + 1} is to have ${count(change.members.length, 'member')} and protocol version ${change.protocol_version}. Due for ${due}. ${waiting}`)
+  find('change-members').replaceChildren(...changeRows(state, change))
+}
+
 function show(state) {
+  showEpoch(state)
   const status = find('status')
   setText('status', state.ready ? 'ready' : 'not ready')
   status.className = 'pill ' + (state.ready ? 'good' : 'bad')
-  find('detail').hidden = state.ready
+  find('detail').hidden = state.ready || !find('upgrade').hidden
   setText('detail', state.detail)
   const recent = state.seconds.filter(one => one.second >= Math.floor(state.now / 1000) - 5 && one.second < Math.floor(state.now / 1000))
   const sum = value => recent.reduce((total, one) => total + value(one), 0)
@@ -195,6 +236,7 @@ const pages = {
         ['Hash', make('code', leaf.leaf.commitment)],
         ['Proposed', when(header.timestamp_millis)],
         ['View', whole.format(header.view)],
+        ['Epoch', whole.format(header.epoch) + (header.next_epoch ? `; this block ends it and hands over to ${count(header.next_epoch.members.length, 'member')}` : '')],
         ['Payload', `${count(header.num_transactions, 'transaction')}, ${size(header.payload_length)}`],
         ['Signed by', leaf.commit_proof ? 'members ' + leaf.commit_proof.child_qc.signers.join(', ') : 'no signatures (genesis block)'],
         ['Adjacent blocks', [number > 0 ? link('previous', '#/block/' + (number - 1)) : '', ' ', link('next', '#/block/' + (number + 1))]],

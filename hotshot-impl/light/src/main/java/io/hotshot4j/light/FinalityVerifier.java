@@ -93,7 +93,8 @@ public final class FinalityVerifier {
         && epochs.end(leaf.epoch()).filter(end -> end.block().leaf().equals(leaf)).isPresent();
   }
 
-  private boolean isBelowCheckpoint(Leaf leaf) {
+  /** Returns whether the leaf is below the checkpoint, where certificates do not count. */
+  public boolean isBelowCheckpoint(Leaf leaf) {
     return checkpoint.filter(trusted -> trusted.height().isAfter(leaf.height())).isPresent();
   }
 

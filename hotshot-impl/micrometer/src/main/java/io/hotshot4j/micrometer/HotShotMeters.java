@@ -1,5 +1,6 @@
 package io.hotshot4j.micrometer;
 
+import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeState;
@@ -23,12 +24,15 @@ import org.jspecify.annotations.Nullable;
  * HotShotMeters.of(node).bindTo(registry)}. Gauges report NaN while there is no node.
  *
  * <p>Failed views are counted per leader and equivocations per member. Both counts come from the
- * node's lossy event stream, so they may miss a few events under heavy load.
+ * node's lossy event stream, so they may miss a few events under heavy load. A member's counters
+ * are removed when it leaves the committee.
  */
 public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEvent> {
   private final Supplier<Optional<NodeStatus>> status;
   private final Optional<BooleanSupplier> ready;
+  private final Optional<Supplier<Optional<EpochStatus>>> epoch;
   private volatile @Nullable MeterRegistry registry;
+  private volatile @Nullable EpochMeters members;
 
   // On the thread that tells events, one at a time.
   private View view = View.GENESIS;
@@ -43,10 +47,12 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   public HotShotMeters(Supplier<Optional<NodeStatus>> status) {
     this.status = status;
     this.ready = Optional.empty();
+    this.epoch = Optional.empty();
   }
 
   /**
-   * Creates metrics for a node that may be replaced. Subscribe them to each new node's events.
+   * Creates metrics without those of the epoch for a node that may be replaced. Subscribe them to
+   * each new node's events.
    *
    * @param status supplies the current node's status, or empty if there is no node
    * @param ready tells whether there is a node and it is {@linkplain HotShotNode#readiness ready}
@@ -54,19 +60,52 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   public HotShotMeters(Supplier<Optional<NodeStatus>> status, BooleanSupplier ready) {
     this.status = status;
     this.ready = Optional.of(ready);
+    this.epoch = Optional.empty();
+  }
+
+  /**
+   * Creates all metrics for a node that may be replaced. Subscribe them to each new node's events.
+   *
+   * @param status supplies the current node's status, or empty if there is no node
+   * @param ready tells whether there is a node and it is {@linkplain HotShotNode#readiness ready}
+   * @param epoch supplies its {@linkplain HotShotNode#epochStatus epoch}, or empty if there is none
+   */
+  public HotShotMeters(
+      Supplier<Optional<NodeStatus>> status,
+      BooleanSupplier ready,
+      Supplier<Optional<EpochStatus>> epoch) {
+    this.status = status;
+    this.ready = Optional.of(ready);
+    this.epoch = Optional.of(epoch);
   }
 
   /** Returns metrics for a node, already subscribed to its events. */
   public static HotShotMeters of(HotShotNode node) {
     HotShotMeters meters =
-        new HotShotMeters(() -> Optional.of(node.status()), () -> node.readiness().isReady());
+        new HotShotMeters(
+            () -> Optional.of(node.status()),
+            () -> node.readiness().isReady(),
+            () -> epochOf(node));
     node.events().subscribe(meters);
     return meters;
+  }
+
+  private static Optional<EpochStatus> epochOf(HotShotNode node) {
+    try {
+      return Optional.of(node.epochStatus());
+    } catch (UnsupportedOperationException e) {
+      return Optional.empty(); // An implementation from before epochs.
+    }
   }
 
   @Override
   public void bindTo(MeterRegistry target) {
     registry = target;
+    EpochMeters perEpoch = new EpochMeters(target, epoch.orElse(Optional::empty));
+    if (epoch.isPresent()) {
+      perEpoch.bind();
+    }
+    members = perEpoch;
     gauge("height.decided", "Height of the last decided block.", s -> s.decidedHeight().value());
     gauge("height.applied", "Height of the last applied block.", s -> s.appliedHeight().value());
     gauge(
@@ -141,6 +180,10 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
 
   @Override
   public void onNext(NodeEvent event) {
+    EpochMeters bound = members;
+    if (bound != null) {
+      bound.onEvent(event);
+    }
     if (event instanceof NodeEvent.ViewEntered entered) {
       view = entered.view();
       leader = entered.leader();
@@ -153,9 +196,9 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
 
   /** There are as many of them as members, so no stranger makes meters. */
   private void of(String name, String tag, @Nullable PublicKey key) {
-    MeterRegistry target = registry;
-    if (target != null && key != null) {
-      target.counter(name, tag, key.toString()).increment();
+    EpochMeters bound = members;
+    if (bound != null && key != null) {
+      bound.count(name, tag, key);
     }
   }
 

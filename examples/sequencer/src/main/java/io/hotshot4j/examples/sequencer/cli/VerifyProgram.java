@@ -1,8 +1,11 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.client.EpochEnds;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Programs;
@@ -13,12 +16,18 @@ import io.hotshot4j.examples.sequencer.verify.DocumentException;
 import io.hotshot4j.examples.sequencer.verify.ProofChecker;
 import io.hotshot4j.examples.sequencer.verify.ProofDocument;
 import io.hotshot4j.examples.sequencer.verify.Verdict;
+import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.light.EpochFollower;
+import io.hotshot4j.light.FinalityVerifier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,7 +40,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Verifies a downloaded API response offline. */
+/** Verifies a downloaded API response. */
 @Command(
     name = "verify",
     mixinStandardHelpOptions = true,
@@ -41,7 +50,8 @@ import picocli.CommandLine.Spec;
         "Verifies a downloaded HTTP API response that contains a proof, trusting only a genesis"
             + " file. Supported routes: availability/leaf/..., availability/transaction/...,"
             + " availability/block/:height/namespace/:namespace, availability/vid/common/:height,"
-            + " node/vid/share/:height and block-state/:height/:key.",
+            + " node/vid/share/:height and block-state/:height/:key. If the network's members"
+            + " have changed, it also needs the ends of epochs: pass --url or --ends.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the proof is valid; the proven statement is printed",
@@ -55,6 +65,9 @@ public final class VerifyProgram implements Callable<Integer> {
   static final Map<String, String> VARIABLES =
       Map.of(
           "--genesis", "ESPRESSO_VERIFY_GENESIS",
+          "--url", "ESPRESSO_VERIFY_URL",
+          "--ends", "ESPRESSO_VERIFY_ENDS",
+          "--checkpoint", "ESPRESSO_VERIFY_CHECKPOINT",
           "--block", "ESPRESSO_VERIFY_BLOCK",
           "--payload", "ESPRESSO_VERIFY_PAYLOAD",
           "--height", "ESPRESSO_VERIFY_HEIGHT",
@@ -77,6 +90,30 @@ public final class VerifyProgram implements Callable<Integer> {
       paramLabel = "FILE",
       description = "Genesis file of the network. Required.")
   private @Nullable Path genesis;
+
+  @Option(
+      names = "--url",
+      paramLabel = "URL",
+      description =
+          "Node from which to fetch the ends of epochs; it is not trusted. Repeat it to ask"
+              + " several nodes.")
+  private List<URI> nodes = new ArrayList<>();
+
+  @Option(
+      names = "--ends",
+      paramLabel = "FILE",
+      description =
+          "File with a node/epoch-ends/:from response, to verify offline. Repeat it for each"
+              + " page, in order, starting with epoch 1.")
+  private List<Path> ends = new ArrayList<>();
+
+  @Option(
+      names = "--checkpoint",
+      paramLabel = "HEIGHT:HASH",
+      description =
+          "Last block of an epoch, from a source that you trust; status/epoch shows the latest."
+              + " Nothing that earlier committees sign is then accepted.")
+  private @Nullable String checkpoint;
 
   @Option(
       names = "--block",
@@ -131,20 +168,59 @@ public final class VerifyProgram implements Callable<Integer> {
   @Override
   public Integer call() {
     Genesis network = Programs.expecting(() -> GenesisFile.read(Objects.requireNonNull(genesis)));
+    FinalityVerifier finality = verifier(network);
     ProofDocument document = read(Optional.ofNullable(file), ProofDocument::parse);
     Optional<ProofDocument> ofBlock =
         Optional.ofNullable(block).map(path -> read(Optional.of(path), ProofDocument::parse));
     Optional<Bytes> encoded =
         Optional.ofNullable(payload)
             .map(path -> read(Optional.of(path), ProofDocument::parsePayload));
+    learnEpochs(finality);
     Verdict verdict =
         objection(document)
             .map(reason -> new Verdict(false, reason))
-            .orElseGet(() -> new ProofChecker(network).check(document, ofBlock, encoded));
+            .orElseGet(() -> new ProofChecker(network, finality).check(document, ofBlock, encoded));
     PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
     out.println((verdict.proven() ? "PROVEN: " : "NOT PROVEN: ") + verdict.text());
     out.flush();
     return verdict.proven() ? 0 : 1;
+  }
+
+  private FinalityVerifier verifier(Genesis network) {
+    if (checkpoint == null) {
+      return new FinalityVerifier(network, Ed25519.quorumScheme());
+    }
+    try {
+      return new FinalityVerifier(network, Ed25519.quorumScheme(), Checkpoint.parse(checkpoint));
+    } catch (IllegalArgumentException e) {
+      throw new ProgramException("--checkpoint: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Takes all ends, also those after the document's epoch began: they show whether its committee
+   * was still in charge. A source that fails is reported, and the others may be enough.
+   */
+  private void learnEpochs(FinalityVerifier finality) {
+    List<String> problems = new ArrayList<>();
+    EpochFollower follower = finality.follow();
+    for (Path path : ends) {
+      for (EpochEnd end : read(Optional.of(path), ProofDocument::parseEnds)) {
+        Optional<String> objection = follower.add(end);
+        if (objection.isPresent()) {
+          problems.add(path + ": " + objection.get());
+          break;
+        }
+      }
+    }
+    try {
+      problems.addAll(nodes.isEmpty() ? List.of() : EpochEnds.fetch(finality, nodes));
+    } catch (IllegalArgumentException e) {
+      throw new ProgramException("--url: " + e.getMessage(), e);
+    }
+    PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
+    problems.forEach(problem -> err.println("warning: " + problem));
+    err.flush();
   }
 
   /** Why a document is not about what was asked for. */

@@ -58,8 +58,8 @@ public final class ApiServer implements AutoCloseable {
     Guards guards = Guards.open(settings.access());
     AtomicBoolean closing = new AtomicBoolean();
     LivePage page = new LivePage(node);
-    Chain decided = new Chain(chain, node.retrieves());
-    BlockAnswers answers = new BlockAnswers(decided, node);
+    Chain decided = new Chain(chain, node);
+    BlockAnswers answers = new BlockAnswers(decided);
     Streams streams =
         new Streams(decided, answers, settings.trustedProxies(), settings.pageOrigins());
     Javalin server =
@@ -83,14 +83,15 @@ public final class ApiServer implements AutoCloseable {
               Lasting lasting = new Lasting(node);
               new Availability(decided, answers, lasting, large).register(config.routes, BASE);
               streams.register(config.routes, BASE);
-              new Proofs(decided, node, answers, lasting, large).register(config.routes, BASE);
-              new NamespaceRange(decided, node, large).register(config.routes, BASE);
+              new Proofs(decided, answers, lasting, large).register(config.routes, BASE);
+              new NamespaceRange(decided, large).register(config.routes, BASE);
               new HeaderWindow(decided, answers).register(config.routes, BASE);
-              new Explorer(decided, node, large).register(config.routes, BASE);
+              new Explorer(decided, large).register(config.routes, BASE);
               new Dispersals(decided, node, large).register(config.routes, BASE);
               new StateSignatures(decided, node).register(config.routes, BASE);
               new Following(chain, node).register(config.routes, BASE);
               new NodeRoutes(decided, node, Clock.systemUTC()).register(config.routes, BASE);
+              new EpochRoutes(decided, node, large).register(config.routes, BASE);
               new Operations(node, settings.version()).register(config.routes, BASE);
               page.register(config.routes);
               QueryErrors.register(config.routes, closing::get);

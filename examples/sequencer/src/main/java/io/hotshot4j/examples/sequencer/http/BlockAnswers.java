@@ -13,15 +13,13 @@ import java.util.Optional;
 /** What is said of a block, the same to who asks for it and to who reads a stream. */
 final class BlockAnswers {
   private final Chain chain;
-  private final NodeGateway node;
 
-  BlockAnswers(Chain chain, NodeGateway node) {
+  BlockAnswers(Chain chain) {
     this.chain = chain;
-    this.node = node;
   }
 
   Shapes.LeafAnswer leaf(ArchivedBlock block) {
-    return Shapes.LeafAnswer.of(block, node.genesis());
+    return Shapes.LeafAnswer.of(block, chain.epochs());
   }
 
   Bytes leafBytes(ArchivedBlock block) {
@@ -29,11 +27,11 @@ final class BlockAnswers {
   }
 
   Shapes.Header header(Block block) {
-    return Shapes.Header.of(block, node.genesis());
+    return Shapes.Header.of(block, chain.epochs());
   }
 
   Shapes.BlockBody block(ArchivedBlock block) {
-    return Shapes.BlockBody.of(block.block(), chain.payload(block), node.genesis());
+    return Shapes.BlockBody.of(block.block(), chain.payload(block), chain.epochs());
   }
 
   /** A block without what its transactions say; its payload is not read. */
@@ -43,7 +41,7 @@ final class BlockAnswers {
     return Shapes.BlockSummary.of(
         block.block(),
         reader.read(block.height(), block.height() + 1).get(0).table(),
-        node.genesis());
+        chain.epochs());
   }
 
   Bytes blockBytes(ArchivedBlock block) {
@@ -79,7 +77,7 @@ final class BlockAnswers {
 
   ProofShapes.NamespaceAnswer json(OfNamespace found) {
     return ProofShapes.NamespaceAnswer.of(
-        found.block(), found.proof(), found.transactions(), node.genesis());
+        found.block(), found.proof(), found.transactions(), chain.epochs());
   }
 
   /** Where there is no proof, nothing follows the block. */

@@ -16,15 +16,16 @@ import java.util.Optional;
 final class Chain {
   private final ChainReader reader;
   private final boolean retrieves;
+  private final KnownEpochs epochs;
 
-  /**
-   * With what was decided.
-   *
-   * @param retrieves whether missing payloads are fetched
-   */
-  Chain(ChainReader reader, boolean retrieves) {
+  Chain(ChainReader reader, NodeGateway node) {
     this.reader = reader;
-    this.retrieves = retrieves;
+    this.retrieves = node.retrieves();
+    this.epochs = new KnownEpochs(reader, node);
+  }
+
+  KnownEpochs epochs() {
+    return epochs;
   }
 
   ChainReader reader() {

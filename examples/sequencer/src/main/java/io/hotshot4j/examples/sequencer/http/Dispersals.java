@@ -3,8 +3,10 @@ package io.hotshot4j.examples.sequencer.http;
 import io.hotshot4j.api.PayloadShare;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
@@ -22,6 +24,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Shares of payloads: those that the node keeps, else made anew from the payload. */
@@ -30,8 +33,10 @@ final class Dispersals {
   private final NodeGateway node;
   private final Throttle large;
 
-  /** Costly to make, and the same for the life of the network. */
-  private @Nullable VidScheme scheme;
+  /** Costly to make, so the last one used is kept. Guarded by this. */
+  private @Nullable Scheme scheme;
+
+  private record Scheme(Epoch epoch, VidScheme vid) {}
 
   /**
    * With what they are about.
@@ -94,13 +99,13 @@ final class Dispersals {
     } else {
       Json.write(
           context,
-          new CommonAnswer(CommonBody.of(common), Shapes.LeafAnswer.of(block, node.genesis())));
+          new CommonAnswer(CommonBody.of(common), Shapes.LeafAnswer.of(block, chain.epochs())));
     }
   }
 
   private void share(Context context) throws IOException {
     ArchivedBlock block = chain.block(Parameters.height(context, "height"));
-    int member = member();
+    int member = member(block);
     Kept kept = kept(block).orElseGet(() -> Kept.of(disperse(block), member));
     if (Binary.isWanted(context)) {
       CanonicalWriter writer = Binary.leaf(new CanonicalWriter(4096), block);
@@ -113,7 +118,7 @@ final class Dispersals {
           new ShareAnswer(
               ShareBody.of(kept.share()),
               CommonBody.of(kept.common()),
-              Shapes.LeafAnswer.of(block, node.genesis())));
+              Shapes.LeafAnswer.of(block, chain.epochs())));
     }
   }
 
@@ -136,25 +141,32 @@ final class Dispersals {
     }
   }
 
-  private int member() {
-    genesis();
-    return node.member()
+  /** This node's index in the committee of the block's epoch. */
+  private int member(ArchivedBlock block) {
+    Membership membership = membership(block);
+    return node.key()
+        .map(membership.committee()::indexOf)
+        .orElse(OptionalInt.empty())
         .orElseThrow(
-            () -> ApiError.notFound("no_share", "this node is not a member, so it has no shares"));
+            () ->
+                ApiError.notFound(
+                    "no_share",
+                    "this node is not a member in epoch %s, so it has no shares of its blocks"
+                        .formatted(membership.epoch())));
   }
 
-  private Genesis genesis() {
+  private Membership membership(ArchivedBlock block) {
     Genesis genesis = node.genesis().orElseThrow(node::notStarted);
     if (!genesis.availability().isDispersed()) {
       throw ApiError.notFound(
           "not_dispersed",
           "this network does not disperse payloads: every member stores them in full");
     }
-    return genesis;
+    return chain.epochs().membership(block.block().leaf().epoch()).orElseThrow(node::notStarted);
   }
 
   private Dispersal disperse(ArchivedBlock block) {
-    VidScheme shared = scheme(genesis());
+    VidScheme shared = scheme(membership(block));
     Payload payload = chain.provable(block).payload();
     if (payload.transactions().isEmpty()) {
       throw ApiError.notFound(
@@ -168,10 +180,10 @@ final class Dispersals {
     return dispersal;
   }
 
-  private synchronized VidScheme scheme(Genesis genesis) {
-    if (scheme == null) {
-      scheme = VidScheme.of(genesis.committee());
+  private synchronized VidScheme scheme(Membership membership) {
+    if (scheme == null || !scheme.epoch().equals(membership.epoch())) {
+      scheme = new Scheme(membership.epoch(), VidScheme.of(membership.committee()));
     }
-    return scheme;
+    return scheme.vid();
   }
 }

@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
@@ -29,7 +28,6 @@ final class Explorer {
   private static final int MOST_NAMESPACES = 10_000;
 
   private final Chain chain;
-  private final NodeGateway node;
   private final LatestReader latest;
   private final Throttle large;
 
@@ -38,8 +36,7 @@ final class Explorer {
    *
    * @param large bounds answers for which a whole payload is read
    */
-  Explorer(Chain chain, NodeGateway node, Throttle large) {
-    this.node = node;
+  Explorer(Chain chain, Throttle large) {
     this.chain = chain;
     this.latest = chain.reader().latest();
     this.large = large;
@@ -71,7 +68,7 @@ final class Explorer {
       int size,
       int numTransactions,
       Shapes.@Nullable ProposerBody proposer) {
-    static BlockLine of(LatestReader.Line line, Optional<Genesis> genesis) {
+    static BlockLine of(LatestReader.Line line, KnownEpochs epochs) {
       Block block = line.block();
       return new BlockLine(
           block.height().value(),
@@ -80,7 +77,7 @@ final class Explorer {
           block.header().timestampMillis(),
           line.isVoid() ? 0 : block.header().payloadLength(),
           line.isVoid() ? 0 : block.header().transactionCount(),
-          Shapes.ProposerBody.of(block, genesis));
+          Shapes.ProposerBody.of(block, epochs));
     }
   }
 
@@ -184,7 +181,7 @@ final class Explorer {
 
   private List<BlockLine> blocks(long from, int most) {
     return latest.blocks(from, most).stream()
-        .map(line -> BlockLine.of(line, node.genesis()))
+        .map(line -> BlockLine.of(line, chain.epochs()))
         .toList();
   }
 

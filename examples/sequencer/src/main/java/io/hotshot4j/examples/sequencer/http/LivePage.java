@@ -1,8 +1,11 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.examples.sequencer.live.MemberActivity;
@@ -178,37 +181,45 @@ final class LivePage implements AutoCloseable {
       long poolBytes,
       List<MemberState> members,
       List<RecentBlock> blocks,
-      List<Second> seconds) {}
+      List<Second> seconds,
+      @Nullable EpochReport epoch) {}
 
   private State state() {
     NodeGateway.Readiness readiness = node.readiness();
     Optional<NodeStatus> status = node.status();
     Optional<Genesis> genesis = node.genesis();
+    Optional<EpochStatus> epoch = node.epochStatus();
+    Optional<Membership> membership = epoch.map(EpochStatus::membership).or(node::currentEpoch);
     Activity activity = node.activity();
     return new State(
         System.currentTimeMillis(),
         readiness.ready(),
         readiness.detail(),
         genesis.map(Genesis::chainId).orElse(null),
-        node.member().isPresent() ? node.member().getAsInt() : null,
+        membership
+            .flatMap(now -> node.key().map(key -> index(now, key)))
+            .filter(index -> index >= 0)
+            .orElse(null),
         status.map(now -> now.role().name().toLowerCase(Locale.ROOT)).orElse(null),
         status.map(now -> now.view().value()).orElse(null),
-        genesis.flatMap(known -> status.map(now -> leader(known, now))).orElse(null),
+        membership.flatMap(known -> status.map(now -> index(known, now.leader()))).orElse(null),
         status.map(now -> now.decidedHeight().value()).orElse(null),
         status.map(NodeStatus::viewsTimedOut).orElse(null),
         status.map(NodeStatus::poolTransactions).orElse(0),
         status.map(NodeStatus::poolBytes).orElse(0L),
-        genesis.map(known -> members(known.committee(), activity)).orElse(List.of()),
+        membership.map(known -> members(known, activity)).orElse(List.of()),
         activity.blocks(),
-        activity.seconds());
+        activity.seconds(),
+        epoch.map(now -> EpochReport.of(node, now)).orElse(null));
   }
 
-  private static int leader(Genesis genesis, NodeStatus status) {
-    return genesis.committee().indexOf(status.leader()).orElse(-1);
+  private static int index(Membership membership, PublicKey key) {
+    return membership.committee().indexOf(key).orElse(-1);
   }
 
-  private List<MemberState> members(Committee committee, Activity activity) {
-    List<MemberActivity> seen = activity.members(node.member());
+  private List<MemberState> members(Membership membership, Activity activity) {
+    Committee committee = membership.committee();
+    List<MemberActivity> seen = activity.members(membership, node.key());
     List<MemberState> members = new ArrayList<>();
     for (int i = 0; i < seen.size(); i++) {
       MemberActivity one = seen.get(i);

@@ -39,7 +39,6 @@ final class NamespaceRange {
   private static final int MOST_WAIT_MILLIS = 10_000;
 
   private final Chain chain;
-  private final NodeGateway node;
   private final Handler answer;
 
   /**
@@ -47,9 +46,8 @@ final class NamespaceRange {
    *
    * @param large bounds answers for which a whole payload is read
    */
-  NamespaceRange(Chain chain, NodeGateway node, Throttle large) {
+  NamespaceRange(Chain chain, Throttle large) {
     this.chain = chain;
-    this.node = node;
     this.answer = large.around(this::answer);
   }
 
@@ -108,7 +106,7 @@ final class NamespaceRange {
     if (Binary.isWanted(context)) {
       Binary.write(context, proof.write(new CanonicalWriter(ENOUGH_BYTES)).toBytes());
     } else {
-      Json.write(context, ProofShapes.RangeAnswer.of(proof, node.genesis()));
+      Json.write(context, ProofShapes.RangeAnswer.of(proof, chain.epochs()));
     }
   }
 
@@ -155,6 +153,9 @@ final class NamespaceRange {
           new RangeProof.Content(block.block(), table.get().prove(namespace), transactions);
       blocks.add(content);
       budget.bytes += content.encodedLength();
+      if (block.block().header().end().isPresent()) {
+        return false; // A client that cannot verify the next epoch still gets all of this one.
+      }
       budget.read += block.bytesRead() + (transactions.isEmpty() ? 0 : payloadLength(block));
     }
     return !part.isEmpty();
@@ -170,7 +171,9 @@ final class NamespaceRange {
     List<Leaf> above = new ArrayList<>();
     ArchivedBlock block = chain.block(last.height().value());
     Optional<CommitProof> proof = block.proof();
-    while (proof.isPresent() && !proof.get().isAbout(block.block().commitment())) {
+    // An ending block may lack a proof of its own, but clients have the end of its epoch.
+    boolean isEnd = block.block().header().end().isPresent();
+    while (!isEnd && proof.isPresent() && !proof.get().isAbout(block.block().commitment())) {
       block = chain.block(block.height() + 1);
       above.add(block.block().leaf());
       proof = block.proof();

@@ -1,10 +1,14 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.PayloadShare;
 import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.ethereum.EthereumKey;
@@ -32,6 +36,34 @@ public interface NodeGateway {
 
   /** The network's genesis, once known. */
   Optional<Genesis> genesis();
+
+  /** The epochs that the running node knows. */
+  default Optional<EpochHistory> epochs() {
+    return Optional.empty();
+  }
+
+  /** The running node's epoch, and the change that is due. */
+  default Optional<EpochStatus> epochStatus() {
+    return Optional.empty();
+  }
+
+  /** The running node's epoch, otherwise the first one if the genesis is known. */
+  default Optional<Membership> currentEpoch() {
+    return epochStatus().map(EpochStatus::membership).or(() -> genesis().map(Membership::of));
+  }
+
+  /** Whether the network no longer needs this node. */
+  default boolean mayLeave() {
+    return epochStatus().filter(EpochStatus::mayLeave).isPresent();
+  }
+
+  /** This node's public key. By default it is known only while the node is a member. */
+  default Optional<PublicKey> key() {
+    OptionalInt index = member();
+    return currentEpoch()
+        .filter(now -> index.isPresent())
+        .map(now -> now.committee().member(index.getAsInt()).key());
+  }
 
   /** This member's own share of the payload of the decided block at a height, if it has one. */
   Optional<PayloadShare> share(long height);

@@ -3,8 +3,6 @@ package io.hotshot4j.examples.sequencer.http;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.query.internal.db.ChainReader;
@@ -44,14 +42,6 @@ final class NodeRoutes {
         base + "/node/payloads/total-size",
         c -> Json.write(c, chain.totals(chain.height()).payloadBytes()));
     routes.get(base + "/node/sync-status", this::syncStatus);
-    routes.get(base + "/node/stake-table/current", this::stakeTable);
-    routes.get(base + "/node/stake-table/{epoch}", this::stakeTableOfEpoch);
-    routes.get(
-        base + "/availability/stake-table/{height}",
-        c -> {
-          knownHeight(c, "height");
-          stakeTable(c);
-        });
   }
 
   /**
@@ -71,12 +61,6 @@ final class NodeRoutes {
       long missingVidCommon,
       long missingVidShares,
       @Nullable Long prunedHeight) {}
-
-  /** One member: {@code {"stake_table_entry": {"stake_key": "0x..", "stake_amount": 1}}}. */
-  record MemberBody(StakeEntry stakeTableEntry) {}
-
-  /** A public key and its weight. */
-  record StakeEntry(String stakeKey, long stakeAmount) {}
 
   private void totals(RoutesConfig routes, String path, ToLongFunction<Totals> which) {
     routes.get(path, c -> Json.write(c, which.applyAsLong(chain.totals(chain.height()))));
@@ -135,26 +119,5 @@ final class NodeRoutes {
     Json.write(
         context,
         new SyncStatus(missing + payloads.missing(), missing, payloads.lowest(), 0, 0, pruned));
-  }
-
-  private void stakeTable(Context context) throws IOException {
-    Genesis genesis = node.genesis().orElseThrow(node::notStarted);
-    List<MemberBody> members =
-        genesis.committee().members().stream()
-            .map(member -> new StakeEntry("0x" + member.key(), member.stake()))
-            .map(MemberBody::new)
-            .toList();
-    Json.write(context, members);
-  }
-
-  /** Epochs do not end yet. */
-  private void stakeTableOfEpoch(Context context) throws IOException {
-    long epoch = Parameters.height(context, "epoch");
-    if (epoch != Epoch.FIRST.value()) {
-      throw ApiError.notFound(
-          "unknown_epoch",
-          "epoch " + epoch + " does not exist; the only epoch is " + Epoch.FIRST.value());
-    }
-    stakeTable(context);
   }
 }

@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.BlockProof;
@@ -84,7 +83,7 @@ final class ProofShapes {
         int index,
         Transaction transaction,
         TransactionProof proof,
-        Optional<Genesis> genesis) {
+        KnownEpochs epochs) {
       return new TransactionAnswer(
           TransactionBody.of(transaction),
           transaction.hash().toString(),
@@ -92,7 +91,7 @@ final class ProofShapes {
           OfTransaction.of(proof),
           block.block().commitment().toString(),
           block.height(),
-          Shapes.LeafAnswer.of(block, genesis));
+          Shapes.LeafAnswer.of(block, epochs));
     }
   }
 
@@ -102,11 +101,11 @@ final class ProofShapes {
         ArchivedBlock block,
         Optional<NamespaceProof> proof,
         List<Transaction> transactions,
-        Optional<Genesis> genesis) {
+        KnownEpochs epochs) {
       return new NamespaceAnswer(
           proof.map(OfNamespace::of).orElse(null),
           transactions.stream().map(TransactionBody::of).toList(),
-          Shapes.LeafAnswer.of(block, genesis));
+          Shapes.LeafAnswer.of(block, epochs));
     }
   }
 
@@ -116,10 +115,10 @@ final class ProofShapes {
       Shapes.Header header,
       OfNamespace proof,
       List<TransactionBody> transactions) {
-    static RangeBlock of(RangeProof.Content content, Optional<Genesis> genesis) {
+    static RangeBlock of(RangeProof.Content content, KnownEpochs epochs) {
       return new RangeBlock(
           Shapes.LeafBody.of(content.block().leaf()),
-          Shapes.Header.of(content.block(), genesis),
+          Shapes.Header.of(content.block(), epochs),
           OfNamespace.of(content.proof()),
           content.transactions().stream().map(TransactionBody::of).toList());
     }
@@ -127,9 +126,9 @@ final class ProofShapes {
 
   record RangeAnswer(
       List<RangeBlock> blocks, List<Shapes.LeafBody> above, Shapes.@Nullable Finality commitProof) {
-    static RangeAnswer of(RangeProof range, Optional<Genesis> genesis) {
+    static RangeAnswer of(RangeProof range, KnownEpochs epochs) {
       return new RangeAnswer(
-          range.blocks().stream().map(content -> RangeBlock.of(content, genesis)).toList(),
+          range.blocks().stream().map(content -> RangeBlock.of(content, epochs)).toList(),
           range.above().stream().map(Shapes.LeafBody::of).toList(),
           range.finality().map(Shapes.Finality::of).orElse(null));
     }
@@ -140,11 +139,11 @@ final class ProofShapes {
 
   record BlockStateAnswer(OfBlock proof, Shapes.LeafAnswer block, Shapes.LeafAnswer below) {
     static BlockStateAnswer of(
-        BlockProof proof, ArchivedBlock block, ArchivedBlock below, Optional<Genesis> genesis) {
+        BlockProof proof, ArchivedBlock block, ArchivedBlock below, KnownEpochs epochs) {
       return new BlockStateAnswer(
           new OfBlock(hashes(proof.path())),
-          Shapes.LeafAnswer.of(block, genesis).withoutProof(),
-          Shapes.LeafAnswer.of(below, genesis));
+          Shapes.LeafAnswer.of(block, epochs).withoutProof(),
+          Shapes.LeafAnswer.of(below, epochs));
     }
   }
 

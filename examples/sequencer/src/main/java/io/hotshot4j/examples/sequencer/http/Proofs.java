@@ -19,7 +19,6 @@ import java.util.Optional;
 /** Answers that can be checked without trust in who gives them. */
 final class Proofs {
   private final Chain chain;
-  private final NodeGateway node;
   private final BlockAnswers answers;
   private final Lasting lasting;
   private final Throttle large;
@@ -30,9 +29,8 @@ final class Proofs {
    * @param lasting marks what never changes
    * @param large bounds answers for which a whole payload is read
    */
-  Proofs(Chain chain, NodeGateway node, BlockAnswers answers, Lasting lasting, Throttle large) {
+  Proofs(Chain chain, BlockAnswers answers, Lasting lasting, Throttle large) {
     this.chain = chain;
-    this.node = node;
     this.answers = answers;
     this.lasting = lasting;
     this.large = large;
@@ -101,7 +99,7 @@ final class Proofs {
     } else {
       Json.write(
           context,
-          ProofShapes.TransactionAnswer.of(block, index, transaction, proof, node.genesis()));
+          ProofShapes.TransactionAnswer.of(block, index, transaction, proof, chain.epochs()));
     }
   }
 
@@ -132,7 +130,7 @@ final class Proofs {
       CanonicalWriter writer = block.block().write(new CanonicalWriter(4096));
       Binary.write(context, proof.write(Binary.leaf(writer, below)).toBytes());
     } else {
-      Json.write(context, ProofShapes.BlockStateAnswer.of(proof, block, below, node.genesis()));
+      Json.write(context, ProofShapes.BlockStateAnswer.of(proof, block, below, chain.epochs()));
     }
   }
 }

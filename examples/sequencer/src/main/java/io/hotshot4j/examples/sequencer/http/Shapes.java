@@ -1,19 +1,24 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.light.NamespaceEntry;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.query.ArchivedBlock;
 import java.math.BigInteger;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +41,32 @@ final class Shapes {
 
   record ProposerBody(int index, String key) {
     /** Null for the genesis block, and while the node does not know the genesis. */
-    static @Nullable ProposerBody of(Block block, Optional<Genesis> genesis) {
-      return genesis
+    static @Nullable ProposerBody of(Block block, KnownEpochs epochs) {
+      return epochs
+          .membership(block.leaf().epoch())
           .filter(known -> block.height().isAfter(BlockHeight.GENESIS))
-          .map(known -> ProposerSchedule.of(known).proposer(block))
+          .map(known -> known.leader(block.view()))
           .map(proposer -> new ProposerBody(proposer.index(), "0x" + proposer.key()))
           .orElse(null);
+    }
+  }
+
+  /** A member of a committee. */
+  record Seat(String key, long stake) {
+    static List<Seat> of(Committee committee) {
+      return committee.members().stream()
+          .map(member -> new Seat("0x" + member.key(), member.stake()))
+          .toList();
+    }
+  }
+
+  /** The header's commitment covers {@code encoded}, from which the other fields follow. */
+  record NextEpochBody(int protocolVersion, List<Seat> members, String encoded) {
+    static NextEpochBody of(NextEpoch next) {
+      return new NextEpochBody(
+          next.protocolVersion(),
+          Seat.of(next.committee()),
+          hex(next.write(new CanonicalWriter(next.encodedLength())).toBytes()));
     }
   }
 
@@ -58,8 +83,10 @@ final class Shapes {
       String vidCommitment,
       String blockMerkleTreeRoot,
       @Nullable ChainConfig chainConfig,
-      @Nullable ProposerBody proposer) {
-    static Header of(Block block, Optional<Genesis> genesis) {
+      @Nullable ProposerBody proposer,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) byte[] application,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NextEpochBody nextEpoch) {
+    static Header of(Block block, KnownEpochs epochs) {
       return new Header(
           block.height().value(),
           block.view().value(),
@@ -72,8 +99,10 @@ final class Shapes {
           block.header().transactionCount(),
           block.header().vidCommitment().toString(),
           block.header().stateCommitment().toString(),
-          genesis.map(ChainConfig::of).orElse(null),
-          ProposerBody.of(block, genesis));
+          epochs.genesis().map(ChainConfig::of).orElse(null),
+          ProposerBody.of(block, epochs),
+          block.header().application().toByteArray(),
+          block.header().end().map(NextEpochBody::of).orElse(null));
     }
   }
 
@@ -93,9 +122,9 @@ final class Shapes {
   }
 
   record BlockBody(Header header, PayloadBody payload, String hash, int size, int numTransactions) {
-    static BlockBody of(Block block, Payload payload, Optional<Genesis> genesis) {
+    static BlockBody of(Block block, Payload payload, KnownEpochs epochs) {
       return new BlockBody(
-          Header.of(block, genesis),
+          Header.of(block, epochs),
           PayloadBody.of(payload),
           block.commitment().toString(),
           payload.encoded().length(),
@@ -106,9 +135,9 @@ final class Shapes {
   record BlockSummary(
       Header header, String hash, int size, int numTransactions, List<TableEntry> namespaces) {
     /** If there is no table, what the leader committed to is no payload, and counts as empty. */
-    static BlockSummary of(Block block, Optional<NamespaceTable> table, Optional<Genesis> genesis) {
+    static BlockSummary of(Block block, Optional<NamespaceTable> table, KnownEpochs epochs) {
       return new BlockSummary(
-          Header.of(block, genesis),
+          Header.of(block, epochs),
           block.commitment().toString(),
           table.isEmpty() ? 0 : block.header().payloadLength(),
           table.isEmpty() ? 0 : block.header().transactionCount(),
@@ -171,12 +200,16 @@ final class Shapes {
       return new LeafAnswer(leaf, header, null);
     }
 
-    static LeafAnswer of(ArchivedBlock block, Optional<Genesis> genesis) {
+    static LeafAnswer of(ArchivedBlock block, KnownEpochs epochs) {
       return new LeafAnswer(
           LeafBody.of(block.block().leaf()),
-          Header.of(block.block(), genesis),
+          Header.of(block.block(), epochs),
           block.proof().map(Finality::of).orElse(null));
     }
+  }
+
+  static String hex(Bytes bytes) {
+    return "0x" + HexFormat.of().formatHex(bytes.toByteArray());
   }
 
   /** Beside it stands the same as text, for JavaScript rounds numbers of more than 53 bits. */

@@ -4,18 +4,22 @@ import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.api.types.SignerSet;
+import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.transport.PeerId;
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Flow;
@@ -34,15 +38,23 @@ public final class Activity implements Flow.Subscriber<NodeEvent> {
 
   // Guarded by this.
   private @Nullable Committee committee;
+  private Epoch epoch = Epoch.FIRST;
   private final Deque<Second> seconds = new ArrayDeque<>();
-  private final Deque<RecentBlock> blocks = new ArrayDeque<>();
-  private final Deque<SignerSet> certificates = new ArrayDeque<>();
-  private final Map<View, Integer> leaders = new LinkedHashMap<>();
+  private final Deque<Led> blocks = new ArrayDeque<>();
+  private final Deque<QuorumCertificate> certificates = new ArrayDeque<>();
+  private final Map<View, PublicKey> leaders = new LinkedHashMap<>();
   private final Set<PeerId> present = new HashSet<>();
-  private final Set<Integer> contradicted = new HashSet<>();
-  private long[] led = new long[0];
-  private long[] failed = new long[0];
-  private View lastCertified = View.GENESIS;
+
+  /** By key, because a member's index changes with the epoch. */
+  private final Map<PublicKey, Tally> tallies = new HashMap<>();
+
+  private static final class Tally {
+    private long led;
+    private long failed;
+    private boolean contradicted;
+  }
+
+  private record Led(RecentBlock block, @Nullable PublicKey leader) {}
 
   /** Nothing has happened yet. */
   public Activity(Clock clock) {
@@ -53,8 +65,15 @@ public final class Activity implements Flow.Subscriber<NodeEvent> {
   public synchronized void learn(Committee members) {
     if (committee == null) {
       committee = members;
-      led = new long[members.size()];
-      failed = new long[members.size()];
+    }
+  }
+
+  /** Moves on to a later epoch, and drops the counts of the members that have left. */
+  private void enter(Epoch next, Committee members) {
+    if (next.compareTo(epoch) > 0) {
+      epoch = next;
+      committee = members;
+      tallies.keySet().removeIf(key -> members.indexOf(key).isEmpty());
     }
   }
 
@@ -74,12 +93,12 @@ public final class Activity implements Flow.Subscriber<NodeEvent> {
         new RecentBlock(
             block.height().value(),
             block.view().value(),
-            leaders.getOrDefault(block.view(), -1),
+            -1,
             block.header().timestampMillis(),
             Math.max(0, now - block.header().timestampMillis()),
             block.header().transactionCount(),
             block.header().payloadLength());
-    keep(blocks, recent, BLOCKS);
+    keep(blocks, new Led(recent, leaders.get(block.view())), BLOCKS);
     Second last = seconds.peekLast();
     if (last != null && last.second() == now / 1000) {
       seconds.removeLast();
@@ -88,10 +107,17 @@ public final class Activity implements Flow.Subscriber<NodeEvent> {
       keep(seconds, new Second(now / 1000, 0, 0, 0, 0).plus(recent), SECONDS);
     }
     // Blocks that were decided together have the same certificate.
-    if (proof != null && proof.childQc().view().isAfter(lastCertified)) {
-      lastCertified = proof.childQc().view();
-      keep(certificates, proof.childQc().signers(), CERTIFICATES);
+    if (proof != null && isNew(proof.childQc())) {
+      keep(certificates, proof.childQc(), CERTIFICATES);
     }
+  }
+
+  /** An epoch may use the last views of the one before again. */
+  private boolean isNew(QuorumCertificate certificate) {
+    QuorumCertificate last = certificates.peekLast();
+    return last == null
+        || !last.epoch().equals(certificate.epoch())
+        || certificate.view().isAfter(last.view());
   }
 
   private static <T> void keep(Deque<T> latest, T next, int most) {
@@ -111,27 +137,25 @@ public final class Activity implements Flow.Subscriber<NodeEvent> {
   @Override
   public synchronized void onNext(NodeEvent event) {
     if (event instanceof NodeEvent.ViewEntered entered) {
-      indexOf(entered.leader())
-          .ifPresent(
-              leader -> {
-                led[leader]++;
-                leaders.put(entered.view(), leader);
-                if (leaders.size() > LEADERS) {
-                  leaders.remove(leaders.keySet().iterator().next());
-                }
-              });
+      tally(entered.leader()).led++;
+      leaders.put(entered.view(), entered.leader());
+      if (leaders.size() > LEADERS) {
+        leaders.remove(leaders.keySet().iterator().next());
+      }
     } else if (event instanceof NodeEvent.ViewTimedOut timedOut) {
-      @Nullable Integer leader = leaders.get(timedOut.view());
+      @Nullable PublicKey leader = leaders.get(timedOut.view());
       if (leader != null) {
-        failed[leader]++;
+        tally(leader).failed++;
       }
     } else if (event instanceof NodeEvent.Equivocation equivocation) {
-      indexOf(equivocation.culprit()).ifPresent(contradicted::add);
+      tally(equivocation.culprit()).contradicted = true;
+    } else if (event instanceof NodeEvent.EpochBegun begun) {
+      enter(begun.epoch(), begun.committee());
     }
   }
 
-  private OptionalInt indexOf(PublicKey key) {
-    return committee == null ? OptionalInt.empty() : committee.indexOf(key);
+  private Tally tally(PublicKey member) {
+    return tallies.computeIfAbsent(member, key -> new Tally());
   }
 
   @Override
@@ -150,8 +174,14 @@ public final class Activity implements Flow.Subscriber<NodeEvent> {
   /** The latest blocks, the newest first. */
   public synchronized List<RecentBlock> blocks() {
     List<RecentBlock> newestFirst = new ArrayList<>();
-    blocks.descendingIterator().forEachRemaining(newestFirst::add);
+    blocks
+        .descendingIterator()
+        .forEachRemaining(led -> newestFirst.add(led.block().ledBy(indexOf(led.leader()))));
     return newestFirst;
+  }
+
+  private int indexOf(@Nullable PublicKey key) {
+    return committee == null || key == null ? -1 : committee.indexOf(key).orElse(-1);
   }
 
   /**
@@ -160,23 +190,36 @@ public final class Activity implements Flow.Subscriber<NodeEvent> {
    * @param self this node if it is one of them: it is there
    */
   public synchronized List<MemberActivity> members(OptionalInt self) {
+    return committee == null ? List.of() : members(epoch, committee, self);
+  }
+
+  /** Each member of the node's current epoch, whose beginning the events may not have reported. */
+  public synchronized List<MemberActivity> members(Membership now, Optional<PublicKey> self) {
+    enter(now.epoch(), now.committee());
+    return members(
+        now.epoch(),
+        now.committee(),
+        self.map(now.committee()::indexOf).orElse(OptionalInt.empty()));
+  }
+
+  private List<MemberActivity> members(Epoch in, Committee of, OptionalInt self) {
     List<MemberActivity> members = new ArrayList<>();
-    if (committee == null) {
-      return members;
-    }
-    for (int member = 0; member < committee.size(); member++) {
-      PeerId peer = committee.member(member).key().toPeerId();
+    for (int member = 0; member < of.size(); member++) {
+      PublicKey key = of.member(member).key();
       StringBuilder votes = new StringBuilder();
-      for (SignerSet signers : certificates) {
-        votes.append(signers.contains(member) ? '1' : '0');
+      for (QuorumCertificate certificate : certificates) {
+        if (certificate.epoch().equals(in)) {
+          votes.append(certificate.signers().contains(member) ? '1' : '0');
+        }
       }
+      Tally tally = tallies.getOrDefault(key, new Tally());
       members.add(
           new MemberActivity(
-              self.equals(OptionalInt.of(member)) || present.contains(peer),
+              self.equals(OptionalInt.of(member)) || present.contains(key.toPeerId()),
               votes.toString(),
-              led[member],
-              failed[member],
-              contradicted.contains(member)));
+              tally.led,
+              tally.failed,
+              tally.contradicted));
     }
     return members;
   }

@@ -5,7 +5,7 @@ package io.hotshot4j.examples.sequencer.live;
  *
  * @param height its height
  * @param view in which it was proposed
- * @param leader index of who proposed it; -1 if that is not known
+ * @param leader its proposer's index in the current committee; -1 if it is unknown or has left
  * @param timestampMillis when, by the leader's clock
  * @param decidedAfterMillis how much later it was decided here
  * @param transactions how many it has
@@ -18,4 +18,9 @@ public record RecentBlock(
     long timestampMillis,
     long decidedAfterMillis,
     int transactions,
-    long bytes) {}
+    long bytes) {
+  RecentBlock ledBy(int index) {
+    return new RecentBlock(
+        height, view, index, timestampMillis, decidedAfterMillis, transactions, bytes);
+  }
+}

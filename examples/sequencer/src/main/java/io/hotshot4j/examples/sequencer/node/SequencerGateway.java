@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.PayloadShare;
@@ -7,6 +8,7 @@ import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
@@ -19,6 +21,7 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Presents the node to the HTTP API, by delegating to the parts below. Thread-safe. */
 public final class SequencerGateway implements NodeGateway {
@@ -28,6 +31,7 @@ public final class SequencerGateway implements NodeGateway {
   private final Activity activity = new Activity(Clock.systemUTC());
   private final boolean retrieves;
   private volatile Membership membership;
+  private volatile Optional<PublicKey> ownKey = Optional.empty();
 
   /**
    * Creates the gateway of a node that has not started yet.
@@ -58,6 +62,7 @@ public final class SequencerGateway implements NodeGateway {
   void learned(Genesis network, PublicKey key) {
     synchronized (state) {
       membership = membership.in(network, key);
+      ownKey = Optional.of(key);
       activity.learn(network.committee());
       submissions.learn(network);
     }
@@ -105,6 +110,30 @@ public final class SequencerGateway implements NodeGateway {
   @Override
   public Optional<PayloadShare> share(long height) {
     return state.running().flatMap(node -> node.share(new BlockHeight(height)));
+  }
+
+  @Override
+  public Optional<EpochHistory> epochs() {
+    return ask(HotShotNode::epochs);
+  }
+
+  @Override
+  public Optional<EpochStatus> epochStatus() {
+    return ask(HotShotNode::epochStatus);
+  }
+
+  /** Knowing epochs is optional for an implementation of the engine's interface. */
+  private <T> Optional<T> ask(Function<HotShotNode, T> question) {
+    try {
+      return state.running().map(question);
+    } catch (UnsupportedOperationException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public Optional<PublicKey> key() {
+    return ownKey;
   }
 
   @Override

@@ -3,16 +3,20 @@ package io.hotshot4j.examples.sequencer.verify;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Proposer;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.View;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -80,14 +84,49 @@ public record Evidence(
       throw new DocumentException(
           "'" + fields.where() + "' contradicts the leaf in height, view, epoch, parent or time");
     }
-    return new BlockHeader(
-        fields.hash("payload_commitment"),
-        fields.integer("payload_length"),
-        fields.integer("num_transactions"),
-        fields.hash("vid_commitment"),
-        millis,
-        fields.hash("block_merkle_tree_root"),
-        Bytes.EMPTY);
+    Bytes application = fields.has("application") ? fields.bytes("application") : Bytes.EMPTY;
+    if (application.length() > BlockHeader.MAX_APPLICATION_BYTES) {
+      throw new DocumentException(
+          "'%s.application' is longer than %d bytes"
+              .formatted(fields.where(), BlockHeader.MAX_APPLICATION_BYTES));
+    }
+    BlockHeader header =
+        new BlockHeader(
+            fields.hash("payload_commitment"),
+            fields.integer("payload_length"),
+            fields.integer("num_transactions"),
+            fields.hash("vid_commitment"),
+            millis,
+            fields.hash("block_merkle_tree_root"),
+            application);
+    return fields.has("next_epoch") ? header.ending(next(fields.object("next_epoch"))) : header;
+  }
+
+  private static NextEpoch next(Fields fields) throws DocumentException {
+    NextEpoch next =
+        fields.encoded(
+            "encoded",
+            bytes -> {
+              CanonicalReader reader = new CanonicalReader(bytes);
+              NextEpoch read = NextEpoch.read(reader);
+              reader.end();
+              return read;
+            });
+    List<Map.Entry<PublicKey, Long>> stated =
+        fields.list(
+            "members",
+            Committee.MAX_MEMBERS,
+            (node, where) -> {
+              Fields member = Fields.of(node, where);
+              return Map.entry(member.key("key"), member.number("stake", Long.MAX_VALUE));
+            });
+    List<Map.Entry<PublicKey, Long>> actual =
+        next.committee().members().stream().map(it -> Map.entry(it.key(), it.stake())).toList();
+    if (!stated.equals(actual) || fields.integer("protocol_version") != next.protocolVersion()) {
+      throw new DocumentException(
+          "'" + fields.where() + "' contradicts its encoding in members or protocol version");
+    }
+    return next;
   }
 
   private static CommitProof proof(Fields fields) throws DocumentException {

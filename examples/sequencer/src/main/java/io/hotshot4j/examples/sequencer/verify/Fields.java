@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.verify;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import java.math.BigInteger;
@@ -111,6 +112,26 @@ record Fields(JsonNode node, String where) {
       // Said below.
     }
     throw wrong(path(name), "bytes in base64");
+  }
+
+  /** Decodes a canonical encoding. */
+  interface Decoder<T> {
+    T decode(Bytes encoded) throws DecodeException;
+  }
+
+  /** A value whose canonical encoding is given as 0x and hex digits. */
+  <T> T encoded(String name, Decoder<T> decoder) throws DocumentException {
+    String text = node.path(name).asText();
+    try {
+      if (text.startsWith("0x")) {
+        return decoder.decode(Bytes.wrap(HexFormat.of().parseHex(text, 2, text.length())));
+      }
+    } catch (IllegalArgumentException e) {
+      // Said below.
+    } catch (DecodeException e) {
+      throw new DocumentException("'" + path(name) + "' is malformed: " + e.getMessage());
+    }
+    throw wrong(path(name), "bytes as 0x and hex digits");
   }
 
   private static Hash hash(JsonNode value, String where) throws DocumentException {

@@ -3,12 +3,13 @@ package io.hotshot4j.examples.sequencer.verify;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
-import io.hotshot4j.api.types.ProposerSchedule;
-import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.light.PayloadVerifier;
@@ -20,16 +21,16 @@ import java.util.Optional;
 public final class ProofChecker {
   private final Genesis genesis;
   private final FinalityVerifier finality;
-  private final PayloadVerifier payloads;
 
-  /** Creates a checker for a network that uses Ed25519 signatures. */
+  /** Creates a checker for the first epoch of a network that uses Ed25519 signatures. */
   public ProofChecker(Genesis genesis) {
+    this(genesis, new FinalityVerifier(genesis, Ed25519.quorumScheme()));
+  }
+
+  /** Creates a checker for the epochs that a verifier of this network knows. */
+  public ProofChecker(Genesis genesis, FinalityVerifier finality) {
     this.genesis = genesis;
-    this.finality = new FinalityVerifier(genesis, Ed25519.quorumScheme());
-    this.payloads =
-        new PayloadVerifier(
-            genesis,
-            bytes -> VidScheme.of(genesis.committee()).commitment(bytes, NamespaceRanges.NONE));
+    this.finality = finality;
   }
 
   /**
@@ -68,6 +69,9 @@ public final class ProofChecker {
             && !hasRightProposer(older.below())) {
       return Verdict.no("the header's proposer is not the leader of the block's view");
     }
+    PayloadVerifier payloads =
+        new PayloadVerifier(
+            genesis, bytes -> scheme(document.block()).commitment(bytes, NamespaceRanges.NONE));
     if (encoded.isPresent()
         && payloads.payload(document.block().header(), encoded.get()).isEmpty()) {
       return Verdict.no("this is not the payload of block " + document.height());
@@ -141,7 +145,7 @@ public final class ProofChecker {
 
   private Verdict common(ProofDocument.OfCommon document, Verdict block) {
     Hash commitment = document.block().header().vidCommitment();
-    if (!VidScheme.of(genesis.committee()).verify(commitment, document.common())) {
+    if (!scheme(document.block()).verify(commitment, document.common())) {
       return Verdict.no("the VID common data does not match the header's vid_commitment");
     }
     return Verdict.yes(
@@ -151,7 +155,7 @@ public final class ProofChecker {
 
   private Verdict share(ProofDocument.OfShare document, Verdict block) {
     Hash commitment = document.block().header().vidCommitment();
-    VidScheme scheme = VidScheme.of(genesis.committee());
+    VidScheme scheme = scheme(document.block());
     if (!scheme.verify(commitment, document.common(), document.share())) {
       return Verdict.no(
           "the shares of member "
@@ -192,20 +196,37 @@ public final class ProofChecker {
     if (finality.isGenesis(block.leaf())) {
       return Verdict.yes(name(block) + " is the genesis block");
     }
+    if (finality.isEnd(block.leaf())) {
+      return Verdict.yes(name(block) + " is final: it ends epoch " + block.leaf().epoch());
+    }
+    Optional<String> obstacle = obstacle(block.leaf());
+    if (obstacle.isPresent()) {
+      return Verdict.no(obstacle.get());
+    }
     if (block.proof().isEmpty()) {
       return Verdict.no("there is no commit proof, and it is not the genesis block");
     }
     CommitProof proof = block.proof().get();
-    QuorumCertificate certificate = proof.childQc();
-    if (finality.isFinal(block.leaf(), proof)) {
+    Optional<String> objection = finality.objectionTo(block.leaf(), proof);
+    if (objection.isEmpty()) {
+      Committee committee = membership(block).committee();
+      SignerSet signers = proof.childQc().signers();
       return Verdict.yes(
-          "%s is final: signed by %s of %s members with stake %s of %s"
+          "%s is final: signed by %s of %s members%s with stake %s of %s"
               .formatted(
                   name(block),
-                  certificate.signers().size(),
-                  genesis.committee().size(),
-                  genesis.committee().weightOf(certificate.signers()),
-                  genesis.committee().totalStake()));
+                  signers.size(),
+                  committee.size(),
+                  hasChanged() ? " of epoch " + block.leaf().epoch() : "",
+                  committee.weightOf(signers),
+                  committee.totalStake()));
+    }
+    Optional<Block> end = finality.endAbove(block.leaf());
+    if (end.isPresent() && finality.isBelowCheckpoint(block.leaf())) {
+      return Verdict.no(
+          ("block %s is below the checkpoint, where certificates do not count: download"
+                  + " block-state/%s/%s and pass it with --block")
+              .formatted(block.height(), end.get().height(), block.height()));
     }
     if (!proof.isAbout(block.leaf().commitment())) {
       return Verdict.no(
@@ -213,20 +234,53 @@ public final class ProofChecker {
                   + " block-state/:height/%s for a later height and pass it with --block")
               .formatted(proof.subject().height(), block.height()));
     }
+    if (!proof.isLinked()) {
+      return Verdict.no("the leaves of the commit proof are not linked");
+    }
     return Verdict.no(
-        proof.isLinked()
-            ? "the certificate is not signed by a quorum of the members in this genesis"
-            : "the leaves of the commit proof are not linked");
+        hasChanged()
+            ? "the commit proof is refused: " + objection.get()
+            : "the certificate is not signed by a quorum of the members in this genesis");
+  }
+
+  /** Why no certificate of this leaf can be checked. */
+  private Optional<String> obstacle(Leaf leaf) {
+    String advice = "; name a node with --url, or pass node/epoch-ends/%s with --ends";
+    Epoch latest = finality.epochs().latest().epoch();
+    if (!finality.knows(Epoch.FIRST)) {
+      return Optional.of(
+          "the known ends of epochs do not reach the checkpoint, which must be the last block of an epoch"
+              + advice.formatted(latest));
+    }
+    return finality
+        .upgradeFor(leaf.height())
+        .or(
+            () ->
+                finality.knows(leaf.epoch())
+                    ? Optional.empty()
+                    : Optional.of(
+                        "block %s is from epoch %s, but the end of epoch %s is not known"
+                                .formatted(leaf.height(), leaf.epoch(), latest)
+                            + advice.formatted(latest)));
+  }
+
+  private boolean hasChanged() {
+    return finality.knows(Epoch.FIRST.next());
+  }
+
+  /** Of a final block. */
+  private Membership membership(Evidence block) {
+    return finality.epochs().at(block.leaf().height());
+  }
+
+  private VidScheme scheme(Evidence block) {
+    return VidScheme.of(membership(block).committee());
   }
 
   private boolean hasRightProposer(Evidence block) {
-    Leaf leaf = block.leaf();
     return block.proposer().isEmpty()
         || block.height() > 0
-            && leaf.epoch().equals(Epoch.FIRST)
-            && ProposerSchedule.of(genesis)
-                .leader(leaf.epoch(), leaf.view())
-                .equals(block.proposer().get());
+            && membership(block).leader(block.leaf().view()).equals(block.proposer().get());
   }
 
   private static boolean isHeaderOfLeaf(Evidence block) {

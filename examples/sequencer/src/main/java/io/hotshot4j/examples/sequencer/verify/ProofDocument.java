@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.verify;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.common.text.StrictJson;
@@ -90,6 +91,19 @@ public sealed interface ProofDocument {
   static Bytes parsePayload(byte[] json) throws DocumentException {
     Fields fields = Fields.of(tree(json), "");
     return fields.object(fields.has("data") ? "data" : "payload").bytes("raw_payload");
+  }
+
+  /**
+   * Reads the ends of epochs out of an answer of {@code node/epoch-ends/:from}.
+   *
+   * @throws DocumentException if it is none
+   */
+  static List<EpochEnd> parseEnds(byte[] json) throws DocumentException {
+    return Fields.of(tree(json), "")
+        .list(
+            "ends",
+            Integer.MAX_VALUE,
+            (node, where) -> Fields.of(node, where).encoded("encoded", EpochEnd::decode));
   }
 
   private static ProofDocument namespace(Fields fields) throws DocumentException {

@@ -77,12 +77,14 @@ final class ApiFixture implements AutoCloseable {
       Access access) {
     chain = new SampleChain(genesis);
     node = new FakeGateway(genesis, retrieves);
+    node.epochs = chain.epochs();
     server =
         ApiServer.start(
             new ApiSettings(Optional.of("127.0.0.1"), 0, proxies, pages, access, "test"),
             database.reader(),
             node);
     database.bind(genesis);
+    database.follow(chain.epochs());
   }
 
   List<String> routes() {

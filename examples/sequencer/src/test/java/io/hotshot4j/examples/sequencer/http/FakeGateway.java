@@ -1,20 +1,28 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.PayloadShare;
 import io.hotshot4j.api.Role;
 import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.query.SampleChain;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -38,6 +46,12 @@ final class FakeGateway implements NodeGateway {
   /** Of block 1. */
   volatile @Nullable PayloadShare share;
 
+  /** The engine's history. */
+  volatile EpochHistory epochs;
+
+  volatile Optional<EpochStatus.Change> change = Optional.empty();
+  volatile boolean mayLeave;
+
   final Activity activity = new Activity(Clock.systemUTC());
   private final Genesis genesis;
   private final boolean retrieves;
@@ -45,6 +59,7 @@ final class FakeGateway implements NodeGateway {
   FakeGateway(Genesis genesis, boolean retrieves) {
     this.genesis = genesis;
     this.retrieves = retrieves;
+    this.epochs = new Epochs(genesis, Ed25519.quorumScheme());
   }
 
   void reset() {
@@ -83,6 +98,45 @@ final class FakeGateway implements NodeGateway {
   @Override
   public Optional<Genesis> genesis() {
     return Optional.of(genesis);
+  }
+
+  @Override
+  public Optional<EpochHistory> epochs() {
+    return running ? Optional.of(epochs) : Optional.empty();
+  }
+
+  private record Status(
+      Membership membership, Optional<Change> change, boolean mayLeave, boolean isSupported)
+      implements EpochStatus {}
+
+  @Override
+  public Optional<EpochStatus> epochStatus() {
+    return epochs().map(known -> new Status(known.latest(), change, mayLeave, true));
+  }
+
+  private record Due(
+      Committee committee,
+      int protocolVersion,
+      Instant dueSince,
+      List<PublicKey> ready,
+      List<PublicKey> missing)
+      implements EpochStatus.Change {}
+
+  /** A change to these members that has been due since the second 1,700,000,000. */
+  static Optional<EpochStatus.Change> change(List<KeyPair> named, List<KeyPair> missing) {
+    return Optional.of(
+        new Due(
+            Committee.ofEqualStake(Ed25519.publicKeys(named)),
+            1,
+            Instant.ofEpochSecond(1_700_000_000),
+            List.of(),
+            Ed25519.publicKeys(missing)));
+  }
+
+  /** The key of the founder with the index {@link #member}. */
+  @Override
+  public Optional<PublicKey> key() {
+    return member.stream().mapToObj(index -> Ed25519.insecureKeyPair(index).publicKey()).findAny();
   }
 
   @Override

@@ -29,6 +29,8 @@ class OpenApiTest {
   void decide() {
     api.decide(api.chain.next(transaction(1, "a"), transaction));
     api.decide(api.chain.next());
+    api.decide(api.chain.ending(SampleChain.keys(0, 5)));
+    api.node.change = FakeGateway.change(SampleChain.keys(1, 6), SampleChain.keys(5, 6));
     whole.decide(whole.chain.next());
   }
 
@@ -72,6 +74,7 @@ class OpenApiTest {
               : route.contains("payload-hash") || route.contains("payload/hash") ? payload : leaf;
       String concrete =
           route
+              .replace("epoch-ends/{from}", "epoch-ends/1")
               .replace("{hash}", hash)
               .replace("{height}", "1")
               .replace("{key}", "0")
@@ -132,6 +135,7 @@ class OpenApiTest {
     switch (schema.path("type").textValue()) {
       case "integer" -> assertTrue(value.isIntegralNumber(), at + ": " + value);
       case "number" -> assertTrue(value.isNumber(), at + ": " + value);
+      case "boolean" -> assertTrue(value.isBoolean(), at + ": " + value);
       case "object" -> assertTrue(value.isObject(), at + ": " + value);
       default -> {
         assertTrue(value.isTextual(), at + ": " + value);

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,23 @@ class ActivityTest {
     }
     assertEquals(120, activity.seconds().size());
     assertEquals(503, activity.blocks().get(0).height(), "the newest first");
+  }
+
+  @Test
+  void countsFollowAKeyIntoTheNextEpoch() {
+    activity.learn(SampleChain.GENESIS.committee());
+    activity.onNext(new NodeEvent.ViewEntered(1, new View(1), key(0), "qc"));
+    activity.onNext(new NodeEvent.ViewEntered(2, new View(2), key(3), "qc"));
+    decide(0);
+    DecidedBlock ending = chain.ending(SampleChain.keys(3, 8));
+    activity.decided(ending.block(), ending.proof());
+    decide(0);
+
+    List<MemberActivity> members = activity.members(chain.epochs().latest(), Optional.of(key(3)));
+
+    assertEquals(new MemberActivity(true, "1", 1, 0, false), members.get(0));
+    assertEquals(new MemberActivity(false, "1", 0, 0, false), members.get(4));
+    assertEquals(List.of(-1, 0, -1), activity.blocks().stream().map(RecentBlock::leader).toList());
   }
 
   @Test

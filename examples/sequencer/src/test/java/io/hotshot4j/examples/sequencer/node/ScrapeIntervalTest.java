@@ -37,6 +37,11 @@ class ScrapeIntervalTest {
       hotshot_pool_transactions       | 5x20      | 5x20
       hotshot_members                 | 4x20      | 4x20
       hotshot_members_present         | 4x20      | 2x20
+      hotshot_epoch                   | 2x20      | 2x20
+      hotshot_protocol_version        | 1x20      | 2x20
+      hotshot_protocol_supported      | 1x20      | 0x20
+      hotshot_change_pending_seconds  | 0+40x20   | 60+60x20
+      hotshot_change_missing          | 1x20      | 1x20
       hotshot_peers                   | 3x20      | 1x20
       hotshot_views_given_up_total    | 1x20      | 0+1x20
       hotshot_leader_failures_total   | 1x20      | 0+1x20

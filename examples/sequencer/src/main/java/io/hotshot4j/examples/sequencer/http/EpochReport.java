@@ -1,0 +1,75 @@
+package io.hotshot4j.examples.sequencer.http;
+
+import io.hotshot4j.api.EpochStatus;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.light.Checkpoint;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's epoch, for the status route and the live page.
+ *
+ * @param supported whether this release implements the protocol version
+ * @param checkpoint the end of the previous epoch; null in the first
+ * @param formerMember whether the node was a member of an earlier epoch, and is none now
+ * @param mayLeave whether the network no longer needs the node
+ */
+record EpochReport(
+    long epoch,
+    long firstHeight,
+    int protocolVersion,
+    boolean supported,
+    @Nullable String checkpoint,
+    boolean formerMember,
+    boolean mayLeave,
+    @Nullable Change change) {
+
+  /**
+   * A change that is due.
+   *
+   * @param members the named committee
+   * @param missing the keys of the current and named members that are not ready
+   */
+  record Change(
+      long dueSinceMillis, int protocolVersion, List<Shapes.Seat> members, List<String> missing) {
+    static Change of(EpochStatus.Change change) {
+      return new Change(
+          change.dueSince().toEpochMilli(),
+          change.protocolVersion(),
+          Shapes.Seat.of(change.committee()),
+          change.missing().stream().map(key -> "0x" + key).toList());
+    }
+  }
+
+  static EpochReport of(NodeGateway node, EpochStatus status) {
+    Membership now = status.membership();
+    Block root = now.root();
+    return new EpochReport(
+        now.epoch().value(),
+        root.height().value() + 1,
+        now.protocolVersion(),
+        status.isSupported(),
+        now.epoch().equals(Epoch.FIRST)
+            ? null
+            : new Checkpoint(root.height(), root.commitment()).toString(),
+        node.key()
+            .filter(key -> now.committee().indexOf(key).isEmpty())
+            .flatMap(key -> node.epochs().filter(history -> wasMember(key, history, now)))
+            .isPresent(),
+        node.mayLeave(),
+        status.change().map(Change::of).orElse(null));
+  }
+
+  private static boolean wasMember(PublicKey key, EpochHistory history, Membership now) {
+    return LongStream.range(Epoch.FIRST.value(), now.epoch().value())
+        .mapToObj(number -> history.membership(new Epoch(number)))
+        .flatMap(Optional::stream)
+        .anyMatch(earlier -> earlier.committee().indexOf(key).isPresent());
+  }
+}

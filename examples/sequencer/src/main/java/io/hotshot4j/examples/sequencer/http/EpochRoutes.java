@@ -1,0 +1,134 @@
+package io.hotshot4j.examples.sequencer.http;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.Json;
+import io.hotshot4j.examples.common.http.Throttle;
+import io.hotshot4j.light.Checkpoint;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The routes for the members of each epoch, the chain of ends and the node's current epoch. */
+final class EpochRoutes {
+  private static final int PAGE_ENDS = 64;
+
+  /** A page stops after the end that makes it this long. */
+  private static final int PAGE_BYTES = 1 << 20;
+
+  private final Chain chain;
+  private final KnownEpochs epochs;
+  private final NodeGateway node;
+  private final Throttle large;
+
+  EpochRoutes(Chain chain, NodeGateway node, Throttle large) {
+    this.chain = chain;
+    this.epochs = chain.epochs();
+    this.node = node;
+    this.large = large;
+  }
+
+  void register(RoutesConfig routes, String base) {
+    routes.get(base + "/node/stake-table/current", c -> stakeTable(c, epochs.current()));
+    routes.get(base + "/node/stake-table/{epoch}", c -> stakeTable(c, ofEpoch(c)));
+    routes.get(base + "/availability/stake-table/{height}", c -> stakeTable(c, atHeight(c)));
+    routes.get(base + "/node/epoch-ends/{from}", large.around(this::ends));
+    routes.get(
+        base + "/status/epoch",
+        c -> Json.write(c, EpochReport.of(node, node.epochStatus().orElseThrow(node::notStarted))));
+  }
+
+  /** One member: {@code {"stake_table_entry": {"stake_key": "0x..", "stake_amount": 1}}}. */
+  record MemberBody(StakeEntry stakeTableEntry) {}
+
+  /** A public key and its weight. */
+  record StakeEntry(String stakeKey, long stakeAmount) {}
+
+  private static void stakeTable(Context context, Membership membership) throws IOException {
+    List<MemberBody> members =
+        membership.committee().members().stream()
+            .map(member -> new StakeEntry("0x" + member.key(), member.stake()))
+            .map(MemberBody::new)
+            .toList();
+    Json.write(context, members);
+  }
+
+  private Membership ofEpoch(Context context) {
+    Epoch epoch = new Epoch(Parameters.height(context, "epoch"));
+    EpochHistory known = epochs.through(epoch);
+    return known
+        .membership(epoch)
+        .orElseThrow(
+            () ->
+                ApiError.notFound(
+                    "unknown_epoch",
+                    "epoch %s does not exist; the first is 1 and the latest so far is %s"
+                        .formatted(epoch, known.latest().epoch())));
+  }
+
+  /** Also for a pruned block. */
+  private Membership atHeight(Context context) {
+    long height = Parameters.height(context, "height");
+    if (height > chain.reader().height()) {
+      throw chain.undecided(height);
+    }
+    return epochs.all().at(new BlockHeight(height));
+  }
+
+  record EndBody(
+      long epoch,
+      long height,
+      String leaf,
+      String checkpoint,
+      int nextProtocolVersion,
+      List<Shapes.Seat> nextMembers,
+      String encoded) {
+    static EndBody of(EpochEnd end) {
+      return new EndBody(
+          end.epoch().value(),
+          end.block().height().value(),
+          end.block().commitment().toString(),
+          Checkpoint.of(end).toString(),
+          end.next().protocolVersion(),
+          Shapes.Seat.of(end.next().committee()),
+          Shapes.hex(end.encoded()));
+    }
+  }
+
+  record EndsAnswer(long latestEpoch, List<EndBody> ends) {}
+
+  private void ends(Context context) throws IOException {
+    long from = Parameters.height(context, "from");
+    if (from < Epoch.FIRST.value()) {
+      throw ApiError.badRequest("invalid_number", "from '0' is not an epoch; the first is 1");
+    }
+    EpochHistory known = epochs.all();
+    List<EpochEnd> page = new ArrayList<>();
+    CanonicalWriter encoded = new CanonicalWriter(4096);
+    int length = 0;
+    for (EpochEnd end : known.ends(new Epoch(from), PAGE_ENDS)) {
+      if (length >= PAGE_BYTES) {
+        break;
+      }
+      Bytes bytes = end.encoded();
+      page.add(end);
+      encoded.bytes(bytes);
+      length += bytes.length();
+    }
+    long latest = known.latest().epoch().value();
+    if (Binary.isWanted(context)) {
+      CanonicalWriter writer = new CanonicalWriter(length + 1024).i64(latest).i32(page.size());
+      Binary.write(context, writer.raw(encoded.toBytes()).toBytes());
+    } else {
+      Json.write(context, new EndsAnswer(latest, page.stream().map(EndBody::of).toList()));
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package io.hotshot4j.micrometer;
+
+import io.hotshot4j.api.EpochStatus;
+import io.hotshot4j.api.NodeEvent;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.PublicKey;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * The metrics of the epoch, and those tagged with a member's key. The latter are removed once they
+ * no longer apply, so their number does not grow with the changes of members. Thread-safe.
+ */
+final class EpochMeters {
+  /** The number of members that are not ready is a metric of its own. */
+  private static final int MAX_UNREADY = 100;
+
+  private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final MeterRegistry registry;
+  private final Supplier<Optional<EpochStatus>> status;
+
+  // Guarded by this.
+  private final Map<PublicKey, Set<Meter>> counters = new HashMap<>();
+  private final Map<PublicKey, Set<Meter>> unready = new HashMap<>();
+  private long refreshedAt;
+
+  EpochMeters(MeterRegistry registry, Supplier<Optional<EpochStatus>> status) {
+    this.registry = registry;
+    this.status = status;
+  }
+
+  /** Registers the gauges. */
+  void bind() {
+    gauge("epoch", "The node's current epoch.", s -> s.membership().epoch().value());
+    gauge(
+        "protocol.version", "The epoch's protocol version.", s -> s.membership().protocolVersion());
+    gauge(
+        "protocol.supported",
+        "1 if this release implements the epoch's protocol version.",
+        s -> s.isSupported() ? 1 : 0);
+    gauge(
+        "change.pending",
+        "1 while a change of members or protocol version is due.",
+        s -> s.change().isPresent() ? 1 : 0);
+    gauge(
+        "change.pending.seconds",
+        "Seconds for which the change has been due; 0 if none is.",
+        s -> s.change().map(this::secondsDue).orElse(0.0));
+    gauge(
+        "change.missing",
+        "Number of current and named members that are not ready for the change.",
+        s -> missing(s).size());
+    gauge("may.leave", "1 if the network no longer needs this node.", s -> s.mayLeave() ? 1 : 0);
+    refresh();
+  }
+
+  private double secondsDue(EpochStatus.Change change) {
+    long millis = registry.config().clock().wallTime() - change.dueSince().toEpochMilli();
+    return Math.max(0, millis) / 1000.0;
+  }
+
+  private static List<PublicKey> missing(EpochStatus status) {
+    return status.change().map(EpochStatus.Change::missing).orElse(List.of());
+  }
+
+  private Gauge gauge(
+      String name, String what, ToDoubleFunction<EpochStatus> value, String... tags) {
+    return Gauge.builder(
+            "hotshot." + name,
+            status,
+            now -> now.get().map(value::applyAsDouble).orElse(Double.NaN))
+        .description(what)
+        .tags(tags)
+        .strongReference(true)
+        .register(registry);
+  }
+
+  /** Increments a member's counter. */
+  synchronized void count(String name, String tag, PublicKey member) {
+    Counter counter = registry.counter(name, tag, member.toString());
+    counters.computeIfAbsent(member, key -> new HashSet<>()).add(counter);
+    counter.increment();
+  }
+
+  /** Events are lossy, and none says that a member is ready, so any of them prompts a refresh. */
+  synchronized void onEvent(NodeEvent event) {
+    if (event instanceof NodeEvent.EpochBegun begun) {
+      keepCountersOf(begun.committee());
+      refresh();
+    } else if (event instanceof NodeEvent.ChangeDue
+        || registry.config().clock().monotonicTime() - refreshedAt >= REFRESH_NANOS) {
+      refresh();
+    }
+  }
+
+  private synchronized void refresh() {
+    refreshedAt = registry.config().clock().monotonicTime();
+    Optional<EpochStatus> now = status.get();
+    now.ifPresent(known -> keepCountersOf(known.membership().committee()));
+    List<PublicKey> missing =
+        now.stream().flatMap(known -> missing(known).stream()).limit(MAX_UNREADY).toList();
+    keep(unready, missing::contains);
+    missing.forEach(member -> unready.computeIfAbsent(member, key -> Set.of(unready(key))));
+  }
+
+  private Meter unready(PublicKey member) {
+    return gauge(
+        "change.unready",
+        "1 for a member that is not ready for the change.",
+        s -> missing(s).contains(member) ? 1 : 0,
+        "member",
+        member.toString());
+  }
+
+  private void keepCountersOf(Committee committee) {
+    keep(counters, key -> committee.indexOf(key).isPresent());
+  }
+
+  private void keep(Map<PublicKey, Set<Meter>> meters, Predicate<PublicKey> applies) {
+    for (PublicKey key : List.copyOf(meters.keySet())) {
+      if (!applies.test(key)) {
+        meters.getOrDefault(key, Set.of()).forEach(registry::remove);
+        meters.remove(key);
+      }
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.hotshot4j.micrometer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotshot4j.api.EpochStatus;
+import io.hotshot4j.api.NodeEvent;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.crypto.Ed25519;
+import io.micrometer.core.instrument.MockClock;
+import io.micrometer.core.instrument.simple.SimpleConfig;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The metrics follow a change of members, and keep nothing of those who have left. */
+class EpochMetersTest {
+  private static final Membership FIRST = Membership.of(Genesis.of(committee(0, 4)));
+
+  private final MockClock clock = new MockClock();
+  private final SimpleMeterRegistry registry = new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock);
+  private EpochStatus status = new Status(FIRST, Optional.empty(), false, true);
+  private final HotShotMeters meters =
+      new HotShotMeters(Optional::empty, () -> true, () -> Optional.of(status));
+
+  private record Status(
+      Membership membership, Optional<Change> change, boolean mayLeave, boolean isSupported)
+      implements EpochStatus {}
+
+  private record Due(
+      Committee committee,
+      int protocolVersion,
+      Instant dueSince,
+      List<PublicKey> ready,
+      List<PublicKey> missing)
+      implements EpochStatus.Change {}
+
+  @BeforeEach
+  void bind() {
+    meters.bindTo(registry);
+  }
+
+  @Test
+  void aPendingChangeNamesWhoIsNotReady() {
+    due(keys(4, 6));
+    meters.onNext(new NodeEvent.ChangeDue(1, committee(1, 6), 1));
+    clock.add(Duration.ofSeconds(30));
+    assertEquals(1, gauge("change.pending"));
+    assertEquals(30, gauge("change.pending.seconds"));
+    assertEquals(2, gauge("change.missing"));
+    assertEquals(1, unready(4));
+
+    due(keys(5, 6));
+    assertEquals(0, unready(4));
+
+    status = new Status(FIRST, Optional.empty(), false, true); // Withdrawn.
+    meters.onNext(new NodeEvent.ViewTimedOut(2, new View(1)));
+    assertEquals(0, gauge("change.pending.seconds"));
+    assertEquals(0, registry.find("hotshot.change.unready").gauges().size());
+  }
+
+  @Test
+  void aLargeCommitteeAddsALimitedNumberOfSeries() {
+    due(keys(0, 150));
+    meters.onNext(new NodeEvent.ChangeDue(1, committee(1, 6), 1));
+    assertEquals(150, gauge("change.missing"));
+    assertEquals(100, registry.find("hotshot.change.unready").gauges().size());
+  }
+
+  @Test
+  void theCountersOfAFormerMemberGoEvenIfTheEventIsLost() {
+    for (PublicKey key : keys(0, 2)) {
+      meters.onNext(new NodeEvent.Equivocation(1, key, new View(1), "two votes"));
+    }
+    BlockHeader ending = FIRST.root().header().ending(NextEpoch.of(2, committee(1, 5)));
+    Block last = Block.extending(FIRST.root().leaf(), new View(1), Epoch.FIRST, ending);
+    status = new Status(FIRST.next(last), Optional.empty(), true, false);
+    clock.add(Duration.ofSeconds(1));
+    meters.onNext(new NodeEvent.ViewTimedOut(9, new View(2)));
+
+    assertEquals(
+        List.of(keys(1, 2).get(0).toString()),
+        registry.find("hotshot.contradictions").counters().stream()
+            .map(counter -> counter.getId().getTag("member"))
+            .toList());
+    assertEquals(2, gauge("epoch"));
+    assertEquals(2, gauge("protocol.version"));
+    assertEquals(0, gauge("protocol.supported"));
+    assertEquals(1, gauge("may.leave"));
+  }
+
+  private void due(List<PublicKey> missing) {
+    Due change =
+        new Due(committee(1, 6), 1, Instant.ofEpochMilli(clock.wallTime()), List.of(), missing);
+    status = new Status(FIRST, Optional.of(change), false, true);
+  }
+
+  private double gauge(String name) {
+    return registry.get("hotshot." + name).gauge().value();
+  }
+
+  private double unready(int key) {
+    String member = Ed25519.insecureKeyPair(key).publicKey().toString();
+    return registry.get("hotshot.change.unready").tag("member", member).gauge().value();
+  }
+
+  private static List<PublicKey> keys(int from, int until) {
+    return IntStream.range(from, until)
+        .mapToObj(i -> Ed25519.insecureKeyPair(i).publicKey())
+        .toList();
+  }
+
+  private static Committee committee(int from, int until) {
+    return Committee.ofEqualStake(keys(from, until));
+  }
+}
