@@ -70,7 +70,14 @@ public final class Epochs implements EpochHistory {
 
   /** Returns why this is not a valid end of the latest epoch, or empty if it is. */
   public Optional<String> objectionTo(EpochEnd end) {
-    Membership latest = latest();
+    return objectionTo(latest(), end);
+  }
+
+  /**
+   * Returns why this is not a valid end of the given epoch, or empty if it is. For verifiers that
+   * keep only their latest epoch instead of adding the ends to this history.
+   */
+  public Optional<String> objectionTo(Membership latest, EpochEnd end) {
     if (!end.epoch().equals(latest.epoch())) {
       return Optional.of(
           "it ends epoch %s, but the latest known epoch is %s"

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Durations;
@@ -35,6 +36,7 @@ final class CdnServerArguments {
               Map.entry("--max-transactions", "ESPRESSO_CDN_SERVER_MAX_TRANSACTIONS"),
               Map.entry("--da-committee", "ESPRESSO_CDN_SERVER_DA_COMMITTEE"),
               Map.entry("--genesis", "ESPRESSO_CDN_SERVER_GENESIS"),
+              Map.entry("--checkpoint", "ESPRESSO_CDN_SERVER_CHECKPOINT"),
               Map.entry("--metrics-port", "ESPRESSO_CDN_SERVER_METRICS_PORT")));
 
   @Option(
@@ -58,7 +60,8 @@ final class CdnServerArguments {
       required = true,
       paramLabel = "COUNT",
       converter = Converters.Nodes.class,
-      description = "Number of members that bootstrap the network, 1 or more. Required.")
+      description =
+          "Number of members that bootstrap the network, 1 or more. Keep it when the members change: the server follows the changes. Required.")
   int nodes;
 
   @Option(
@@ -154,6 +157,14 @@ final class CdnServerArguments {
   @Nullable Path genesis;
 
   @Option(
+      names = "--checkpoint",
+      paramLabel = "HASH",
+      description =
+          "Hash of the block that ended the previous epoch, as this server logs it. Former members"
+              + " then cannot give the server another list of members. Needs --genesis. [default: none]")
+  @Nullable String checkpoint;
+
+  @Option(
       names = "--metrics-port",
       paramLabel = "PORT",
       converter = Converters.Port.class,
@@ -163,6 +174,29 @@ final class CdnServerArguments {
   /** The genesis file, if one is given. */
   Optional<Path> genesisFile() {
     return Optional.ofNullable(genesis);
+  }
+
+  /**
+   * Returns the checkpoint, if one is given.
+   *
+   * @throws ProgramException if it is not a hash, or there is no genesis
+   */
+  Optional<Hash> checkpoint() {
+    if (checkpoint == null) {
+      return Optional.empty();
+    }
+    if (genesis == null) {
+      throw new ProgramException(
+          "--checkpoint needs --genesis: use the genesis.json in any node's directory");
+    }
+    try {
+      return Optional.of(Hash.parse(checkpoint));
+    } catch (IllegalArgumentException e) {
+      throw new ProgramException(
+          "--checkpoint is '%s', but must be 0x followed by 64 hex digits: the hash of a block that ended an epoch, without a height"
+              .formatted(checkpoint),
+          e);
+    }
   }
 
   /**

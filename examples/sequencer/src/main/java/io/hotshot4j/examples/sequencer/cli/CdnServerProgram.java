@@ -55,8 +55,11 @@ public final class CdnServerProgram implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     CdnServerOptions options = Programs.expecting(this::options);
+    CdnServer.Builder builder =
+        CdnServer.builder(options, Ed25519.verifier()).quorumScheme(Ed25519.quorumScheme());
+    arguments.checkpoint().ifPresent(builder::checkpoint);
     service.begin();
-    try (CdnServer server = CdnServer.start(options, Ed25519.verifier())) {
+    try (CdnServer server = builder.start()) {
       Programs.closeAtExit(server);
       serveMeters(server);
       LOG.info("listening on port {} for {} nodes", server.port(), options.nodes());
@@ -110,7 +113,7 @@ public final class CdnServerProgram implements Callable<Integer> {
     Genesis genesis = GenesisFile.read(arguments.genesisFile().get());
     if (genesis.committee().size() != arguments.nodes) {
       throw new ProgramException(
-          "--num-nodes is %s, but the genesis file %s has %s members"
+          "--num-nodes is %s, but the genesis file %s has %s members: give that number, also if the members have changed since"
               .formatted(
                   arguments.nodes, arguments.genesisFile().get(), genesis.committee().size()));
     }

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.metrics;
 
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.common.http.Errors;
 import io.hotshot4j.examples.common.http.HttpBounds;
 import io.hotshot4j.examples.common.http.TrustedProxies;
@@ -30,9 +31,12 @@ public final class CdnMeters implements AutoCloseable {
     this.relay = relay;
     gauge("connections", "Number of open connections.", CdnServerStatus::connections);
     gauge("members", "Number of connected members.", CdnServerStatus::connected);
-    gauge("members.expected", "Number of members in the network.", CdnServerStatus::expected);
+    gauge("members.expected", "Number of members in the current epoch.", CdnServerStatus::expected);
     gauge("observers", "Number of connected observers.", CdnServerStatus::observers);
     gauge("started", "1 after the start signal, otherwise 0.", s -> s.started() ? 1 : 0);
+    epochGauge("epoch", "Latest epoch that the server has verified", now -> now.epoch().value());
+    epochGauge(
+        "protocol.version", "Protocol version of the latest epoch", Membership::protocolVersion);
     count("frames", "Frames received from nodes.", CdnServerStatus::relayedFrames);
     count("bytes", "Bytes of frames received from nodes.", CdnServerStatus::relayedBytes);
     count(
@@ -70,6 +74,13 @@ public final class CdnMeters implements AutoCloseable {
   private void gauge(String name, String what, ToDoubleFunction<CdnServerStatus> value) {
     Gauge.builder("hotshot.cdn." + name, relay, r -> value.applyAsDouble(r.status()))
         .description(what)
+        .register(meters.registry());
+  }
+
+  private void epochGauge(String name, String what, ToDoubleFunction<Membership> value) {
+    Gauge.builder(
+            "hotshot.cdn." + name, relay, r -> r.membership().map(value::applyAsDouble).orElse(0.0))
+        .description(what + "; 0 until the server has a genesis.")
         .register(meters.registry());
   }
 

@@ -7,6 +7,7 @@ import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
@@ -84,6 +85,9 @@ class CdnServerProgramTest {
     Run wrongCount = run("-p", "1", "-n", "5", "--genesis", file.toString());
     assertEquals(1, wrongCount.exitCode());
     assertOneLine(wrongCount, "--num-nodes is 5", "has 4 members", file.toString());
+    assertOneLine(
+        run("-p1", "-n4", "--genesis=" + file, "--checkpoint=7:0xab"), "7:0xab", "64 hex digits");
+    assertOneLine(run("-p1", "-n4", "--checkpoint=" + Hash.ZERO), "--checkpoint needs --genesis");
   }
 
   @ParameterizedTest

@@ -27,6 +27,7 @@ class CdnMetricsTest {
       stalled.send("GET /metrics HTTP/1.1\r\n");
       String response = scraper.send("GET /metrics HTTP/1.0\r\n\r\n").rest();
       assertTrue(response.contains("\nhotshot_cdn_members_expected 1.0\n"), response);
+      assertTrue(response.contains("\nhotshot_cdn_epoch 0.0\n"), response);
       assertTrue(response.contains("Cache-Control: no-store"), response);
       InetSocketAddress taken = new InetSocketAddress(local, meters.port());
       assertThrows(IOException.class, () -> new CdnMeters(relay, taken));

@@ -5,7 +5,8 @@ import io.hotshot4j.transport.netty.internal.Admissions;
 /**
  * Limits on a server's connections. Each client needs 2. At the handshake limit, a new connection
  * replaces the oldest handshake, so a flood of silent connections cannot lock clients out. Two
- * connections per member are reserved for members.
+ * connections per member are reserved for members, and {@code total} grows by 2 for each member
+ * beyond the number in the genesis.
  *
  * @param total the maximum number of connections; more than {@code handshakes} plus 2 per member
  * @param perAddress the maximum from one IPv4 address or IPv6 /64 network; at least 2
@@ -35,6 +36,19 @@ public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
     int handshakes = Math.max(DEFAULT_HANDSHAKES, 2 * nodes);
     int perAddress = Math.max(DEFAULT_PER_ADDRESS, 2 * nodes + DEFAULT_HANDSHAKES);
     return new CdnConnectionLimits(2 * nodes + handshakes + DEFAULT_OTHERS, perAddress, handshakes);
+  }
+
+  /** Returns the limits for a committee that started with {@code nodes} members. */
+  CdnConnectionLimits grown(int nodes, int members) {
+    if (members <= nodes) {
+      return this;
+    }
+    return equals(defaults(nodes))
+        ? defaults(members)
+        : new CdnConnectionLimits(
+            (int) Math.min(Integer.MAX_VALUE, total + 2L * (members - nodes)),
+            perAddress,
+            handshakes);
   }
 
   Admissions.Limits limits() {

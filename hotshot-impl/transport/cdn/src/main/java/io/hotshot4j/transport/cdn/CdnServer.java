@@ -1,20 +1,25 @@
 package io.hotshot4j.transport.cdn;
 
+import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.transport.cdn.internal.server.FrameMemory;
 import io.hotshot4j.transport.cdn.internal.server.RelayServer;
 import io.hotshot4j.transport.cdn.internal.server.ServerStatus;
+import io.hotshot4j.transport.cdn.internal.server.Trust;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
  * Sends the network configuration and the start signal to the nodes that connect, and relays their
- * frames. {@code doc/spec/cdn-protocol.md} specifies which nodes become members and when the
- * network starts.
+ * frames. It follows changes of members by verifying the ends of epochs. {@code
+ * doc/spec/cdn-protocol.md} specifies which nodes become members and when the network starts.
  */
 public final class CdnServer implements AutoCloseable {
   private static final long FRAME_BYTES = 384L << 20;
-  private static final long FRAME_BYTES_PER_MEMBER = 2L << 20;
 
   private final RelayServer relay;
 
@@ -29,8 +34,58 @@ public final class CdnServer implements AutoCloseable {
    * @throws IOException if the port cannot be bound; the message names the port and the cause
    */
   public static CdnServer start(CdnServerOptions options, Verifier verifier) throws IOException {
-    long frameBytes = FRAME_BYTES + options.nodes() * FRAME_BYTES_PER_MEMBER;
-    return new CdnServer(RelayServer.start(options.settings(), verifier, frameBytes));
+    return builder(options, verifier).start();
+  }
+
+  /**
+   * Returns a builder, for settings that are not part of the options.
+   *
+   * @param verifier the verifier for the network's signature scheme
+   */
+  public static Builder builder(CdnServerOptions options, Verifier verifier) {
+    return new Builder(options, Trust.of(verifier));
+  }
+
+  /** Configures how a server verifies the ends of epochs. Not thread-safe. */
+  public static final class Builder {
+    private final CdnServerOptions options;
+    private Trust trust;
+
+    private Builder(CdnServerOptions options, Trust trust) {
+      this.options = options;
+      this.trust = trust;
+    }
+
+    /** Sets the network's quorum scheme. The default is a list of the verifier's signatures. */
+    public Builder quorumScheme(QuorumScheme quorums) {
+      trust = new Trust(trust.verifier(), quorums, trust.checkpoint());
+      return this;
+    }
+
+    /**
+     * Follows only a chain in which this block ended an epoch, so that the committees up to that
+     * epoch cannot name other members.
+     *
+     * @throws IllegalStateException if the options have no genesis
+     */
+    public Builder checkpoint(Hash endingBlock) {
+      if (options.genesis().isEmpty()) {
+        throw new IllegalStateException(
+            "a checkpoint needs a genesis; set it with CdnServerOptions.withGenesis");
+      }
+      trust = new Trust(trust.verifier(), trust.quorums(), Optional.of(endingBlock));
+      return this;
+    }
+
+    /**
+     * Starts the server and returns once clients can connect.
+     *
+     * @throws IOException if the port cannot be bound; the message names the port and the cause
+     */
+    public CdnServer start() throws IOException {
+      long frameBytes = FRAME_BYTES + options.nodes() * FrameMemory.BYTES_PER_MEMBER;
+      return new CdnServer(RelayServer.start(options.settings(), trust, frameBytes));
+    }
   }
 
   /** Returns the port that the server listens on. */
@@ -53,6 +108,11 @@ public final class CdnServer implements AutoCloseable {
         now.droppedFrames(),
         now.refusedConnections(),
         now.slowClients());
+  }
+
+  /** Returns the latest epoch that the server has verified, or empty until it has a genesis. */
+  public Optional<Membership> membership() {
+    return relay.membership();
   }
 
   /** Returns a stage that completes with the network's genesis on the start signal. */

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * The settings of a {@link CdnServer}.
  *
  * @param port the port to listen on, or 0 for any free port
- * @param nodes the number of members
+ * @param nodes the number of members in the genesis; the server follows later changes by itself
  * @param startDelay the minimum time from server start until it bootstraps a network
  * @param timing the timing parameters sent to every node
  * @param maxTransactions the transaction limit per block, if this server creates the genesis
@@ -257,7 +257,7 @@ public record CdnServerOptions(
         genesis,
         application::of,
         queues.with(timeouts),
-        connections.limits(),
+        members -> connections.grown(nodes, members).limits(),
         threads);
   }
 }

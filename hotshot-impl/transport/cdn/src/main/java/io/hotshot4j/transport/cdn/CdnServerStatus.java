@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param connections open connections, including those in the handshake
  * @param connected connected members; until the genesis is known, candidates (at most n)
- * @param expected n, the number of members in the network
+ * @param expected the number of members in the latest known epoch
  * @param observers other connected nodes
  * @param started whether the start signal has been sent
  * @param genesis the network's genesis, once known

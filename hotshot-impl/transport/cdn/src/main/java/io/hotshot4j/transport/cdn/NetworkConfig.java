@@ -11,6 +11,7 @@ import java.util.OptionalInt;
  * @param timing the network's timing parameters
  * @param founding whether this node is a member and this same process was connected when the
  *     network was bootstrapped; only then may it vote without a safety record
- * @param index the node's index in the committee; empty for an observer
+ * @param index the node's index in the genesis committee; empty for an observer, and for a node
+ *     that becomes a member in a later epoch
  */
 public record NetworkConfig(Genesis genesis, Timing timing, boolean founding, OptionalInt index) {}

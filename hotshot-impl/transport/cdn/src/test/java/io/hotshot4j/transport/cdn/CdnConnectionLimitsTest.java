@@ -8,6 +8,15 @@ import org.junit.jupiter.api.Test;
 
 class CdnConnectionLimitsTest {
   @Test
+  void theLimitsGrowWithTheCommittee() {
+    assertEquals(
+        CdnConnectionLimits.defaults(4096), CdnConnectionLimits.defaults(4).grown(4, 4096));
+    CdnConnectionLimits own = new CdnConnectionLimits(100, 50, 8);
+    assertEquals(new CdnConnectionLimits(106, 50, 8), own.grown(4, 7));
+    assertEquals(own, own.grown(4, 3));
+  }
+
+  @Test
   void theLargestNetworkComesInFromOneAddressAndLeavesRoomForOthers() {
     int connections = 2 * Committee.MAX_MEMBERS;
     CdnConnectionLimits limits = CdnConnectionLimits.defaults(Committee.MAX_MEMBERS);

@@ -18,6 +18,11 @@ class CdnTransportTckTest extends TransportTck {
   }
 
   @Override
+  protected boolean changesTopics() {
+    return true;
+  }
+
+  @Override
   protected void closeNetwork() {
     network.close();
   }

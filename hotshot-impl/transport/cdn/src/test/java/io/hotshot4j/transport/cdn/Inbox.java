@@ -15,7 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Keeps what a transport delivers. */
-final class Inbox implements InboundHandler {
+public final class Inbox implements InboundHandler {
   record Frame(PeerId from, ByteBuffer bytes) {
     String text() {
       return new String(

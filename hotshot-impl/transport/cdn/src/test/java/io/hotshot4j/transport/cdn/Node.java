@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.cdn;
 
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -71,6 +72,10 @@ final class Node implements AutoCloseable, CdnClientListener {
     network();
     Await.result(client.transport().start(Set.of(TOPIC), inbox));
     return this;
+  }
+
+  void learn(EpochEnd end) {
+    client.transport().onEpochEnd(end.encoded().toFrame());
   }
 
   SendResult send(PeerId to, String text) {

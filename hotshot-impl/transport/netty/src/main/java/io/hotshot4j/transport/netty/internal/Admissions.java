@@ -25,15 +25,19 @@ public final class Admissions {
   /** The most connections, and the most handshakes among them, in total and per address. */
   public record Limits(int total, int perAddress, int handshakes, int handshakesPerAddress) {}
 
-  private final Limits limits;
-
   // Guarded by this. Handshakes are in order of arrival.
+  private Limits limits;
   private final Map<Guest, ByteBuffer> guests = new HashMap<>();
   private final Map<ByteBuffer, Integer> byAddress = new HashMap<>();
   private final LinkedHashMap<Guest, ByteBuffer> handshakes = new LinkedHashMap<>();
 
   public Admissions(Limits limits) {
     this.limits = limits;
+  }
+
+  /** Changes the limits for the connections that arrive from now on. */
+  public synchronized void limit(Limits others) {
+    limits = others;
   }
 
   /** Lets a connection in, perhaps in the place of an older one, or turns it away. */
@@ -117,7 +121,7 @@ public final class Admissions {
   }
 
   /** Who has one IPv6 address mostly has the 2^64 of its network. */
-  private static ByteBuffer network(InetAddress address) {
+  public static ByteBuffer network(InetAddress address) {
     ByteBuffer bytes = ByteBuffer.wrap(address.getAddress());
     return address instanceof Inet6Address ? bytes.limit(8) : bytes;
   }

@@ -24,7 +24,7 @@ public final class BoundedPool extends AbstractByteBufAllocator {
   private static final int FOR_SOCKETS = CHUNK_BYTES;
 
   private final PooledByteBufAllocator pool;
-  private final long limit;
+  private volatile long limit;
 
   /** With a limit for frames, in bytes, and for so many threads. */
   public BoundedPool(long limit, int threads) {
@@ -65,6 +65,11 @@ public final class BoundedPool extends AbstractByteBufAllocator {
 
   public long limit() {
     return limit;
+  }
+
+  /** Changes the limit for frames, in bytes. */
+  public void limit(long bytes) {
+    limit = bytes;
   }
 
   @Override

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: any.
  */
-final class UnfinishedFrames {
+public final class UnfinishedFrames {
   /** The receiving end of a connection. */
-  interface Holder {
-    /** Gives up its frame and its connection. */
+  public interface Holder {
+    /** Gives up what it holds. Any thread calls this. */
     void letGo();
   }
 
-  private final long limit;
+  private long limit; // Guarded by this.
   private final long patienceNanos;
 
   // Guarded by this; in order of beginning.
@@ -28,13 +28,13 @@ final class UnfinishedFrames {
   private long waitingSince;
 
   /** With the most bytes for all, and how long they wait for the eldest. */
-  UnfinishedFrames(long limit, long patienceNanos) {
+  public UnfinishedFrames(long limit, long patienceNanos) {
     this.limit = limit;
     this.patienceNanos = patienceNanos;
   }
 
   /** Counts more for a frame, or says that it has to wait for the others. */
-  boolean hold(Holder holder, int bytes, long now) {
+  public boolean hold(Holder holder, int bytes, long now) {
     Holder leaving = null;
     synchronized (this) {
       Holder eldest = held.isEmpty() ? holder : held.keySet().iterator().next();
@@ -59,10 +59,15 @@ final class UnfinishedFrames {
   }
 
   /** A frame is complete or given up. */
-  synchronized void release(Holder holder) {
+  public synchronized void release(Holder holder) {
     Long bytes = held.remove(holder);
     total -= bytes == null ? 0 : bytes;
     waitedFor = waitedFor == holder ? null : waitedFor;
+  }
+
+  /** Changes the most bytes for all. */
+  public synchronized void limit(long bytes) {
+    limit = bytes;
   }
 
   /** Bytes held. */

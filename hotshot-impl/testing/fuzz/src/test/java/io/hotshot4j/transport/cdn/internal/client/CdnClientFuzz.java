@@ -2,9 +2,13 @@ package io.hotshot4j.transport.cdn.internal.client;
 
 import static io.hotshot4j.fuzz.Laws.require;
 
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.fuzz.Samples;
 import io.hotshot4j.transport.PeerId;
@@ -15,6 +19,7 @@ import io.hotshot4j.transport.cdn.DuplexEmbeddedChannel;
 import io.hotshot4j.transport.cdn.FuzzSettings;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnMessagesFuzz;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Lane;
 import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
@@ -40,12 +45,19 @@ public final class CdnClientFuzz {
           CdnClientOptions.of(
               new CdnAddress("localhost", 1), Ed25519.signer(Samples.KEYS.get(0)), 7));
 
+  private static final EpochEnd END = CdnMessagesFuzz.end(Membership.of(Samples.GENESIS), 1);
+
   private CdnClientFuzz() {}
 
   /** Reads all that a client reads. */
   private static final class Owner implements ClientLink.Owner {
     int accepted;
     int closed;
+    final KnownEnds ends = new KnownEnds();
+
+    Owner() {
+      ends.add(END, END.encoded());
+    }
 
     @Override
     public void onAccepted(ClientLink link, long session) {
@@ -63,6 +75,9 @@ public final class CdnClientFuzz {
       switch (type) {
         case Wire.PROGRESS -> Messages.Progress.decode(Wire.body(frame));
         case Wire.START -> Messages.Start.decode(Wire.body(frame));
+        case Wire.RESUME -> EpochMessages.Resume.decode(Wire.body(frame));
+        case Wire.ENDS_REQUEST ->
+            link.send(ends.answer(EpochMessages.EndsRequest.decode(Wire.body(frame))));
         case Wire.PEERS -> Messages.Peers.decode(Wire.body(frame));
         case Wire.PEER -> Messages.Peer.decode(Wire.body(frame));
         case Wire.DIRECT, Wire.BROADCAST -> {
@@ -111,6 +126,8 @@ public final class CdnClientFuzz {
     frame(all, Wire.START, CdnMessagesFuzz.start().encoded());
     frame(all, Wire.PEERS, new Messages.Peers(List.of(peer)).encoded());
     frame(all, Wire.PEER, new Messages.Peer(peer, false).encoded());
+    frame(all, Wire.RESUME, new EpochMessages.Resume(Timing.defaults()).encoded());
+    frame(all, Wire.ENDS_REQUEST, new EpochMessages.EndsRequest(Epoch.FIRST, 3).encoded());
     frame(all, Wire.PING, Bytes.EMPTY);
     frame(all, Wire.DIRECT, Bytes.ofHex("02aabb01cc0102030405"));
     frame(all, Wire.CLOSE, new Messages.Close(CloseReason.BUSY, "busy").encoded());

@@ -6,7 +6,12 @@ import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
@@ -20,6 +25,7 @@ import io.hotshot4j.transport.cdn.Defects;
 import io.hotshot4j.transport.cdn.DuplexEmbeddedChannel;
 import io.hotshot4j.transport.cdn.FuzzSettings;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnMessagesFuzz;
+import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Lane;
 import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
@@ -73,7 +79,7 @@ public final class CdnServerFuzz {
                     .withMaxTransactions(100)
                     .withQueues(new CdnQueues(1 << 20, 8 << 20))
                     .withConnections(new CdnConnectionLimits(64, 64, 32))),
-            CREDULOUS,
+            Trust.of(CREDULOUS),
             MEMORY,
             Runnable::run);
     final List<DuplexEmbeddedChannel> channels = new ArrayList<>();
@@ -149,6 +155,8 @@ public final class CdnServerFuzz {
         case Wire.START -> Messages.Start.decode(Wire.body(said));
         case Wire.PEERS -> Messages.Peers.decode(Wire.body(said));
         case Wire.PEER -> Messages.Peer.decode(Wire.body(said));
+        case Wire.ENDS_REQUEST -> EpochMessages.EndsRequest.decode(Wire.body(said));
+        case Wire.RESUME -> EpochMessages.Resume.decode(Wire.body(said));
         case Wire.CLOSE -> Messages.Close.decode(Wire.body(said));
         case Wire.DIRECT, Wire.BROADCAST -> {
           byte[] sender = RelayHeader.of(said, Wire.MAX_PAYLOAD).sender(said).toByteArray();
@@ -240,7 +248,33 @@ public final class CdnServerFuzz {
         Wire.REGISTER,
         new Messages.Register(Samples.hash(3), true, Optional.of(Samples.GENESIS)).encoded());
     seeds.put("genesis-of-another-size", known.toBytes().toByteArray());
+    seeds.put("two-ends-of-one-epoch", twoEnds());
     return seeds;
+  }
+
+  /** Two clients prove different committees for epoch 2, and the first of them leaves. */
+  private static byte[] twoEnds() {
+    List<PublicKey> founders =
+        List.of(Samples.KEYS.get(0).publicKey(), Samples.KEYS.get(3).publicKey());
+    Genesis genesis = Genesis.of(Committee.ofEqualStake(founders)).withChainId(7);
+    CanonicalWriter seed = new CanonicalWriter(2048);
+    for (int i = 1; i <= 2; i++) {
+      EpochEnd end = CdnMessagesFuzz.end(Membership.of(genesis), i);
+      PublicKey key = Samples.KEYS.get(i).publicKey();
+      frame(seed, i, Wire.HELLO, CdnMessagesFuzz.hello(key, Lane.CONTROL, 0).encoded());
+      frame(
+          seed,
+          i,
+          Wire.LATEST,
+          new EpochMessages.Latest(new Epoch(2), end.block().commitment(), 1).encoded());
+      frame(
+          seed,
+          i,
+          Wire.REGISTER,
+          new Messages.Register(Samples.hash(i), true, Optional.of(genesis)).encoded());
+      frame(seed, i, Wire.ENDS, new EpochMessages.Ends(List.of(end.encoded()), false).encoded());
+    }
+    return seed.u8(192 + 1).toBytes().toByteArray();
   }
 
   private static Bytes relayed(Bytes sender, Bytes target, String payload) {

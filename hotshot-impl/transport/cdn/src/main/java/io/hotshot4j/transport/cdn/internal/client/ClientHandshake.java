@@ -12,10 +12,15 @@ import java.util.concurrent.CompletionStage;
 final class ClientHandshake {
   private ClientHandshake() {}
 
-  /** Signs the answer to a challenge, in the lower of the two versions. */
+  /** Returns the version that both ends speak. */
+  static int version(Messages.Challenge challenge) {
+    return Math.min(Wire.VERSION, challenge.version());
+  }
+
+  /** Signs the answer to a challenge. */
   static CompletionStage<Messages.Hello> answer(
       ClientSettings options, Messages.Challenge challenge, Lane lane, long session) {
-    int version = Math.min(Wire.VERSION, challenge.version());
+    int version = version(challenge);
     PublicKey key = options.signer().publicKey();
     Hash nonce = Nonces.next();
     return options

@@ -3,6 +3,7 @@ package io.hotshot4j.transport.cdn.internal.client;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Lane;
 import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
@@ -12,6 +13,7 @@ import io.hotshot4j.transport.netty.internal.RefusedException;
 import io.hotshot4j.transport.netty.internal.SendQueue;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.WriteBufferWaterMark;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +51,8 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   private final Channel channel;
   private final FrameDecoder decoder;
   private final SendQueue queue;
+  private int version = Wire.LEAST_VERSION;
+  private @Nullable ChannelFuture lastAnswer;
   private boolean challenged;
   private boolean accepted;
   private Refusal lastWord = new Refusal(CloseReason.SHUTDOWN, "the connection was lost");
@@ -79,6 +84,15 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   /** Of the server; first asked for while the connection is open, known from then on. */
   InetAddress address() {
     return ((InetSocketAddress) channel.remoteAddress()).getAddress();
+  }
+
+  /** Returns the protocol version of this connection, once it is accepted. */
+  int version() {
+    return version;
+  }
+
+  boolean hasEpochs() {
+    return version >= Wire.EPOCHS_VERSION;
   }
 
   SendQueue queue() {
@@ -138,6 +152,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
       close(new Refusal(CloseReason.VERSION, text.formatted(challenge.version(), Wire.VERSION)));
       return;
     }
+    version = ClientHandshake.version(challenge);
     ClientHandshake.answer(options, challenge, lane, session)
         .whenComplete(
             (hello, failure) -> {
@@ -160,6 +175,14 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   /** Sends a frame of the protocol, from any thread. */
   void send(int type, Bytes body) {
     channel.writeAndFlush(Wire.frame(type, body), channel.voidPromise());
+  }
+
+  /** Sends ends. A server that asked without reading would make the answers pile up. */
+  void send(EpochMessages.Ends ends) throws DecodeException {
+    if (lastAnswer != null && !lastAnswer.isDone()) {
+      throw new DecodeException("a request for ends before the previous one was answered");
+    }
+    lastAnswer = channel.writeAndFlush(Wire.frame(Wire.ENDS, ends.encoded()));
   }
 
   /** Stops reading for a moment: what is not read now the server keeps or drops. */

@@ -2,6 +2,7 @@ package io.hotshot4j.transport.cdn.internal.client;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
@@ -9,6 +10,7 @@ import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Lane;
 import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
@@ -80,10 +82,13 @@ public final class RelayClient implements AutoCloseable {
    */
   private final Backoff replacedBackoff = new Backoff(5_000, 300_000);
 
+  private final KnownEnds ends = new KnownEnds();
+  private Messages.@Nullable Subscribe subscribed;
   private Optional<Genesis> genesis;
   private boolean hasRun;
   private boolean started;
   private boolean registered;
+  private boolean warnedOfServer;
   private long session;
   private @Nullable ClientLink control;
   private @Nullable ClientLink bulk;
@@ -121,18 +126,54 @@ public final class RelayClient implements AutoCloseable {
     listener.onClosed();
   }
 
-  /** The transport has started. */
+  /** The transport has started, or has changed its topics. */
   void subscribe() {
+    onLoop(this::sendSubscription);
+  }
+
+  /** The node has learnt the end of an epoch. */
+  void onEpochEnd(EpochEnd end, Bytes encoded) {
+    onLoop(
+        () -> {
+          if (ends.add(end, encoded) && control != null) {
+            announceEpoch(control);
+          }
+        });
+  }
+
+  private void onLoop(Runnable task) {
     try {
-      loop.execute(this::sendSubscription);
+      loop.execute(task);
     } catch (RejectedExecutionException e) {
       transport.end();
     }
   }
 
   private void sendSubscription() {
-    if (control != null && registered && transport.wantsFrames()) {
-      control.send(Wire.SUBSCRIBE, transport.subscription().encoded());
+    ClientLink link = control;
+    Messages.Subscribe wanted = transport.subscription();
+    if (link == null || !registered || !transport.wantsFrames() || wanted.equals(subscribed)) {
+      return;
+    }
+    if (subscribed == null || link.hasEpochs()) {
+      subscribed = wanted;
+      link.send(Wire.SUBSCRIBE, wanted.encoded());
+    } else if (!subscribed.topics().containsAll(wanted.topics())) {
+      // A server of version 1 takes only the first subscription of a connection.
+      link.close(
+          new Refusal(
+              CloseReason.SHUTDOWN, "reconnecting to change topics, because the server is older"));
+    }
+  }
+
+  private void announceEpoch(ClientLink link) {
+    Optional<EpochMessages.Latest> latest = ends.latest();
+    if (latest.isPresent() && link.hasEpochs()) {
+      link.send(Wire.LATEST, latest.get().encoded());
+    } else if (latest.isPresent() && !warnedOfServer) {
+      warnedOfServer = true;
+      listener.onNotice(
+          "an epoch has ended, but this server knows only the members of the genesis and treats later ones as observers: upgrade the CDN server");
     }
   }
 
@@ -184,6 +225,10 @@ public final class RelayClient implements AutoCloseable {
       if (link.lane() == Lane.CONTROL) {
         control = link;
         session = given;
+        subscribed = null;
+        warnedOfServer = false;
+        transport.carry(Wire.maxPayload(link.version(), genesis));
+        announceEpoch(link);
         if (!options.memberData().isEmpty()) {
           link.send(Wire.PING, options.memberData());
         }
@@ -241,13 +286,19 @@ public final class RelayClient implements AutoCloseable {
 
   private boolean isMember(PeerId peer) {
     PublicKey key = new PublicKey(Bytes.wrap(peer.toByteArray()));
-    return genesis.isPresent() && genesis.get().committee().indexOf(key).isPresent();
+    return ends.committee()
+        .or(() -> genesis.map(Genesis::committee))
+        .filter(committee -> committee.indexOf(key).isPresent())
+        .isPresent();
   }
 
   private void onControl(ClientLink link, int type, ByteBuf frame) throws DecodeException {
     switch (type) {
       case Wire.PROGRESS -> onProgress(link, Messages.Progress.decode(Wire.body(frame)));
       case Wire.START -> onStart(link, Messages.Start.decode(Wire.body(frame)));
+      case Wire.RESUME -> onResume(link, EpochMessages.Resume.decode(Wire.body(frame)));
+      case Wire.ENDS_REQUEST ->
+          link.send(ends.answer(EpochMessages.EndsRequest.decode(Wire.body(frame))));
       case Wire.PEERS -> transport.notePeers(Messages.Peers.decode(Wire.body(frame)).present());
       case Wire.PEER -> {
         Messages.Peer peer = Messages.Peer.decode(Wire.body(frame));
@@ -273,6 +324,13 @@ public final class RelayClient implements AutoCloseable {
     }
   }
 
+  private void onResume(ClientLink link, EpochMessages.Resume resume) throws DecodeException {
+    if (!hasRun || genesis.isEmpty()) {
+      throw new DecodeException("a node that has not run cannot resume");
+    }
+    onStart(link, new Messages.Start(false, resume.timing(), genesis.get()));
+  }
+
   private void onStart(ClientLink link, Messages.Start start) {
     Genesis offered = start.genesis();
     if (offered.chainId() != options.chainId()) {
@@ -284,7 +342,7 @@ public final class RelayClient implements AutoCloseable {
     } else if (!started) {
       started = true;
       genesis = Optional.of(offered);
-      transport.maxPayload(Wire.maxPayload(offered));
+      transport.carry(Wire.maxPayload(link.version(), genesis));
       hasRun = true;
       listener.onStart(start);
     }

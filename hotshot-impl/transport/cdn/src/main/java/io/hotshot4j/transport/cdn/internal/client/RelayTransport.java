@@ -1,5 +1,8 @@
 package io.hotshot4j.transport.cdn.internal.client;
 
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
@@ -15,6 +18,7 @@ import io.hotshot4j.transport.netty.internal.SendQueue;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -55,6 +59,7 @@ final class RelayTransport implements ReportingTransport {
   private Optional<String> problem = Optional.of("not connected yet"); // Guarded by this.
   private @Nullable Consumer<Optional<String>> reports; // Guarded by this.
   private volatile int maxPayload = Wire.MAX_PAYLOAD;
+  private volatile int carried = Wire.MAX_PAYLOAD;
   private volatile boolean closed;
   private volatile @Nullable SendQueue control;
   private volatile @Nullable SendQueue bulk;
@@ -68,9 +73,7 @@ final class RelayTransport implements ReportingTransport {
   @Override
   public CompletionStage<Void> start(Set<Topic> wanted, InboundHandler inbound) {
     if (wanted.size() > Messages.MAX_TOPICS) {
-      return CompletableFuture.failedFuture(
-          new TransportException(
-              "at most " + Messages.MAX_TOPICS + " topics are allowed, not " + wanted.size()));
+      return CompletableFuture.failedFuture(new TransportException(tooMany(wanted)));
     }
     synchronized (this) {
       if (closed || handler != null) {
@@ -78,11 +81,38 @@ final class RelayTransport implements ReportingTransport {
             new TransportException(
                 closed ? "the transport is closed" : "the transport was already started"));
       }
-      topics = wanted.stream().sorted((a, b) -> a.name().compareTo(b.name())).toList();
+      topics = sorted(wanted);
       handler = inbound;
     }
     client.subscribe();
     return subscribed.minimalCompletionStage();
+  }
+
+  @Override
+  public void subscribe(Set<Topic> wanted) {
+    if (wanted.size() > Messages.MAX_TOPICS) {
+      throw new IllegalArgumentException(tooMany(wanted));
+    }
+    topics = sorted(wanted);
+    client.subscribe();
+  }
+
+  private static String tooMany(Set<Topic> wanted) {
+    return "at most " + Messages.MAX_TOPICS + " topics are allowed, not " + wanted.size();
+  }
+
+  private static List<Topic> sorted(Set<Topic> wanted) {
+    return wanted.stream().sorted(Comparator.comparing(Topic::name)).toList();
+  }
+
+  @Override
+  public void onEpochEnd(ByteBuffer end) {
+    Bytes encoded = Bytes.wrap(end.duplicate());
+    try {
+      client.onEpochEnd(EpochEnd.decode(encoded), encoded);
+    } catch (DecodeException e) {
+      throw new IllegalArgumentException("not the end of an epoch: " + e.getMessage(), e);
+    }
   }
 
   @Override
@@ -117,7 +147,7 @@ final class RelayTransport implements ReportingTransport {
 
   private SendResult queue(int type, byte[] target, ByteBuffer frame) {
     SendQueue queue = Lane.of(frame.remaining()) == Lane.CONTROL ? control : bulk;
-    if (queue == null) {
+    if (queue == null || frame.remaining() > carried) {
       return SendResult.UNREACHABLE;
     }
     Outgoing outgoing = new Outgoing(type, key, target, frame.duplicate());
@@ -161,9 +191,13 @@ final class RelayTransport implements ReportingTransport {
     }
   }
 
-  /** The network is known, and with it how long its frames may be. */
-  void maxPayload(int bytes) {
-    maxPayload = bytes;
+  /**
+   * Sets the longest payload that the present server carries. The limit that the engine sees never
+   * falls, so longer frames are unreachable if an older server takes over.
+   */
+  void carry(int bytes) {
+    carried = bytes;
+    maxPayload = Math.max(maxPayload, bytes);
   }
 
   boolean wantsFrames() {

@@ -170,18 +170,8 @@ public final class Messages {
     private static final int CONFIG_VERSION = 1;
 
     public Bytes encoded() {
-      return new CanonicalWriter(256)
-          .u8(CONFIG_VERSION)
-          .u8(founding ? 1 : 0)
-          .i64(timing.viewTimeout().toNanos())
-          .i32(timing.timeoutRatio().numerator())
-          .i32(timing.timeoutRatio().denominator())
-          .i64(timing.minProposeTime().toNanos())
-          .i64(timing.maxProposeTime().toNanos())
-          .i32(timing.minTransactions())
-          .i64(timing.roundStartDelay().toNanos())
-          .bytes(genesis.encoded())
-          .toBytes();
+      CanonicalWriter writer = new CanonicalWriter(256).u8(CONFIG_VERSION).u8(founding ? 1 : 0);
+      return write(timing, writer).bytes(genesis.encoded()).toBytes();
     }
 
     public static Start decode(Bytes body) throws DecodeException {
@@ -190,26 +180,13 @@ public final class Messages {
       if (version != CONFIG_VERSION) {
         throw new DecodeException("unsupported configuration version " + version);
       }
-      try {
-        boolean founding = flag(reader, "founding");
-        Duration viewTimeout = Duration.ofNanos(reader.i64());
-        Ratio ratio = new Ratio(reader.i32(), reader.i32());
-        Duration minPropose = Duration.ofNanos(reader.i64());
-        Duration maxPropose = Duration.ofNanos(reader.i64());
-        int minTransactions = reader.i32();
-        Duration roundStart = Duration.ofNanos(reader.i64());
-        Timing timing =
-            new Timing(viewTimeout, ratio, minPropose, maxPropose, minTransactions, roundStart);
-        Start start = new Start(founding, timing, genesisFrom(reader));
-        reader.end();
-        return start;
-      } catch (IllegalArgumentException e) {
-        throw new DecodeException("invalid configuration: " + e.getMessage());
-      }
+      Start start = new Start(flag(reader, "founding"), timingFrom(reader), genesisFrom(reader));
+      reader.end();
+      return start;
     }
   }
 
-  /** The topics the client wants; also says that its transport has started. */
+  /** The topics that the client wants. The first one also says that its transport has started. */
   public record Subscribe(List<Topic> topics) {
     public Bytes encoded() {
       CanonicalWriter writer = new CanonicalWriter(64).i32(topics.size());
@@ -290,6 +267,31 @@ public final class Messages {
     }
   }
 
+  static CanonicalWriter write(Timing timing, CanonicalWriter writer) {
+    return writer
+        .i64(timing.viewTimeout().toNanos())
+        .i32(timing.timeoutRatio().numerator())
+        .i32(timing.timeoutRatio().denominator())
+        .i64(timing.minProposeTime().toNanos())
+        .i64(timing.maxProposeTime().toNanos())
+        .i32(timing.minTransactions())
+        .i64(timing.roundStartDelay().toNanos());
+  }
+
+  static Timing timingFrom(CanonicalReader reader) throws DecodeException {
+    try {
+      Duration viewTimeout = Duration.ofNanos(reader.i64());
+      Ratio ratio = new Ratio(reader.i32(), reader.i32());
+      Duration minPropose = Duration.ofNanos(reader.i64());
+      Duration maxPropose = Duration.ofNanos(reader.i64());
+      int minTransactions = reader.i32();
+      Duration roundStart = Duration.ofNanos(reader.i64());
+      return new Timing(viewTimeout, ratio, minPropose, maxPropose, minTransactions, roundStart);
+    } catch (IllegalArgumentException e) {
+      throw new DecodeException("invalid configuration: " + e.getMessage());
+    }
+  }
+
   private static PublicKey keyFrom(CanonicalReader reader) throws DecodeException {
     Bytes encoded = reader.bytes(PeerId.MAX_LENGTH, "length of a public key");
     if (encoded.isEmpty()) {
@@ -302,7 +304,7 @@ public final class Messages {
     return Genesis.decode(reader.bytes(MAX_GENESIS_BYTES, "length of a genesis"));
   }
 
-  private static boolean flag(CanonicalReader reader, String what) throws DecodeException {
+  static boolean flag(CanonicalReader reader, String what) throws DecodeException {
     int value = reader.u8();
     if (value > 1) {
       throw new DecodeException(what + " is " + value + ", not 0 or 1");

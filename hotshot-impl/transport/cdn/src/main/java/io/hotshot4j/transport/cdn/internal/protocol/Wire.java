@@ -2,15 +2,20 @@ package io.hotshot4j.transport.cdn.internal.protocol;
 
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.Optional;
 
 /** Numbers of the wire format. A frame is {@code [u32 length][u8 type][body]}. */
 public final class Wire {
   /** Highest version of everything in this package; the two ends speak the lower of theirs. */
-  public static final int VERSION = 1;
+  public static final int VERSION = 2;
+
+  /** The first version with epochs, and with subscriptions that change. */
+  public static final int EPOCHS_VERSION = 2;
 
   /** Most bytes that a member may bring for the application's genesis. */
   public static final int MAX_MEMBER_DATA = 1024;
@@ -20,6 +25,13 @@ public final class Wire {
 
   /** Longest payload unless a network needs more: a block and its envelope. */
   public static final int MAX_PAYLOAD = (4 << 20) + (64 << 10);
+
+  /**
+   * Longest payload from version 2 on. It covers every committee, because a node must be able to
+   * carry the frames of the next one before it agrees to the change.
+   */
+  public static final int MAX_PAYLOAD_OF_ANY_EPOCH =
+      maxPayload(Genesis.DEFAULT_MAX_BLOCK_BYTES, Committee.MAX_MEMBERS);
 
   /** Bound of the length field before authentication. */
   public static final int LIMIT_BEFORE = 4 << 10;
@@ -44,22 +56,35 @@ public final class Wire {
   public static final int PEER = 9;
   public static final int PING = 10;
   public static final int CLOSE = 11;
+  public static final int LATEST = 12;
+  public static final int ENDS_REQUEST = 13;
+  public static final int ENDS = 14;
+  public static final int RESUME = 15;
   public static final int DIRECT = 16;
   public static final int BROADCAST = 17;
 
   private Wire() {}
 
   /**
-   * Longest payload in a network. Certificates come with a block and grow with the committee: from
+   * Longest payload in an epoch. Certificates come with a block and grow with the committee: from
    * 159 members on a full block needs more than {@link #MAX_PAYLOAD}. The engine's bound, for
    * signatures of 64 bytes: four certificates, the groups of a timeout certificate and an
    * application's header.
    */
-  public static int maxPayload(Genesis genesis) {
-    int members = genesis.committee().size();
+  public static int maxPayload(int blockBytes, int members) {
     int certificates = 4 * (64 * members + 128) + members * (members / 8 + 32);
     int envelope = certificates + BlockHeader.MAX_APPLICATION_BYTES;
-    return Math.max(MAX_PAYLOAD, genesis.maxBlockBytes() + envelope);
+    return Math.max(MAX_PAYLOAD, blockBytes + envelope);
+  }
+
+  /** Longest payload on a connection of this version; version 1 knows only the genesis. */
+  public static int maxPayload(int version, Optional<Genesis> genesis) {
+    if (version >= EPOCHS_VERSION) {
+      return MAX_PAYLOAD_OF_ANY_EPOCH;
+    }
+    return genesis
+        .map(known -> maxPayload(known.maxBlockBytes(), known.committee().size()))
+        .orElse(MAX_PAYLOAD);
   }
 
   /** Longest length field for payloads of up to so many bytes. */

@@ -3,6 +3,7 @@ package io.hotshot4j.transport.cdn.internal.server;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A network whose genesis is not known yet is founded by the first n keys present once the delay
  * is over, unless somebody present brings a genesis. Who only observes does not count. A genesis
  * brought by one of its members is adopted. A known genesis starts at once if a member has run in
- * it, and else like a new one, when all its members are there.
+ * it or an epoch has ended, and else like a new one, when all its members are there.
  */
 final class Founding {
   private final int nodes;
@@ -34,7 +35,8 @@ final class Founding {
   private final BiFunction<Committee, List<Bytes>, Bytes> application;
   private final Map<PublicKey, Registrant> present = new LinkedHashMap<>();
   private final Map<PublicKey, Hash> founders = new HashMap<>();
-  private @Nullable Genesis genesis;
+  private final Trust trust;
+  private @Nullable Chain chain;
   private boolean started;
 
   Founding(
@@ -42,16 +44,23 @@ final class Founding {
       int maxTransactions,
       Availability availability,
       Optional<Genesis> fixed,
-      BiFunction<Committee, List<Bytes>, Bytes> application) {
+      BiFunction<Committee, List<Bytes>, Bytes> application,
+      Trust trust) {
+    this.trust = trust;
     this.application = application;
     this.nodes = nodes;
     this.maxTransactions = maxTransactions;
     this.availability = availability;
-    this.genesis = fixed.orElse(null);
+    this.chain = fixed.map(genesis -> Chain.of(genesis, trust)).orElse(null);
   }
 
   Optional<Genesis> genesis() {
-    return Optional.ofNullable(genesis);
+    return Optional.ofNullable(chain).map(Chain::genesis);
+  }
+
+  /** Returns the epochs that the server follows, or null while the genesis is unknown. */
+  @Nullable Chain chain() {
+    return chain;
   }
 
   boolean started() {
@@ -59,29 +68,44 @@ final class Founding {
   }
 
   int expected() {
-    return nodes;
+    return chain == null ? nodes : chain.latest().committee().size();
   }
 
   /** Of those expected, how many are present. */
   int connected() {
-    if (genesis == null) {
-      return Math.min(nodes, candidates().size());
-    }
-    return (int) present.keySet().stream().filter(this::isMember).count();
+    return chain == null ? Math.min(nodes, candidates().size()) : connected(chain);
+  }
+
+  /** Returns how many members of a chain's latest epoch are present. */
+  int connected(Chain of) {
+    return (int) present.keySet().stream().filter(of::isMember).count();
   }
 
   boolean isMember(PublicKey key) {
-    return genesis != null && genesis.committee().indexOf(key).isPresent();
+    return chain != null && chain.isMember(key);
+  }
+
+  /** Returns whether the genesis that this one presents becomes the network's when it joins. */
+  boolean wouldAdopt(Registrant registrant) {
+    return chain == null && registrant.provenGenesis().isPresent();
+  }
+
+  /**
+   * Returns whether this one may start without the start signal. It has run before, and may be a
+   * member of a later epoch; a node gets its stored ends to its transport only when it starts.
+   */
+  boolean mayResume(Registrant registrant) {
+    return registrant.hasRun()
+        && registrant.presented().isPresent()
+        && registrant.provenGenesis().isEmpty()
+        && objectionToGenesis(registrant).isEmpty();
   }
 
   /** Why this one cannot join what is known of the network, if so. */
   Optional<Refusal> objection(Registrant registrant) {
-    Optional<Refusal> own = registrant.presented().flatMap(this::objectionToSize);
-    if (own.isPresent()) {
+    Optional<Refusal> own = objectionToGenesis(registrant);
+    if (own.isPresent() || chain != null) {
       return own;
-    }
-    if (genesis != null) {
-      return objectionTo(registrant, genesis);
     }
     if (registrant.provenGenesis().isPresent()) {
       return chainObjection(registrant, registrant.provenGenesis().get().chainId());
@@ -93,14 +117,29 @@ final class Founding {
     return first.flatMap(other -> chainObjection(registrant, other.chainId()));
   }
 
-  private Optional<Refusal> objectionToSize(Genesis brought) {
-    int members = brought.committee().size();
-    if (members == nodes) {
+  private Optional<Refusal> objectionToGenesis(Registrant registrant) {
+    if (chain == null) {
+      return objectionToSize(registrant);
+    }
+    return objectionTo(registrant, chain.genesis())
+        .map(refusal -> objectionToSize(registrant).orElse(refusal));
+  }
+
+  /** Returns whether this server was started for a network of that size. */
+  boolean fits(Chain offered) {
+    return offered.genesis().committee().size() == nodes
+        || offered.latest().committee().size() == nodes;
+  }
+
+  /** Catches mistakes. After a change of members, an operator may well give their new number. */
+  private Optional<Refusal> objectionToSize(Registrant registrant) {
+    int members = registrant.presented().map(one -> one.committee().size()).orElse(nodes);
+    if (members == nodes || registrant.latestMembers() == nodes) {
       return Optional.empty();
     }
     return wrongGenesis(
         "this node's genesis has %s members, but the CDN server was started for %s nodes:"
-            + " restart the server for %s nodes",
+            + " restart the server for %s nodes, also if the members have changed since",
         members, nodes, members);
   }
 
@@ -133,11 +172,19 @@ final class Founding {
   Map<PublicKey, Refusal> join(Registrant registrant) {
     present.remove(registrant.key());
     present.put(registrant.key(), registrant);
-    if (genesis != null || registrant.provenGenesis().isEmpty()) {
+    return wouldAdopt(registrant)
+        ? follow(Chain.of(registrant.provenGenesis().orElseThrow(), trust))
+        : Map.of();
+  }
+
+  /** Follows these epochs from now on. Returns the clients of other networks, which must go. */
+  Map<PublicKey, Refusal> follow(Chain followed) {
+    boolean knew = chain != null;
+    chain = followed;
+    if (knew) {
       return Map.of();
     }
-    Genesis adopted = registrant.provenGenesis().get();
-    genesis = adopted;
+    Genesis adopted = followed.genesis();
     Map<PublicKey, Refusal> evicted = new LinkedHashMap<>();
     for (Registrant other : present.values()) {
       objectionTo(other, adopted).ifPresent(refusal -> evicted.put(other.key(), refusal));
@@ -156,12 +203,13 @@ final class Founding {
     if (started) {
       return false;
     }
-    if (genesis == null) {
+    if (chain == null) {
       started = delayOver && foundAnew();
-    } else if (present.values().stream().anyMatch(one -> one.hasRun() && isMember(one.key()))) {
+    } else if (!chain.epoch().equals(Epoch.FIRST)
+        || present.values().stream().anyMatch(one -> one.hasRun() && isMember(one.key()))) {
       started = true;
-    } else if (delayOver && connected() == nodes) {
-      rememberFounders(genesis);
+    } else if (delayOver && connected() == expected()) {
+      rememberFounders(chain.genesis());
       started = true;
     }
     return started;
@@ -184,7 +232,7 @@ final class Founding {
             .withChainId(chainId)
             .withMaxTransactions(maxTransactions)
             .withAvailability(availability);
-    genesis = founded;
+    chain = Chain.of(founded, trust);
     rememberFounders(founded);
     return true;
   }

@@ -17,7 +17,10 @@ import java.util.function.ToLongFunction;
  * must not cost a member its blocks. A frame is held once, however many wait for it, so queues
  * cannot be added up; the pools know what is taken.
  */
-final class FrameMemory {
+public final class FrameMemory {
+  /** What each member adds to the members' share. */
+  public static final long BYTES_PER_MEMBER = 2L << 20;
+
   /** With less there is no room for a few full blocks. */
   private static final long LEAST_DIRECT_BYTES = 32L << 20;
 
@@ -45,9 +48,14 @@ final class FrameMemory {
   private final FrameRoom memberRoom;
   private final FrameRoom otherRoom;
   private final long mostQueued;
+  private final long firstMemberBytes;
+  private final long mostMemberBytes;
   private long shortSince;
 
-  private FrameMemory(long memberBytes, long otherBytes, long mostQueued, int threads) {
+  private FrameMemory(
+      long memberBytes, long mostMemberBytes, long otherBytes, long mostQueued, int threads) {
+    this.firstMemberBytes = memberBytes;
+    this.mostMemberBytes = mostMemberBytes;
     this.memberPool = new BoundedPool(memberBytes, threads);
     this.otherPool = new BoundedPool(otherBytes, threads);
     this.memberRoom = FrameRoom.of(memberPool, LARGEST_PART, PATIENCE_NANOS, TimeShare.unlimited());
@@ -73,9 +81,18 @@ final class FrameMemory {
   static FrameMemory within(long directBytes, long heapBytes, long wanted, int threads) {
     return new FrameMemory(
         Math.min(wanted, directBytes / 8 * 5),
+        directBytes / 8 * 5,
         Math.min(OTHERS_BYTES, directBytes / 8),
         heapBytes / 4 / PLACE_BYTES,
         threads);
+  }
+
+  /** Sizes the members' share for a committee that has so many more members than at the start. */
+  void growBy(int members) {
+    long bytes =
+        Math.min(mostMemberBytes, firstMemberBytes + Math.max(0, members) * BYTES_PER_MEMBER);
+    memberPool.limit(bytes);
+    memberRoom.unfinished().limit(bytes / 2);
   }
 
   /** What Netty reads into and writes from for a member, or for anybody else. */

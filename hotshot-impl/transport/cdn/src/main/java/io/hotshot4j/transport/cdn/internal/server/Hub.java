@@ -5,11 +5,13 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
 import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import io.hotshot4j.transport.netty.internal.Admissions;
 import io.hotshot4j.transport.netty.internal.LogBudget;
+import io.hotshot4j.transport.netty.internal.UnfinishedFrames;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
@@ -25,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the connections of a server share: sessions, founding, presence. Changes are serial under
- * one lock and told to the clients in the order in which they happen.
+ * What the connections of a server share: sessions, founding, epochs, presence. Changes are serial
+ * under one lock and told to the clients in the order in which they happen.
  */
 final class Hub {
   private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
@@ -37,48 +39,59 @@ final class Hub {
   /** With more clients than this, news wait for the next round. */
   private static final int FEW = 100;
 
-  private static final long MOST_PRESENTED_BYTES = 16L << 20;
+  /** The most that all handovers keep, and how long they wait for the oldest one beyond that. */
+  private static final long HANDOVER_BYTES = 16L << 20;
 
-  /** What a member of a genesis takes on the heap, at most. */
-  private static final int MEMBER_BYTES = 256;
+  private static final Duration HANDOVER_PATIENCE = Duration.ofSeconds(2);
 
   private final ServerSettings options;
-  private final Verifier verifier;
+  private final Trust trust;
   private final Executor executor;
   private final ServerCounters counters = new ServerCounters();
   private final Admissions admissions;
   private final FrameMemory memory;
+  private final UnfinishedFrames handovers =
+      new UnfinishedFrames(HANDOVER_BYTES, HANDOVER_PATIENCE.toNanos());
   private final LogBudget strangers = new LogBudget(System::nanoTime);
   private final CompletableFuture<Genesis> startSignal = new CompletableFuture<>();
   private volatile Routes routes = Routes.NONE;
-  private volatile int maxPayload = Wire.MAX_PAYLOAD;
+  private volatile @Nullable Chain chain;
+  private volatile int members;
+  private volatile int genesisPayload;
 
   // Guarded by this.
   private final Map<PublicKey, Session> sessions = new LinkedHashMap<>();
   private final Founding founding;
+  private final Places places;
+  private final Succession succession;
   private final Presence presence = new Presence();
   private final Map<Boolean, ByteBuf> startSignals = new HashMap<>();
   private boolean progressed;
+  private boolean rerouted;
   private boolean delayOver;
 
   /** The executor completes what others wait for, outside of the lock. */
-  Hub(ServerSettings options, Verifier verifier, FrameMemory memory, Executor executor) {
+  Hub(ServerSettings options, Trust trust, FrameMemory memory, Executor executor) {
     this.options = options;
-    this.verifier = verifier;
+    this.trust = trust;
     this.memory = memory;
     this.executor = executor;
-    this.admissions = new Admissions(options.connections());
+    this.admissions = new Admissions(options.connections().apply(options.nodes()));
     this.founding =
         new Founding(
             options.nodes(),
             options.maxTransactions(),
             options.availability(),
             options.genesis(),
-            options.application());
+            options.application(),
+            trust);
+    this.places = new Places(options, founding, sessions);
+    this.succession = new Succession(founding, strangers);
+    assignRoles();
   }
 
   Verifier verifier() {
-    return verifier;
+    return trust.verifier();
   }
 
   ServerSettings options() {
@@ -102,14 +115,18 @@ final class Hub {
     return strangers;
   }
 
-  /** Most bytes that a client may send at a time. */
-  int longestFrame() {
-    return Wire.limitAfter(maxPayload);
+  UnfinishedFrames handovers() {
+    return handovers;
   }
 
-  /** Longest payload in this network. */
-  int maxPayload() {
-    return maxPayload;
+  /** Returns the longest payload on a connection of this protocol version. */
+  int maxPayload(int version) {
+    return version >= Wire.EPOCHS_VERSION ? Wire.MAX_PAYLOAD_OF_ANY_EPOCH : genesisPayload;
+  }
+
+  /** Returns the size of the present committee. */
+  int members() {
+    return members;
   }
 
   Routes routes() {
@@ -135,18 +152,68 @@ final class Hub {
     startIfTime();
   }
 
-  /** Registers a client; the connection has proved the key. */
-  synchronized void register(Session session) {
+  /** Returns the epochs that the server follows, or null while the genesis is unknown. */
+  @Nullable Chain chain() {
+    return chain;
+  }
+
+  Chain firstEpoch(Genesis genesis) {
+    return Chain.of(genesis, trust);
+  }
+
+  synchronized boolean knows(EpochMessages.Latest latest) {
+    return succession.knows(latest);
+  }
+
+  /** A client has proved these epochs; {@code isComplete} if it knows no later one. */
+  synchronized void offer(Chain offered, boolean isComplete, PublicKey from) {
+    succession.offer(offered, isComplete, from);
+    if (chain == null && succession.change().isPresent()) {
+      noteAdoption(from, offered.genesis());
+    }
+    followChange();
+  }
+
+  private void followChange() {
+    Optional<Chain> next = succession.change();
+    if (next.isPresent()) {
+      Map<PublicKey, Refusal> evicted = founding.follow(next.get());
+      evicted.forEach(this::evict);
+      assignRoles();
+      succession.log(next.get());
+      startIfTime();
+    }
+  }
+
+  /**
+   * Registers a client; the connection has proved the key.
+   *
+   * @param mayWait whether the client is handing over ends, which may earn it a place
+   * @return false if it has to try again when it has done so
+   */
+  synchronized boolean register(Session session, boolean mayWait) {
     Registrant registrant = session.registrant();
     Optional<Refusal> objection =
         founding
             .objection(registrant)
-            .or(() -> objectionToNumber(registrant))
-            .or(() -> objectionToWeight(registrant));
-    if (objection.isPresent()) {
-      session.control().refuse(objection.get());
-      return;
+            .or(
+                () ->
+                    succession.names(registrant.key())
+                        ? Optional.empty()
+                        : places.objection(session));
+    if (objection.isPresent() && mayWait) {
+      return false;
     }
+    admissions.registered(session.control());
+    if (session.control().hasEpochs() && founding.mayResume(registrant)) {
+      session.control().post(Wire.RESUME, new EpochMessages.Resume(options.timing()).encoded());
+    }
+    objection.ifPresentOrElse(session.control()::refuse, () -> admit(session));
+    return true;
+  }
+
+  private void admit(Session session) {
+    Registrant registrant = session.registrant();
     Session older = sessions.get(registrant.key());
     if (older != null && older.isOtherProcess(registrant) && older.control().isOpen()) {
       refuseSecond(session, older);
@@ -160,11 +227,15 @@ final class Hub {
     boolean knew = founding.genesis().isPresent();
     Map<PublicKey, Refusal> evicted = founding.join(registrant);
     if (!knew && founding.genesis().isPresent()) {
-      noteAdoption(registrant, founding.genesis().get());
+      noteAdoption(registrant.key(), founding.genesis().get());
       assignRoles();
     }
     evicted.forEach(this::evict);
     assignRole(session);
+    followChange();
+    if (older == null) {
+      places.displacedBy(session).ifPresent(one -> evict(one.registrant().key(), places.full()));
+    }
     session.control().post(Wire.PROGRESS, progress().encoded());
     if (founding.started()) {
       note("{} joined", registrant);
@@ -198,41 +269,14 @@ final class Hub {
     session.control().refuse(new Refusal(CloseReason.BUSY, text));
   }
 
-  /** The last places are the members': other keys cost nothing to make. */
-  private Optional<Refusal> objectionToNumber(Registrant registrant) {
-    int most = options.maxObservers();
-    return founding.isMember(registrant.key())
-            || registrant.provenGenesis().isPresent()
-            || sessions.containsKey(registrant.key())
-            || sessions.size() - founding.connected() < most
-        ? Optional.empty()
-        : Optional.of(new Refusal(CloseReason.BUSY, "observer limit of " + most + " reached"));
-  }
-
-  /** Until the network is known, what strangers present as its genesis is kept, and may be long. */
-  private Optional<Refusal> objectionToWeight(Registrant registrant) {
-    if (founding.genesis().isPresent()
-        || registrant.presented().isEmpty()
-        || registrant.provenGenesis().isPresent()) {
-      return Optional.empty();
+  private void noteAdoption(PublicKey member, Genesis genesis) {
+    LOG.info("adopted the genesis {} presented by member {}", genesis.hash(), member);
+    if (genesis.committee().size() != options.nodes()) {
+      LOG.warn(
+          "the adopted genesis has {} members; start the server for that number of nodes, not {}, or it rejects nodes that restart before it",
+          genesis.committee().size(),
+          options.nodes());
     }
-    long kept =
-        sessions.values().stream()
-            .flatMap(session -> session.registrant().presented().stream())
-            .mapToLong(Hub::weight)
-            .sum();
-    return kept + weight(registrant.presented().get()) <= MOST_PRESENTED_BYTES
-        ? Optional.empty()
-        : Optional.of(
-            new Refusal(CloseReason.BUSY, "too much genesis data from non-members; retry later"));
-  }
-
-  private static long weight(Genesis genesis) {
-    return genesis.application().length() + (long) MEMBER_BYTES * genesis.committee().size();
-  }
-
-  private void noteAdoption(Registrant member, Genesis genesis) {
-    LOG.info("adopted the genesis {} presented by member {}", genesis.hash(), member.key());
     if (genesis.maxTransactions() != options.maxTransactions()) {
       LOG.warn(
           "the adopted genesis allows {} transactions per block; ignoring max-transactions {}",
@@ -271,7 +315,7 @@ final class Hub {
     Genesis genesis = founding.genesis().orElseThrow();
     LOG.info(
         "start signal: {} members, chain {}, genesis {}",
-        genesis.committee().size(),
+        founding.expected(),
         genesis.chainId(),
         genesis.hash());
     sessions.values().forEach(this::sendStart);
@@ -279,7 +323,11 @@ final class Hub {
   }
 
   private void assignRoles() {
-    maxPayload = founding.genesis().map(Wire::maxPayload).orElse(Wire.MAX_PAYLOAD);
+    chain = founding.chain();
+    members = founding.expected();
+    genesisPayload = Wire.maxPayload(Wire.LEAST_VERSION, founding.genesis());
+    admissions.limit(options.connections().apply(members));
+    memory.growBy(members - options.nodes());
     sessions.values().forEach(this::assignRole);
   }
 
@@ -323,8 +371,11 @@ final class Hub {
   }
 
   private void publishPresence() {
+    rerouted = false;
     routes = new Routes(sessions.values());
-    presence.tell(sessions.values());
+    if (presence.hasChanged()) {
+      presence.tell(sessions.values());
+    }
   }
 
   /** Tells many clients what has changed since the last time; to be called every now and then. */
@@ -333,7 +384,7 @@ final class Hub {
       progressed = false;
       Announcement.send(sessions.values(), Wire.frame(Wire.PROGRESS, progress().encoded()));
     }
-    if (presence.hasChanged()) {
+    if (rerouted || presence.hasChanged()) {
       publishPresence();
     }
   }
@@ -343,6 +394,7 @@ final class Hub {
     if (sessions.get(session.registrant().key()) == session) {
       remove(session);
       note("{} left", session.registrant());
+      followChange();
       if (!founding.started()) {
         tellProgress(null);
         startIfTime();
@@ -384,15 +436,18 @@ final class Hub {
   }
 
   /**
-   * The client's transport has started: it is told who is there, and the others of it. Once: the
-   * answers to more than that would pile up for a client that does not read them.
+   * Sets a client's topics. The first time, it is told who is there, and the others of it. Further
+   * answers would pile up for a client that does not read them.
    */
   synchronized void subscribe(Session session, List<Topic> topics) {
-    if (sessions.get(session.registrant().key()) != session || session.topics() != null) {
+    if (sessions.get(session.registrant().key()) != session) {
       return;
     }
+    if (session.topics() == null) {
+      presence.come(session);
+    }
     session.topics(topics);
-    presence.come(session);
+    rerouted = true;
     tellPresence();
   }
 
@@ -407,12 +462,12 @@ final class Hub {
   }
 
   synchronized ServerStatus status() {
-    int members = founding.connected();
+    int connected = founding.connected();
     return new ServerStatus(
         admissions.present(),
-        members,
+        connected,
         founding.expected(),
-        sessions.size() - members,
+        sessions.size() - connected,
         founding.started(),
         founding.genesis(),
         counters.relayedFrames.sum(),

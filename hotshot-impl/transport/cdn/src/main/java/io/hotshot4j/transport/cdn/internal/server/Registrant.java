@@ -16,6 +16,8 @@ import java.util.Optional;
  *     no place in a network that is founded
  * @param presented the genesis it was given earlier or configured with
  * @param data what it brings for the application's genesis
+ * @param latestMembers the size of the latest committee that it claims to know; 0 in the first
+ *     epoch
  */
 record Registrant(
     PublicKey key,
@@ -23,7 +25,19 @@ record Registrant(
     Hash instance,
     boolean hasRun,
     Optional<Genesis> presented,
-    Bytes data) {
+    Bytes data,
+    int latestMembers) {
+  /** For a client that knows no end of an epoch. */
+  Registrant(
+      PublicKey key,
+      long chainId,
+      Hash instance,
+      boolean hasRun,
+      Optional<Genesis> presented,
+      Bytes data) {
+    this(key, chainId, instance, hasRun, presented, data, 0);
+  }
+
   /** Whether it only wants to follow a network that others begin. */
   boolean onlyObserves() {
     return hasRun && presented.isEmpty();

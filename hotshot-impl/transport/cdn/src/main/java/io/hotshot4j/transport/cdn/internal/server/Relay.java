@@ -46,7 +46,7 @@ final class Relay {
   }
 
   private RelayHeader checked(Session sender, ByteBuf frame) throws DecodeException {
-    RelayHeader header = RelayHeader.of(frame, hub.maxPayload());
+    RelayHeader header = RelayHeader.of(frame, sender.control().maxPayload());
     if (!header.isFrom(sender.key(), frame)) {
       throw new DecodeException("a frame claims to be from another peer, " + header.sender(frame));
     }
@@ -55,12 +55,14 @@ final class Relay {
 
   private void pass(ByteBuf frame, RelayHeader header, Session sender, Session receiver) {
     @Nullable ServerConnection connection = receiver.connection(Lane.of(header.payloadLength()));
-    if (connection == null || sender.isObserver() && !connection.outlet().hasRoomForObservers()) {
+    if (connection == null
+        || header.payloadLength() > connection.maxPayload()
+        || sender.isObserver() && !connection.outlet().hasRoomForObservers()) {
       hub.counters().droppedFrames.increment();
       return;
     }
     RelayOutlet outlet = connection.outlet();
-    if (outlet.write(frame, sender, hub.options().nodes())) {
+    if (outlet.write(frame, sender, hub.members())) {
       toFlush.add(outlet);
     } else if (outlet.isStuck()) {
       connection.cutOff("the client is not reading, and its queue is full");

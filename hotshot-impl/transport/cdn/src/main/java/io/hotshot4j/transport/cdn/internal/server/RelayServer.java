@@ -1,7 +1,7 @@
 package io.hotshot4j.transport.cdn.internal.server;
 
-import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.hotshot4j.transport.netty.internal.Loops;
@@ -18,6 +18,7 @@ import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -50,7 +51,7 @@ public final class RelayServer implements AutoCloseable {
    * @param frameBytes most that the frames of all clients hold
    * @throws IOException if the port cannot be had, with a message for the operator
    */
-  public static RelayServer start(ServerSettings options, Verifier verifier, long frameBytes)
+  public static RelayServer start(ServerSettings options, Trust trust, long frameBytes)
       throws IOException {
     FrameMemory.shortage(PlatformDependent.maxDirectMemory()).ifPresent(LOG::warn);
     Loops loops = new Loops(options.threads(), "hotshot-cdn-server");
@@ -60,7 +61,7 @@ public final class RelayServer implements AutoCloseable {
             Runtime.getRuntime().maxMemory(),
             frameBytes,
             options.threads());
-    Hub hub = new Hub(options, verifier, memory, loops);
+    Hub hub = new Hub(options, trust, memory, loops);
     ChannelGroup connections = new DefaultChannelGroup(loops.next());
     ChannelFuture bound =
         new ServerBootstrap()
@@ -128,6 +129,11 @@ public final class RelayServer implements AutoCloseable {
   /** How it is doing. */
   public ServerStatus status() {
     return hub.status();
+  }
+
+  /** Returns the latest epoch that the server has verified, once the genesis is known. */
+  public Optional<Membership> membership() {
+    return Optional.ofNullable(hub.chain()).map(Chain::latest);
   }
 
   public CompletionStage<Genesis> started() {

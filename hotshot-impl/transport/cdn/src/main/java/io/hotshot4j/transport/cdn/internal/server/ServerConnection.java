@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Lane;
 import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
@@ -23,7 +24,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.DuplexChannel;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +44,8 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   private enum State {
     HELLO,
     REGISTER,
+    /** There is no place for the client unless the ends that it is handing over give it one. */
+    PROVING,
     READY,
     CLOSING
   }
@@ -57,6 +62,12 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   private long sessionId;
   private Bytes memberData = Bytes.EMPTY;
   private @Nullable Session session;
+  private EpochMessages.@Nullable Latest latest;
+  private @Nullable Handover handover;
+
+  // Set before other threads learn of this connection.
+  private int version = Wire.LEAST_VERSION;
+  private ByteBuffer network = ByteBuffer.allocate(0);
 
   ServerConnection(Hub hub, FrameDecoder decoder, Channel channel) {
     this.hub = hub;
@@ -72,7 +83,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    hub.admissions().arrive(this, ((InetSocketAddress) channel.remoteAddress()).getAddress());
+    InetAddress from = ((InetSocketAddress) channel.remoteAddress()).getAddress();
+    network = Admissions.network(from);
+    hub.admissions().arrive(this, from);
     if (state == State.CLOSING) {
       return;
     }
@@ -111,7 +124,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   }
 
   private void endHandshake() {
-    if (state == State.HELLO || state == State.REGISTER) {
+    if (state != State.READY) {
       refuse(Refusal.handshakeTimeout(hub.options().link()));
     }
   }
@@ -141,6 +154,11 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
       authenticate(Messages.Hello.decode(Wire.body(frame)));
     } else if (state == State.REGISTER && type == Wire.REGISTER) {
       register(Messages.Register.decode(Wire.body(frame)));
+    } else if (type == Wire.LATEST && hasEpochs() && lane == Lane.CONTROL) {
+      onLatest(EpochMessages.Latest.decode(Wire.body(frame)));
+    } else if (type == Wire.ENDS && handover != null) {
+      handover.onEnds(EpochMessages.Ends.decode(Wire.body(frame)));
+      finishRegistration();
     } else if (state == State.READY && session != null) {
       receiveReady(session, type, frame);
     } else {
@@ -174,6 +192,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
       return;
     }
     hello = claim;
+    version = claim.version();
     lane = claim.lane();
     int queue = hub.options().link().queueBytes(lane);
     channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(queue - queue / 8, queue));
@@ -181,7 +200,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
       attach(claim);
       return;
     }
-    decoder.trust(hub::longestFrame);
+    decoder.trust(() -> Wire.limitAfter(maxPayload()));
     serve(hub.isMember(claim.key()));
     sessionId = Nonces.next().prefix();
     state = State.REGISTER;
@@ -194,7 +213,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
       refuse(Refusal.protocol("no control connection exists for this key and session"));
       return;
     }
-    decoder.trust(hub::longestFrame);
+    decoder.trust(() -> Wire.limitAfter(maxPayload()));
     session = owner;
     state = State.READY;
     hub.admissions().registered(this);
@@ -221,12 +240,57 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
             claim.instance(),
             claim.hasRun(),
             claim.genesis().map(hub::known),
-            memberData);
-    Session registered = new Session(sessionId, registrant, this);
-    session = registered;
-    state = State.READY;
-    hub.admissions().registered(this);
-    hub.register(registered);
+            memberData,
+            latest == null ? 0 : latest.members());
+    session = new Session(sessionId, registrant, this);
+    handover = new Handover(hub, registrant, this);
+    state = State.PROVING;
+    if (latest != null) {
+      handover.onLatest(latest);
+    }
+    finishRegistration();
+  }
+
+  private void finishRegistration() {
+    if (state == State.PROVING
+        && session != null
+        && handover != null
+        && hub.register(session, handover.isAsking())) {
+      state = State.READY;
+    }
+  }
+
+  private void onLatest(EpochMessages.Latest claim) {
+    latest = claim;
+    if (handover != null) {
+      handover.onLatest(claim);
+    }
+  }
+
+  /** Returns whether the client's protocol version has epochs. */
+  boolean hasEpochs() {
+    return version >= Wire.EPOCHS_VERSION;
+  }
+
+  /** Returns the longest payload that the client sends and accepts. */
+  int maxPayload() {
+    return hub.maxPayload(version);
+  }
+
+  /** Returns the client's address as the connection limits count it. */
+  ByteBuffer network() {
+    return network;
+  }
+
+  /** Runs a task on the event loop after a delay, unless the connection has ended. Any thread. */
+  void later(long millis, Runnable task) {
+    Runnable ifOpen =
+        () -> {
+          if (state != State.CLOSING) {
+            task.run();
+          }
+        };
+    onLoop(() -> channel.eventLoop().schedule(ifOpen, millis, TimeUnit.MILLISECONDS));
   }
 
   @Override
@@ -357,6 +421,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   private void leave() {
     Session left = session;
     session = null;
+    if (handover != null) {
+      handover.forget();
+    }
     if (left != null && lane == Lane.CONTROL) {
       hub.unregister(left);
     } else if (left != null) {

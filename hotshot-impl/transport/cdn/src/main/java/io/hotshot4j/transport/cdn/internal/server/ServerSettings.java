@@ -12,8 +12,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 
-/** The values of a {@code CdnServerOptions}, which documents and validates them. */
+/**
+ * The values of a {@code CdnServerOptions}, which documents and validates them.
+ *
+ * @param connections the limits for a committee of a given size
+ */
 public record ServerSettings(
     Optional<InetAddress> address,
     int port,
@@ -25,10 +30,11 @@ public record ServerSettings(
     Optional<Genesis> genesis,
     BiFunction<Committee, List<Bytes>, Bytes> application,
     LinkSettings link,
-    Admissions.Limits connections,
+    IntFunction<Admissions.Limits> connections,
     int threads) {
-  /** Returns how many non-members may connect; every client needs two connections. */
-  int maxObservers() {
-    return (connections.total() - connections.handshakes()) / 2 - nodes;
+  /** Returns how many may connect besides these members; every client needs two connections. */
+  int maxObservers(int members) {
+    Admissions.Limits limits = connections.apply(members);
+    return Math.max(0, (limits.total() - limits.handshakes()) / 2 - members);
   }
 }

@@ -8,8 +8,12 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.CdnClient;
 import io.hotshot4j.transport.cdn.CdnClientListener;
+import io.hotshot4j.transport.cdn.Ends;
+import io.hotshot4j.transport.cdn.Inbox;
 import io.hotshot4j.transport.cdn.TestServer;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.Messages;
@@ -21,6 +25,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,12 +37,19 @@ class OtherServersTest {
   private final ServerSocket listener;
 
   private final CdnClient client;
+  private final List<String> notices = new CopyOnWriteArrayList<>();
 
   OtherServersTest() throws IOException {
     listener = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
     client =
         CdnClient.create(
-            TestServer.client("127.0.0.1", listener.getLocalPort()), new CdnClientListener() {});
+            TestServer.client("127.0.0.1", listener.getLocalPort()),
+            new CdnClientListener() {
+              @Override
+              public void onNotice(String text) {
+                notices.add(text);
+              }
+            });
   }
 
   @AfterEach
@@ -68,7 +82,7 @@ class OtherServersTest {
     Hash nonce = Nonces.next();
     send(socket, Wire.CHALLENGE, new Messages.Challenge(version, nonce).encoded());
     Messages.Hello hello = Messages.Hello.decode(read(socket, Wire.HELLO));
-    assertEquals(1, hello.version());
+    assertEquals(Math.min(2, version), hello.version());
     assertTrue(
         Ed25519.verifier().verify(hello.key(), hello.statement(nonce), hello.signature()),
         "the signature is over the version that is spoken");
@@ -84,6 +98,35 @@ class OtherServersTest {
       accept(7).close();
     }
     assertFalse(client.network().toCompletableFuture().isDone(), "it was refused");
+  }
+
+  @Test
+  void aServerWithoutEpochsGetsNoEndsAndANewTopicByAReconnect()
+      throws IOException, DecodeException {
+    Transport transport = client.transport();
+    Topic all = new Topic("all");
+    Topic da = new Topic("da");
+    new Ends(0).then(1).then(2).all.forEach(end -> transport.onEpochEnd(end.encoded().toFrame()));
+    transport.start(Set.of(all), new Inbox());
+    try (Socket control = accept(1)) {
+      assertEquals(List.of(all), register(control));
+      assertEquals(Wire.MAX_PAYLOAD, transport.maxFrameLength());
+      assertEquals(1, notices.stream().filter(text -> text.contains("upgrade the CDN")).count());
+      try (Socket bulk = accept(1)) {
+        transport.subscribe(Set.of(all, da));
+        control.getInputStream().readAllBytes();
+        bulk.getInputStream().readAllBytes();
+      }
+    }
+    try (Socket control = accept(1)) {
+      assertEquals(List.of(all, da), register(control));
+    }
+  }
+
+  private static List<Topic> register(Socket control) throws IOException, DecodeException {
+    read(control, Wire.REGISTER);
+    send(control, Wire.PROGRESS, new Messages.Progress(1, 4).encoded());
+    return Messages.Subscribe.decode(read(control, Wire.SUBSCRIBE)).topics();
   }
 
   /** Servers of the first release end the older connection of a key. */

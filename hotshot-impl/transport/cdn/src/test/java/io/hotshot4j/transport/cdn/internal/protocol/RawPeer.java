@@ -41,8 +41,13 @@ public final class RawPeer implements AutoCloseable {
 
   /** The same for a client of another version. */
   public RawPeer(int port, int seed, int version) throws IOException, DecodeException {
+    this(new Socket("127.0.0.1", port), seed, version);
+  }
+
+  /** The same on a socket that is connected. */
+  public RawPeer(Socket connected, int seed, int version) throws IOException, DecodeException {
     pair = Ed25519.insecureKeyPair(seed);
-    socket = new Socket("127.0.0.1", port);
+    socket = connected;
     socket.setSoTimeout(20_000);
     input = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << 16));
     Messages.Challenge challenge = Messages.Challenge.decode(next(Wire.CHALLENGE));

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Sha256;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.ApplicationGenesis;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
@@ -25,9 +26,10 @@ import org.junit.jupiter.api.Test;
 /** The cases P-11 (a) to (e) and what follows from them. */
 class FoundingTest {
   private static final long CHAIN = 7;
+  private static final Trust TRUST = Trust.of(Ed25519.verifier());
 
   private final Founding founding =
-      new Founding(3, 500, Availability.ALL, Optional.empty(), ApplicationGenesis.NONE::of);
+      new Founding(3, 500, Availability.ALL, Optional.empty(), ApplicationGenesis.NONE::of, TRUST);
 
   private static PublicKey key(int id) {
     return new PublicKey(Bytes.copyOf(new byte[] {(byte) id}));
@@ -75,7 +77,8 @@ class FoundingTest {
   @Test
   void aFoundedNetworkKeepsPayloadsAvailableAsTheServerWasTold() {
     Availability two = Availability.committee(2);
-    Founding dispersed = new Founding(3, 500, two, Optional.empty(), ApplicationGenesis.NONE::of);
+    Founding dispersed =
+        new Founding(3, 500, two, Optional.empty(), ApplicationGenesis.NONE::of, TRUST);
     for (int id = 1; id <= 3; id++) {
       dispersed.join(fresh(id));
     }
@@ -228,7 +231,8 @@ class FoundingTest {
   void fixedGenesisIsFoundedWhenAllItsMembersAreThere() {
     Genesis fixed = genesisOf(1, 2, 3);
     Founding production =
-        new Founding(3, 500, Availability.ALL, Optional.of(fixed), ApplicationGenesis.NONE::of);
+        new Founding(
+            3, 500, Availability.ALL, Optional.of(fixed), ApplicationGenesis.NONE::of, TRUST);
     for (int id : List.of(1, 9, 2)) {
       assertEquals(Optional.empty(), production.objection(fresh(id)));
       production.join(fresh(id));
@@ -248,7 +252,8 @@ class FoundingTest {
   void fixedGenesisInWhichAMemberHasRunIsNotFoundedAgain() {
     Genesis fixed = genesisOf(1, 2, 3);
     Founding production =
-        new Founding(3, 500, Availability.ALL, Optional.of(fixed), ApplicationGenesis.NONE::of);
+        new Founding(
+            3, 500, Availability.ALL, Optional.of(fixed), ApplicationGenesis.NONE::of, TRUST);
     production.join(restarted(9, fixed));
     assertFalse(production.start(true), "an observer's word is not enough");
     production.join(fresh(1));
@@ -279,7 +284,8 @@ class FoundingTest {
             Optional.empty(),
             (committee, data) ->
                 Bytes.ofUtf8(
-                    committee.size() + " bring " + data.stream().map(Bytes::utf8).toList()));
+                    committee.size() + " bring " + data.stream().map(Bytes::utf8).toList()),
+            TRUST);
     Registrant observer =
         new Registrant(key(9), CHAIN, instance(9), true, Optional.empty(), Bytes.ofUtf8("nothing"));
     collecting.join(observer);

@@ -32,6 +32,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever a peer does, it gets a reason and the others do not notice. */
 class HostilePeerTest {
@@ -105,13 +107,13 @@ class HostilePeerTest {
   void n13_clientOfAHigherVersionSpeaksTheServers() throws IOException, DecodeException {
     try (RawPeer newer = new RawPeer(server.port(), 1, 7)) {
       newer.register().subscribe();
-      assertEquals(1, newer.spoken);
+      assertEquals(2, newer.spoken);
     }
   }
 
   @Test
   void n13_versionThatTheServerDoesNotSpeak() throws IOException, DecodeException {
-    for (int version : new int[] {0, 2, -1}) {
+    for (int version : new int[] {0, 3, -1}) {
       try (RawPeer peer = new RawPeer(server.port(), 1)) {
         Messages.Hello right = peer.hello(Lane.CONTROL, 0);
         peer.send(
@@ -121,7 +123,7 @@ class HostilePeerTest {
                 .encoded());
         expect(
             CloseReason.VERSION,
-            "version " + version + " is not supported; this server uses 1",
+            "version " + version + " is not supported; this server uses 2",
             peer);
       }
     }
@@ -165,11 +167,13 @@ class HostilePeerTest {
     }
   }
 
-  @Test
-  void lengthIsBoundedAfterAuthentication() throws IOException, DecodeException {
-    try (RawPeer peer = new RawPeer(server.port(), 1)) {
+  @ParameterizedTest
+  @CsvSource({"1, 4259840", "2, 7488000"})
+  void lengthIsBoundedAfterAuthentication(int version, int longest)
+      throws IOException, DecodeException {
+    try (RawPeer peer = new RawPeer(server.port(), 1, version)) {
       peer.register();
-      int length = Wire.LIMIT_AFTER + 1;
+      int length = Wire.limitAfter(longest) + 1;
       peer.sendRaw(new CanonicalWriter(4).i32(length).toBytes().toByteArray());
       expect(CloseReason.PROTOCOL, length + " bytes", peer);
     }
@@ -184,11 +188,13 @@ class HostilePeerTest {
     }
   }
 
-  @Test
-  void payloadIsBoundedLikeTheTransportsFrames() throws IOException, DecodeException {
-    try (RawPeer peer = new RawPeer(server.port(), 1)) {
+  @ParameterizedTest
+  @CsvSource({"1, 4259840", "2, 7488000"})
+  void payloadIsBoundedLikeTheTransportsFrames(int version, int longest)
+      throws IOException, DecodeException {
+    try (RawPeer peer = new RawPeer(server.port(), 1, version)) {
       peer.register();
-      peer.relay(Wire.DIRECT, peer.peer(), new byte[] {1}, Wire.MAX_PAYLOAD + 1);
+      peer.relay(Wire.DIRECT, peer.peer(), new byte[] {1}, longest + 1);
       expect(CloseReason.PROTOCOL, "payload of", peer);
     }
   }

@@ -1,0 +1,118 @@
+package io.hotshot4j.transport.cdn.internal.protocol;
+
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The messages with which a client gives the server the ends of epochs, from version 2 on. */
+public final class EpochMessages {
+  /** The most bytes of ends in one message. The end of an epoch of 4,096 members fits. */
+  public static final int MAX_PIECE_BYTES = 1 << 20;
+
+  /** The most ends in one message. */
+  public static final int MAX_PIECES = 64;
+
+  /** The longest end that the server accepts: more than 180,000 closing leaves. */
+  public static final int MAX_END_BYTES = 16 << 20;
+
+  private EpochMessages() {}
+
+  /**
+   * The latest epoch that a client knows. Unverified.
+   *
+   * @param root the hash of the block that ended the previous epoch
+   * @param members the size of the epoch's committee
+   */
+  public record Latest(Epoch epoch, Hash root, int members) {
+    public Bytes encoded() {
+      return new CanonicalWriter(44).i64(epoch.value()).hash(root).i32(members).toBytes();
+    }
+
+    public static Latest decode(Bytes body) throws DecodeException {
+      CanonicalReader reader = new CanonicalReader(body);
+      Latest latest =
+          new Latest(
+              epochFrom(reader), reader.hash(), reader.count(Committee.MAX_MEMBERS, "members"));
+      reader.end();
+      return latest;
+    }
+  }
+
+  /** Asks for the ends from this epoch on, without the first {@code offset} bytes of its end. */
+  public record EndsRequest(Epoch from, int offset) {
+    public Bytes encoded() {
+      return new CanonicalWriter(12).i64(from.value()).i32(offset).toBytes();
+    }
+
+    public static EndsRequest decode(Bytes body) throws DecodeException {
+      CanonicalReader reader = new CanonicalReader(body);
+      EndsRequest request =
+          new EndsRequest(epochFrom(reader), reader.count(MAX_END_BYTES, "offset in an end"));
+      reader.end();
+      return request;
+    }
+  }
+
+  /**
+   * The answer to a request: consecutive encoded ends, of which the first starts at the offset.
+   *
+   * @param cut whether the last piece stops before its end does
+   */
+  public record Ends(List<Bytes> pieces, boolean cut) {
+    public Bytes encoded() {
+      CanonicalWriter writer = new CanonicalWriter(1024).u8(cut ? 1 : 0).i32(pieces.size());
+      pieces.forEach(writer::bytes);
+      return writer.toBytes();
+    }
+
+    public static Ends decode(Bytes body) throws DecodeException {
+      CanonicalReader reader = new CanonicalReader(body);
+      boolean cut = Messages.flag(reader, "cut");
+      int count = reader.count(MAX_PIECES, "ends");
+      List<Bytes> pieces = new ArrayList<>();
+      int left = MAX_PIECE_BYTES;
+      for (int i = 0; i < count; i++) {
+        Bytes piece = reader.bytes(left, "length of an end");
+        if (piece.isEmpty()) {
+          throw new DecodeException("empty end of an epoch");
+        }
+        pieces.add(piece);
+        left -= piece.length();
+      }
+      reader.end();
+      if (pieces.isEmpty()) {
+        throw new DecodeException("an answer needs at least one end");
+      }
+      return new Ends(pieces, cut);
+    }
+  }
+
+  /** Lets a node that has already run start again before the server knows the present members. */
+  public record Resume(Timing timing) {
+    public Bytes encoded() {
+      return Messages.write(timing, new CanonicalWriter(64)).toBytes();
+    }
+
+    public static Resume decode(Bytes body) throws DecodeException {
+      CanonicalReader reader = new CanonicalReader(body);
+      Resume resume = new Resume(Messages.timingFrom(reader));
+      reader.end();
+      return resume;
+    }
+  }
+
+  private static Epoch epochFrom(CanonicalReader reader) throws DecodeException {
+    long value = reader.counter("epoch");
+    if (value < Epoch.FIRST.value()) {
+      throw new DecodeException("epoch " + value + " is below the first epoch");
+    }
+    return new Epoch(value);
+  }
+}
