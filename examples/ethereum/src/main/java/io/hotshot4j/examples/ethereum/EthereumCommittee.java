@@ -38,6 +38,24 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
    * @throws DecodeException if that part begins like addresses and is something else
    */
   public static Optional<EthereumCommittee> of(Genesis genesis) throws DecodeException {
+    Optional<List<Optional<MemberAddress>>> addresses = read(genesis);
+    return addresses.isEmpty()
+        ? Optional.empty()
+        : Optional.of(of(genesis.committee(), addresses.get()));
+  }
+
+  /**
+   * Returns the verified addresses of a network's first members in their order, or an empty list if
+   * it was founded without.
+   *
+   * @throws DecodeException as {@link #of(Genesis)} does
+   */
+  public static List<Optional<MemberAddress>> addressesOf(Genesis genesis) throws DecodeException {
+    return of(genesis).isEmpty() ? List.of() : read(genesis).orElseThrow();
+  }
+
+  private static Optional<List<Optional<MemberAddress>>> read(Genesis genesis)
+      throws DecodeException {
     Bytes tag = CanonicalWriter.tagged(TAG, 0).toBytes();
     Bytes application = genesis.application();
     if (application.length() < tag.length() || !application.slice(0, tag.length()).equals(tag)) {
@@ -51,7 +69,7 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
       addresses.add(
           encoded.isEmpty() ? Optional.empty() : Optional.of(MemberAddress.decode(encoded)));
     }
-    return Optional.of(of(genesis.committee(), addresses));
+    return Optional.of(addresses);
   }
 
   /**

@@ -1,7 +1,10 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Durations;
+import io.hotshot4j.examples.sequencer.text.JsonFields;
 import io.hotshot4j.query.internal.db.Retention;
 import io.hotshot4j.runtime.NodeBuilder;
 import java.time.Duration;
@@ -30,6 +33,58 @@ final class NodeConverters {
     }
   }
 
+  /** A member's public key. */
+  static final class Key implements ITypeConverter<PublicKey> {
+    @Override
+    public PublicKey convert(String value) {
+      try {
+        return JsonFields.key(value.strip());
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  /** A member's public key and stake. */
+  static final class Stake implements ITypeConverter<Member> {
+    @Override
+    public Member convert(String value) {
+      String[] parts = value.split("=", -1);
+      if (parts.length != 2) {
+        throw new TypeConversionException("'" + value + "' is not KEY=N, a public key and a stake");
+      }
+      if (parts[1].strip().equals("0")) {
+        throw new TypeConversionException(
+            "a stake must be at least 1; use --remove to remove a member");
+      }
+      return new Member(
+          new Key().convert(parts[0]), Converters.number(parts[1], 1, Long.MAX_VALUE / 2));
+    }
+  }
+
+  /** A duration from a second to a year, which may be written in days. */
+  static final class Lifetime implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String value) {
+      try {
+        Duration duration = withDays(value.strip());
+        if (duration.toSeconds() >= 1 && duration.compareTo(Duration.ofDays(365)) <= 0) {
+          return duration;
+        }
+      } catch (IllegalArgumentException e) {
+        // Said below.
+      }
+      throw new TypeConversionException(
+          "'" + value + "' is not a duration from 1s to 365d, such as 30s, 10m, 12h or 7d");
+    }
+  }
+
+  private static Duration withDays(String text) {
+    return text.matches("[0-9]{1,9}d")
+        ? Duration.ofDays(Long.parseLong(text.substring(0, text.length() - 1)))
+        : Durations.parse(text);
+  }
+
   /** Which blocks are kept. */
   static final class Kept implements ITypeConverter<Retention> {
     private static final long LEAST_BLOCKS = 1_000;
@@ -54,10 +109,7 @@ final class NodeConverters {
             return Retention.ofBlocks(blocks);
           }
         } else {
-          Duration age =
-              text.matches("[0-9]{1,9}d")
-                  ? Duration.ofDays(Long.parseLong(text.substring(0, text.length() - 1)))
-                  : Durations.parse(text);
+          Duration age = withDays(text);
           if (age.compareTo(LEAST_AGE) >= 0 && age.compareTo(Retention.FOR_EVER) < 0) {
             return Retention.ofAge(age);
           }

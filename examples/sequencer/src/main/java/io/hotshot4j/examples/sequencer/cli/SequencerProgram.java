@@ -46,7 +46,10 @@ import picocli.CommandLine.Spec;
       "  sequencer backup DIR FILE    back it up, even while the sequencer runs",
       "  sequencer restore FILE DIR   create it from a backup",
       "  sequencer export DIR FILE    export its chain for another node",
-      "  sequencer import FILE DIR    create it from an exported chain"
+      "  sequencer import FILE DIR    create it from an exported chain",
+      "",
+      "Commands that change the members, each with its own --help:",
+      "  sequencer members propose | approve | submit | status"
     })
 public final class SequencerProgram implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(SequencerProgram.class);

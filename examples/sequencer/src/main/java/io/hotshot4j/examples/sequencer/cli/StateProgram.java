@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The base class of the commands that work on a state directory. */
+/** The base class of the commands that do one job and exit. */
 abstract class StateProgram implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
 

@@ -23,6 +23,11 @@ final class StatePrograms {
     if (arguments.isEmpty()) {
       return Optional.empty();
     }
+    if (arguments.get(0).equals("members")) {
+      return Optional.of(
+          MembersProgram.run(
+              arguments.subList(1, arguments.size()), environment, program -> program));
+    }
     OutputStream out = new FileOutputStream(FileDescriptor.out);
     String[] rest = arguments.subList(1, arguments.size()).toArray(new String[0]);
     return commandLine(arguments.get(0), environment, System.in, out)

@@ -89,6 +89,7 @@ public final class ApiServer implements AutoCloseable {
               new Explorer(decided, large).register(config.routes, BASE);
               new Dispersals(decided, node, large).register(config.routes, BASE);
               new StateSignatures(decided, node).register(config.routes, BASE);
+              new MemberRoutes(node, large).register(config.routes, BASE);
               new Following(chain, node).register(config.routes, BASE);
               new NodeRoutes(decided, node, Clock.systemUTC()).register(config.routes, BASE);
               new EpochRoutes(decided, node, large).register(config.routes, BASE);

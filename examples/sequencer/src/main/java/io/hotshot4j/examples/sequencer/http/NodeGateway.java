@@ -4,6 +4,7 @@ import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.PayloadShare;
 import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
@@ -13,6 +14,9 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.sequencer.live.Activity;
+import io.hotshot4j.examples.sequencer.members.Change;
+import io.hotshot4j.examples.sequencer.members.MembersStatus;
+import io.hotshot4j.examples.sequencer.members.Roster;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
@@ -71,7 +75,20 @@ public interface NodeGateway {
   /** Whether this node fetches payloads that it does not keep anyway. */
   boolean retrieves();
 
-  /** Index of this node in the committee of the genesis; absent if it is no member. */
+  /**
+   * Takes a change of members, or returns false if the node has not started.
+   *
+   * @throws io.hotshot4j.examples.sequencer.members.ChangeException if the change is refused
+   */
+  boolean submitChange(Change change);
+
+  /** Returns the members and the state of their change; empty if the node has not started. */
+  Optional<MembersStatus> membersStatus();
+
+  /** Returns the members of an epoch with their addresses, if this node knows them. */
+  Optional<Roster> roster(Epoch epoch);
+
+  /** Index of this node in the current committee; absent if it is no member. */
   OptionalInt member();
 
   /** With which this node signs for contracts, whether or not it is a member. */

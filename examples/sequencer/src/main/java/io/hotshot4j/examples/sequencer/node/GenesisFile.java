@@ -1,7 +1,11 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import static io.hotshot4j.examples.sequencer.text.JsonFields.checkFields;
+import static io.hotshot4j.examples.sequencer.text.JsonFields.key;
+import static io.hotshot4j.examples.sequencer.text.JsonFields.number;
+import static io.hotshot4j.examples.sequencer.text.JsonFields.text;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
@@ -9,8 +13,6 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
-import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.common.text.StrictJson;
 import io.hotshot4j.examples.common.text.UserText;
 import io.hotshot4j.examples.ethereum.EthereumCommittee;
@@ -20,7 +22,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +64,6 @@ public final class GenesisFile {
           "initialState",
           "hash");
   private static final Set<String> MEMBER_FIELDS = Set.of("key", "stake", "ethereum");
-  private static final Verifier KEYS = Ed25519.verifier();
 
   private GenesisFile() {}
 
@@ -200,62 +200,6 @@ public final class GenesisFile {
       return new Member(key(text(member, "key")), number(member, "stake", 1, 0, Long.MAX_VALUE));
     } catch (SequencerException | IllegalArgumentException e) {
       throw new SequencerException(where + ", " + e.getMessage(), e);
-    }
-  }
-
-  private static PublicKey key(String text) {
-    try {
-      PublicKey key = new PublicKey(Bytes.ofHex(text));
-      if (KEYS.isValidKey(key)) {
-        return key;
-      }
-    } catch (IllegalArgumentException e) {
-      // Said below.
-    }
-    throw new SequencerException(
-        ("key '%s' (%s digits): not a public key; expected the 64 hex digits that"
-                + " keygen prints")
-            .formatted(text, text.length()));
-  }
-
-  /**
-   * Without the spaces around it, which come along when people copy. A number instead would be read
-   * as digits that nobody meant.
-   */
-  private static String text(JsonNode node, String field) {
-    JsonNode value = node.path(field);
-    if (!value.isMissingNode() && !value.isTextual()) {
-      throw new SequencerException("'" + field + "' is " + value + ", not a quoted string");
-    }
-    return value.asText("").strip();
-  }
-
-  private static long number(JsonNode node, String field, long otherwise, long least, long most) {
-    JsonNode value = node.path(field);
-    if (value.isMissingNode()) {
-      return otherwise;
-    }
-    if (!value.isIntegralNumber() || !value.canConvertToLong()) {
-      throw new SequencerException("'" + field + "' is " + value + ", not a whole number");
-    }
-    if (value.longValue() < least || value.longValue() > most) {
-      throw new SequencerException(
-          "'" + field + "' is " + value + ", not " + least + " to " + most);
-    }
-    return value.longValue();
-  }
-
-  private static void checkFields(JsonNode node, Set<String> known, String where) {
-    if (!node.isObject()) {
-      throw new SequencerException(where + " is not a JSON object");
-    }
-    for (Iterator<String> names = node.fieldNames(); names.hasNext(); ) {
-      String name = names.next();
-      if (!known.contains(name)) {
-        throw new SequencerException(
-            "%s has an unknown field '%s'; valid fields are %s"
-                .formatted(where, name, known.stream().sorted().toList()));
-      }
     }
   }
 }

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * Adds to the engine's readiness what a sequencer's clients also need: that blocks are decided. A
@@ -26,8 +27,7 @@ final class Health {
   private static final int IDLE_VIEWS = 3;
 
   private final Timing timing;
-  private final int members;
-  private final Duration patience;
+  private final IntSupplier members;
 
   // Guarded by this.
   private final Since undecided = new Since();
@@ -37,11 +37,10 @@ final class Health {
   private long height = -1;
   private View view = View.GENESIS;
 
-  /** Of a node in a network of so many members. */
-  Health(Timing timing, int members) {
+  /** Of a node in a network that currently has so many members. */
+  Health(Timing timing, IntSupplier members) {
     this.timing = timing;
     this.members = members;
-    this.patience = PATIENCE.plus(PATIENCE_PER_MEMBER.multipliedBy(members));
   }
 
   /**
@@ -64,6 +63,7 @@ final class Health {
     if (!engine.isReady()) {
       return new Readiness(false, engine.detail());
     }
+    Duration patience = PATIENCE.plus(PATIENCE_PER_MEMBER.multipliedBy(members.getAsInt()));
     if (waiting.isLongerThan(patience.plus(prescribed(status)))
         || failing.isLongerThan(patience)
         || undecided.isLongerThan(timing.viewTimeout().multipliedBy(IDLE_VIEWS).plus(patience))) {
@@ -107,7 +107,8 @@ final class Health {
    */
   private boolean isFailing(NodeStatus status) {
     long failed = status.view().value() - status.highQcView().value() - 1;
-    return status.gaveUp() && status.view().equals(view) || failed > (members - 1) / 3 + 1;
+    return status.gaveUp() && status.view().equals(view)
+        || failed > (members.getAsInt() - 1) / 3 + 1;
   }
 
   /** How long leaders are told to wait for transactions: with one, and with the next one on it. */

@@ -6,11 +6,17 @@ import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
+import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.live.WatchedTransport;
+import io.hotshot4j.examples.sequencer.members.Members;
+import io.hotshot4j.examples.sequencer.members.MembersApplication;
+import io.hotshot4j.examples.sequencer.members.SnapshotMembersApplication;
+import io.hotshot4j.examples.sequencer.members.StoredMembers;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.internal.app.BlockArchive;
 import io.hotshot4j.query.internal.app.ForgettingSequencer;
@@ -152,7 +158,8 @@ final class Participation implements AutoCloseable {
                 .crypto(Ed25519.suite(identity.key()))
                 .transport(new WatchedTransport(client.transport(), gateway.activity()::onPeer))
                 .storage(storage)
-                .application(application(backlog.isPresent() ? backlog.get() : database))
+                .application(
+                    application(genesis, storage, backlog.isPresent() ? backlog.get() : database))
                 .options(options(network))
                 .spinWait(settings.spinWait())
                 .voteBroadcastLimit(settings.voteBroadcastLimit())
@@ -167,7 +174,10 @@ final class Participation implements AutoCloseable {
     state.ifPresent(directory -> directory.store(genesis));
     LOG.info("node is running as {} in view {}", node.status().role(), node.status().view());
     gateway.started(node, network.timing());
-    parts.add(new Watch(gateway.state(), gateway.submissions(), System::nanoTime).begin());
+    Members members = gateway.members().orElseThrow();
+    parts.add(
+        new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
+            .begin(members::advance));
     node.termination().thenAccept(this::terminated);
   }
 
@@ -179,11 +189,21 @@ final class Participation implements AutoCloseable {
     return backlog;
   }
 
-  private SequencerApplication application(BlockArchive blocks) {
+  private Application application(Genesis genesis, ConsensusStorage storage, BlockArchive blocks) {
     DecideLog archive = new DecideLog(blocks, gateway.activity(), gateway.state()::waitingFor);
+    StoredMembers stored = new StoredMembers(storage, this::copyOfBlock);
+    Members members = gateway.members().orElseThrow();
     return Retainer.needsSnapshots(settings, state)
-        ? new ForgettingSequencer(archive)
-        : new SequencerApplication(archive);
+        ? new SnapshotMembersApplication(genesis, new ForgettingSequencer(archive), stored, members)
+        : new MembersApplication(genesis, new SequencerApplication(archive), stored, members);
+  }
+
+  private Optional<Block> copyOfBlock(long height) {
+    try {
+      return database.reader().headerAt(height);
+    } catch (QueryException e) {
+      return Optional.empty();
+    }
   }
 
   private NodeOptions options(NetworkConfig network) {

@@ -1,13 +1,18 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.examples.sequencer.members.StoredMembers;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import io.hotshot4j.query.internal.db.Housekeeping;
@@ -89,12 +94,22 @@ final class Reclaim {
       BlockTree tree = database.reader().treeBelow(height);
       if (tree.root().equals(block.header().stateCommitment())
           && StoredRecords.proof(found.get().proof()).isAbout(block.commitment())) {
-        storage.keepSnapshot(
-            StoredRecords.encodeSnapshot(found.get(), ForgettingSequencer.encode(tree)));
+        Bytes snapshot =
+            new StoredMembers(storage, database.reader()::headerAt)
+                .snapshot(block, ForgettingSequencer.encode(tree), epochs(storage));
+        storage.keepSnapshot(StoredRecords.encodeSnapshot(found.get(), snapshot));
         return true;
       }
     }
     return false;
+  }
+
+  private EpochHistory epochs(ConsensusStorage storage) throws IOException, DecodeException {
+    Epochs epochs = new Epochs(state.genesis().orElseThrow(), Ed25519.quorumScheme());
+    for (Bytes end : storage.ends()) {
+      epochs.addVerified(EpochEnd.decode(end));
+    }
+    return epochs;
   }
 
   /** Returns 0 if there is no usable snapshot. */

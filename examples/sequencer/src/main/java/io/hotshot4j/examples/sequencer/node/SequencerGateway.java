@@ -8,6 +8,8 @@ import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
@@ -15,13 +17,21 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
+import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import io.hotshot4j.examples.sequencer.live.Activity;
+import io.hotshot4j.examples.sequencer.members.Change;
+import io.hotshot4j.examples.sequencer.members.Members;
+import io.hotshot4j.examples.sequencer.members.MembersStatus;
+import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.metrics.Meters;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 
 /** Presents the node to the HTTP API, by delegating to the parts below. Thread-safe. */
 public final class SequencerGateway implements NodeGateway {
@@ -30,8 +40,15 @@ public final class SequencerGateway implements NodeGateway {
   private final NodeMeters meters;
   private final Activity activity = new Activity(Clock.systemUTC());
   private final boolean retrieves;
-  private volatile Membership membership;
-  private volatile Optional<PublicKey> ownKey = Optional.empty();
+  private final EthereumKey ethereumKey;
+  private volatile Optional<Place> place = Optional.empty();
+
+  /** The network that a node belongs to, and its part in it. */
+  private record Place(Genesis genesis, PublicKey key, Members members) {
+    Committee committee() {
+      return members.committee().orElseGet(genesis::committee);
+    }
+  }
 
   /**
    * Creates the gateway of a node that has not started yet.
@@ -42,7 +59,7 @@ public final class SequencerGateway implements NodeGateway {
     this.state = state;
     this.submissions = new Submissions(state, limits);
     this.retrieves = retrieves;
-    this.membership = new Membership(key, Optional.empty(), OptionalInt.empty());
+    this.ethereumKey = key;
     this.meters = new NodeMeters(this);
   }
 
@@ -61,8 +78,11 @@ public final class SequencerGateway implements NodeGateway {
   /** Records the genesis, which came from the network or from a file, and this node's key. */
   void learned(Genesis network, PublicKey key) {
     synchronized (state) {
-      membership = membership.in(network, key);
-      ownKey = Optional.of(key);
+      if (place.filter(known -> known.key().equals(key)).isEmpty()) {
+        place =
+            Optional.of(
+                new Place(network, key, new Members(key, state::running, Clock.systemUTC())));
+      }
       activity.learn(network.committee());
       submissions.learn(network);
     }
@@ -70,7 +90,7 @@ public final class SequencerGateway implements NodeGateway {
 
   /** Connects a started engine. Early transactions reach it before any later one. */
   void started(HotShotNode running, Timing timing) {
-    int members = genesis().map(network -> network.committee().size()).orElse(1);
+    IntSupplier members = () -> place.map(known -> known.committee().size()).orElse(1);
     synchronized (state) {
       if (state.start(running, new Health(timing, members))) {
         running.events().subscribe(activity);
@@ -133,7 +153,7 @@ public final class SequencerGateway implements NodeGateway {
 
   @Override
   public Optional<PublicKey> key() {
-    return ownKey;
+    return place.map(Place::key);
   }
 
   @Override
@@ -143,17 +163,47 @@ public final class SequencerGateway implements NodeGateway {
 
   @Override
   public Optional<Genesis> genesis() {
-    return membership.genesis();
+    return place.map(Place::genesis);
   }
 
   @Override
   public OptionalInt member() {
-    return membership.member();
+    return place.map(known -> known.committee().indexOf(known.key())).orElseGet(OptionalInt::empty);
+  }
+
+  /** Returns the node's part in changes of members, once the genesis is known. */
+  Optional<Members> members() {
+    return place.map(Place::members);
+  }
+
+  @Override
+  public boolean submitChange(Change change) {
+    return members().filter(members -> members.submit(change)).isPresent();
+  }
+
+  @Override
+  public Optional<MembersStatus> membersStatus() {
+    return members().flatMap(members -> members.status(obstaclesToLeaving()));
+  }
+
+  /** Returns why a node that the engine no longer needs must keep running. */
+  private List<String> obstaclesToLeaving() {
+    List<String> obstacles = new ArrayList<>();
+    int pending = submissions.pending();
+    if (pending > 0) {
+      obstacles.add("transactions in its pool are not decided yet (" + pending + ")");
+    }
+    return obstacles;
+  }
+
+  @Override
+  public Optional<Roster> roster(Epoch epoch) {
+    return members().flatMap(members -> members.roster(epoch));
   }
 
   @Override
   public EthereumKey ethereumKey() {
-    return membership.ethereumKey();
+    return ethereumKey;
   }
 
   @Override

@@ -106,6 +106,14 @@ final class Submissions {
     return early.size();
   }
 
+  /** Returns the number of transactions that this node holds and has not seen decided. */
+  int pending() {
+    // In the order in which a transaction moves, so that none is missed.
+    return log().map(AcceptedLog::unfinished).orElse(0)
+        + early()
+        + state.running().map(node -> node.status().poolTransactions()).orElse(0);
+  }
+
   /** Logs what happens to the pending transactions at shutdown. */
   void logPending() {
     int waiting = early() + state.running().map(node -> node.status().poolTransactions()).orElse(0);

@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.examples.sequencer.members.MembersSnapshot;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.PayloadVerifier;
 import io.hotshot4j.query.internal.app.ForgettingSequencer;
@@ -79,7 +80,10 @@ final class ChainCheck {
   /** The block of a snapshot has to be in the chain, and the tree in it over those below. */
   void expect(Bytes encoded) throws DecodeException {
     StoredRecords.Snapshot stored = StoredRecords.snapshot(encoded);
-    snapshot = new Snapshot(stored.block(), ForgettingSequencer.read(stored.state()));
+    MembersSnapshot.verify(stored.block(), stored.state(), epochs);
+    snapshot =
+        new Snapshot(
+            stored.block(), ForgettingSequencer.read(MembersSnapshot.tree(stored.state())));
   }
 
   /** What is wrong with a block by itself. */

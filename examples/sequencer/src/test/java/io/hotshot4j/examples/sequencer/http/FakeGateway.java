@@ -9,6 +9,7 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
@@ -19,7 +20,11 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import io.hotshot4j.examples.sequencer.live.Activity;
+import io.hotshot4j.examples.sequencer.members.Change;
+import io.hotshot4j.examples.sequencer.members.MembersStatus;
+import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.query.SampleChain;
 import java.time.Clock;
 import java.time.Instant;
@@ -147,6 +152,39 @@ final class FakeGateway implements NodeGateway {
   @Override
   public boolean retrieves() {
     return retrieves;
+  }
+
+  @Override
+  public boolean submitChange(Change change) {
+    return false;
+  }
+
+  @Override
+  public Optional<MembersStatus> membersStatus() {
+    return roster(Epoch.FIRST)
+        .map(MembersStatus.Entry::of)
+        .map(
+            members ->
+                new MembersStatus(
+                    genesis().orElseThrow().hash().toString(),
+                    1,
+                    1,
+                    1,
+                    true,
+                    null,
+                    0,
+                    members,
+                    0,
+                    null,
+                    new MembersStatus.Held(2, Hash.ZERO.toString(), true, List.of()),
+                    new MembersStatus.Due(1L, members, 1, 0L, List.of(members.get(0).key())),
+                    new MembersStatus.Node(
+                        members.get(0).key(), true, false, List.of("it is a member"))));
+  }
+
+  @Override
+  public Optional<Roster> roster(Epoch epoch) {
+    return genesis().filter(network -> epoch.equals(Epoch.FIRST)).map(Roster::of);
   }
 
   @Override

@@ -22,7 +22,7 @@ class HealthTest {
       Timing.defaults().withProposeTimes(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
   private final FakeNode node = new FakeNode();
-  private Health health = new Health(TIMING, 4);
+  private Health health = new Health(TIMING, () -> 4);
   private long seconds;
 
   @BeforeEach
@@ -108,7 +108,7 @@ class HealthTest {
   /** Leaders are told to wait for more. */
   @Test
   void fewTransactionsMayWaitForMore() {
-    health = new Health(TIMING.withMinTransactions(10), 4);
+    health = new Health(TIMING.withMinTransactions(10), () -> 4);
     node.waiting = 9;
     pass(60);
     ready();

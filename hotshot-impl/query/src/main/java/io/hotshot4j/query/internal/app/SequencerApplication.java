@@ -47,6 +47,11 @@ public class SequencerApplication implements DispersedApplication {
     return decided;
   }
 
+  /** Returns the root of that tree. */
+  public final Hash treeRoot() {
+    return decided.root();
+  }
+
   /** Goes on from a state that was not grown here. */
   final void resumeFrom(BlockTree tree) {
     decided = tree;
@@ -153,10 +158,14 @@ public class SequencerApplication implements DispersedApplication {
 
   /** What can be said without the payload. */
   private Verdict headerVerdict(Block block, StateRef parentState) {
+    return block.header().application().isEmpty()
+        ? treeVerdict(block, parentState)
+        : Verdict.reject("the header's application data must be empty");
+  }
+
+  /** Validates a header's state commitment, and ignores its application data. */
+  public final Verdict treeVerdict(Block block, StateRef parentState) {
     BlockHeader header = block.header();
-    if (!header.application().isEmpty()) {
-      return Verdict.reject("the header's application data must be empty");
-    }
     BlockTree below =
         treeBelow(block.height().value() - 1, parentState).append(block.leaf().parent());
     Hash said = header.stateCommitment();

@@ -1,0 +1,130 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.sequencer.members.Change;
+import io.hotshot4j.examples.sequencer.members.ChangeText;
+import io.hotshot4j.examples.sequencer.members.MembersStatus;
+import io.hotshot4j.examples.sequencer.members.Roster;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Follows a submitted change through a node's status, and submits it again if the node lost it. */
+final class ChangeProgress {
+  /** What the change waits for, or how it has taken effect. */
+  record Step(boolean isDone, String text) {}
+
+  private final MembersNode node;
+  private final Change change;
+  private final String hash;
+
+  ChangeProgress(MembersNode node, Change change) {
+    this.node = node;
+    this.change = change;
+    this.hash = change.hash().toString();
+  }
+
+  /** Submits the change for the first time; any failure is final. */
+  void begin() {
+    node.submit(change);
+  }
+
+  /** Asks the node once. Throws if the change can no longer take effect. */
+  Step next() {
+    try {
+      MembersStatus status = node.status();
+      try {
+        return stepOrSubmit(status);
+      } catch (ProgramException e) {
+        // A block may have taken the change between the two requests.
+        return step(node.status()).orElseThrow(() -> e);
+      }
+    } catch (MembersNode.UnavailableException e) {
+      return waiting(e.getMessage() + "; trying again");
+    }
+  }
+
+  private Step stepOrSubmit(MembersStatus status) {
+    Optional<Step> step = step(status);
+    if (step.isEmpty()) {
+      node.submit(change);
+    }
+    return step.orElseGet(() -> waiting("the node had lost the change; submitted it again"));
+  }
+
+  /** Returns empty if the node knows nothing of the change. */
+  private Optional<Step> step(MembersStatus status) {
+    if (!status.genesis().equals(change.domain().genesis().toString())) {
+      return Optional.empty();
+    }
+    if (status.epoch() > change.epoch().value()) {
+      return Optional.of(ended(status));
+    }
+    if (hash.equals(status.lastChange())) {
+      return Optional.of(
+          change.isWithdrawal()
+              ? new Step(
+                  true,
+                  "the change is withdrawn: epoch %s keeps its members".formatted(change.epoch()))
+              : waiting(due(status.due())));
+    }
+    return Optional.ofNullable(status.held())
+        .filter(held -> held.hash().equals(hash))
+        .map(ChangeProgress::held);
+  }
+
+  private static Step held(MembersStatus.Held held) {
+    List<String> notUpgraded = held.notUpgraded();
+    if (!held.understood()) {
+      return waiting(
+          "waiting until a quorum has announced a release with epochs; these members have not, so upgrade or start them: "
+              + ChangeText.some(notUpgraded));
+    }
+    return waiting(
+        "waiting for the node's turn to put the change into a block"
+            + (notUpgraded.isEmpty()
+                ? ""
+                : "; these members have not announced a release with epochs, and cannot follow without one: "
+                    + ChangeText.some(notUpgraded)));
+  }
+
+  private static String due(MembersStatus.@Nullable Due due) {
+    return due == null || due.notReady().isEmpty()
+        ? "the change is due; waiting for the last block of the epoch"
+        : "the change is due; waiting for these members to be ready: "
+            + ChangeText.some(due.notReady());
+  }
+
+  private Step ended(MembersStatus status) {
+    Epoch next = change.epoch().next();
+    Roster roster = node.roster(next.value());
+    if (!roster.equals(change.next())) {
+      throw new ProgramException(
+          "epoch %s ended with other members before this change took effect: see 'sequencer members status', and propose again"
+              .formatted(change.epoch()));
+    }
+    List<PublicKey> left =
+        change.current().members().stream()
+            .map(Member::key)
+            .filter(key -> roster.committee().indexOf(key).isEmpty())
+            .toList();
+    String height = status.epoch() == next.value() ? " at height " + status.firstHeight() : "";
+    String advice =
+        "\nkeep the nodes of removed members running until 'sequencer members status' on each says that it may leave: ";
+    return new Step(
+        true,
+        "epoch %s has begun%s: %s%s"
+            .formatted(
+                next,
+                height,
+                roster.committee(),
+                left.isEmpty() ? "" : advice + ChangeText.some(left)));
+  }
+
+  private static Step waiting(String text) {
+    return new Step(false, text);
+  }
+}

@@ -1,0 +1,143 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.text.Urls;
+import io.hotshot4j.examples.ethereum.BoundedHttp;
+import io.hotshot4j.examples.sequencer.members.Change;
+import io.hotshot4j.examples.sequencer.members.ChangeFile;
+import io.hotshot4j.examples.sequencer.members.MembersStatus;
+import io.hotshot4j.examples.sequencer.members.Roster;
+import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The node that a {@code sequencer members} command talks to. */
+final class MembersNode {
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final int MAX_ANSWER = 8 << 20;
+  private static final ObjectMapper JSON =
+      JsonMapper.builder()
+          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .build();
+
+  /** Thrown when the node does not answer, or has not started. A later request may succeed. */
+  static final class UnavailableException extends ProgramException {
+    private static final long serialVersionUID = 1L;
+
+    private UnavailableException(String message) {
+      super(message);
+    }
+  }
+
+  private final String base;
+  private final BoundedHttp http = new BoundedHttp(PATIENCE, MAX_ANSWER);
+
+  /** Takes the address of a node, with or without the API's version. */
+  MembersNode(URI url) {
+    this.base = url.toString().replaceFirst("(/v0)?/*$", "");
+  }
+
+  MembersStatus status() {
+    JsonNode body = send(request("members/status"));
+    if (!Stream.of("genesis", "members", "node").allMatch(body::hasNonNull)) {
+      throw notASequencer();
+    }
+    return parse(() -> JSON.convertValue(body, MembersStatus.class));
+  }
+
+  Genesis genesis() {
+    JsonNode body = send(request("config/genesis"));
+    return parse(() -> GenesisFile.parse(body.toString()));
+  }
+
+  Roster roster(long epoch) {
+    JsonNode body = send(request("members/epoch/" + epoch));
+    return parse(() -> ChangeFile.roster(body, "members"));
+  }
+
+  Roster roster(List<MembersStatus.Entry> entries) {
+    return parse(() -> ChangeFile.roster(JSON.valueToTree(Map.of("members", entries)), "members"));
+  }
+
+  void submit(Change change) {
+    send(
+        request("members/change")
+            .header("Content-Type", "application/octet-stream")
+            .POST(HttpRequest.BodyPublishers.ofByteArray(change.encoded().toByteArray())));
+  }
+
+  private HttpRequest.Builder request(String route) {
+    return HttpRequest.newBuilder(URI.create(base + "/v0/" + route));
+  }
+
+  private JsonNode send(HttpRequest.Builder request) {
+    BoundedHttp.Answer answer;
+    try {
+      answer = http.send(request);
+    } catch (IOException e) {
+      String why =
+          e instanceof ConnectException
+              ? "the connection failed"
+              : Objects.requireNonNullElse(e.getMessage(), e.toString());
+      throw new UnavailableException("cannot reach the node at %s: %s".formatted(this, why));
+    }
+    JsonNode body;
+    try {
+      body = JSON.readTree(answer.body());
+    } catch (IOException e) {
+      body = JSON.missingNode();
+    }
+    String message =
+        body.path("message").asText("status " + answer.status()).replaceAll("\\p{Cntrl}", " ");
+    if (answer.status() >= 500
+        || answer.status() == 429
+        || body.path("code").asText().equals("behind")) {
+      throw new UnavailableException(
+          "the node at %s is not available: %s".formatted(this, message));
+    }
+    if (answer.status() == 404 && !body.path("code").asText().equals("unknown_epoch")) {
+      throw notASequencer();
+    }
+    if (answer.status() != 200) {
+      throw new ProgramException(
+          answer.status() == 409
+              ? message
+              : "the node at %s answered: %s".formatted(this, message));
+    }
+    return body;
+  }
+
+  private <T> T parse(Supplier<T> parser) {
+    try {
+      return parser.get();
+    } catch (IllegalArgumentException | ArithmeticException | ProgramException e) {
+      throw new ProgramException("cannot read the answer of " + this + ": " + e.getMessage(), e);
+    }
+  }
+
+  private ProgramException notASequencer() {
+    return new ProgramException(
+        this
+            + " is not the HTTP API of a sequencer that can change members: check --url, or upgrade that node");
+  }
+
+  @Override
+  public String toString() {
+    return Urls.origins(base);
+  }
+}

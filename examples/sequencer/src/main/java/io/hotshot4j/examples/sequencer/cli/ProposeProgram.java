@@ -1,0 +1,122 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Version;
+import io.hotshot4j.examples.sequencer.members.Change;
+import io.hotshot4j.examples.sequencer.members.ChangeFile;
+import io.hotshot4j.examples.sequencer.members.ChangeText;
+import io.hotshot4j.examples.sequencer.members.MembersStatus;
+import io.hotshot4j.examples.sequencer.members.Proposal;
+import io.hotshot4j.examples.sequencer.members.Roster;
+import io.hotshot4j.examples.sequencer.members.Seat;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Prints a change of members that nobody has approved yet. */
+@Command(
+    name = "sequencer members propose",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    versionProvider = Version.class,
+    description =
+        "Writes a change of the current members to standard output, and describes it on standard"
+            + " error. It replaces any change that is due. Without --add, --remove and --stake, it"
+            + " only withdraws that change.")
+final class ProposeProgram extends StateProgram {
+  @Mixin private NodeUrl url = new NodeUrl();
+
+  @Option(
+      names = "--add",
+      paramLabel = "ENTRY.json",
+      description = "Add the member in this file, as printed by 'keygen --member'. Repeatable.")
+  private List<Path> added = new ArrayList<>();
+
+  @Option(
+      names = "--remove",
+      paramLabel = "KEY",
+      converter = NodeConverters.Key.class,
+      description = "Remove the member with this public key. Repeatable.")
+  private List<PublicKey> removed = new ArrayList<>();
+
+  @Option(
+      names = "--stake",
+      paramLabel = "KEY=N",
+      converter = NodeConverters.Stake.class,
+      description = "Set the stake of a member that stays or is added, to 1 or more. Repeatable.")
+  private List<Member> stakes = new ArrayList<>();
+
+  @Option(
+      names = "--expires-in",
+      paramLabel = "DURATION",
+      defaultValue = "7d",
+      converter = NodeConverters.Lifetime.class,
+      description = "Time for approving and submitting the change, up to 365d. [default: 7d]")
+  private Duration lifetime = Duration.ZERO;
+
+  @Override
+  void run() {
+    List<Seat> seats = added.stream().map(ChangeFile::readEntry).toList();
+    if (stakes.stream().map(Member::key).distinct().count() < stakes.size()) {
+      throw new ProgramException("duplicate key: --stake names a member twice");
+    }
+    MembersNode node = url.node();
+    MembersStatus status = node.status();
+    Genesis genesis = node.genesis();
+    Roster current = node.roster(status.members());
+    Proposal proposal = new Proposal(genesis, current);
+    removed.forEach(proposal::remove);
+    seats.forEach(proposal::add);
+    stakes.forEach(proposal::stake);
+    Roster next = proposal.roster();
+    OptionalLong pending = pending(status);
+    if (next.equals(current) && pending.isEmpty()) {
+      throw new ProgramException(
+          "nothing would change, and there is no change to withdraw: use --add, --remove or --stake");
+    }
+    Change change =
+        new Change(
+            new SigningDomain(status.protocolVersion(), genesis.chainId(), genesis.hash()),
+            new Epoch(status.epoch()),
+            current.committee(),
+            Math.max(status.lastNumber(), pending.orElse(0)) + 1,
+            Instant.ofEpochMilli(status.timeMillis())
+                .plus(lifetime)
+                .truncatedTo(ChronoUnit.SECONDS),
+            next,
+            List.of());
+    ChangeText.describe(change).forEach(this::tell);
+    proposal.warnings(next).forEach(warning -> tell("warning: " + warning));
+    if (!change.isWithdrawal()) {
+      pending.ifPresent(
+          number ->
+              tell("warning: this replaces change " + number + ", which has not taken effect"));
+      tell(
+          "Before you submit it, start the nodes of new members, and upgrade the clients that verify"
+              + " proofs: releases without epochs cannot follow the chain beyond a change.");
+    }
+    say(ChangeFile.format(change).stripTrailing());
+  }
+
+  /** Returns the number of the latest change that is submitted and has not taken effect. */
+  private static OptionalLong pending(MembersStatus status) {
+    return Stream.concat(
+            Stream.ofNullable(status.held()).map(MembersStatus.Held::number),
+            Stream.ofNullable(status.due()).flatMap(due -> Stream.ofNullable(due.number())))
+        .mapToLong(Long::longValue)
+        .max();
+  }
+}

@@ -1,0 +1,88 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.examples.common.cli.Version;
+import io.hotshot4j.examples.sequencer.members.ChangeText;
+import io.hotshot4j.examples.sequencer.members.MembersStatus;
+import io.hotshot4j.examples.sequencer.members.Roster;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Prints a network's members and the state of their change. */
+@Command(
+    name = "sequencer members status",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description =
+        "Shows the epoch, its members, a change that is due and who is not ready for it, and whether"
+            + " the node may leave. GET /v0/members/status returns the same as JSON.")
+final class StatusProgram extends StateProgram {
+  @Mixin private NodeUrl url = new NodeUrl();
+
+  @Override
+  void run() {
+    MembersNode node = url.node();
+    MembersStatus status = node.status();
+    Roster roster = node.roster(status.members());
+    Committee committee = roster.committee();
+    line("genesis", status.genesis());
+    line("epoch", status.epoch() + ", from height " + status.firstHeight());
+    line(
+        "protocol version",
+        status.protocolVersion()
+            + (status.supported() ? "" : ", which needs a newer release on this node"));
+    line("checkpoint", Objects.requireNonNullElse(status.checkpoint(), "none; no epoch has ended"));
+    line(
+        "members",
+        "%d, stake %d, quorum %d, faults tolerated: %d"
+            .formatted(
+                committee.size(),
+                committee.totalStake(),
+                committee.quorum(),
+                ChangeText.toleratedFaults(committee)));
+    roster.seats().forEach(seat -> say("  " + ChangeText.seat(seat)));
+    MembersStatus.Held held = status.held();
+    if (held != null) {
+      line("submitted", "change " + held.number() + ", not in a block yet");
+      keys("not upgraded", held.notUpgraded());
+    }
+    MembersStatus.Due due = status.due();
+    if (due == null) {
+      line("change due", "none");
+    } else {
+      describe(due, committee, node.roster(due.members()));
+    }
+    MembersStatus.Node self = status.node();
+    line("this node", self.key() + (self.member() ? ", a member" : ", an observer"));
+    line("may leave", self.mayLeave() ? "yes" : "no: " + String.join("; ", self.neededFor()));
+  }
+
+  private void describe(MembersStatus.Due due, Committee current, Roster next) {
+    Long since = due.sinceMillis();
+    line(
+        "change due",
+        "%s, protocol version %d%s"
+            .formatted(
+                due.number() == null
+                    ? "the same members"
+                    : "number " + due.number() + ", " + next.committee(),
+                due.protocolVersion(),
+                since == null ? "" : ", since " + Instant.ofEpochSecond(since / 1000)));
+    if (due.number() != null) {
+      ChangeText.difference(current, next).forEach(this::say);
+    }
+    keys("not ready", due.notReady());
+  }
+
+  private void keys(String name, List<String> keys) {
+    line(name, keys.isEmpty() ? "none" : String.valueOf(keys.size()));
+    keys.forEach(key -> say("  " + key));
+  }
+
+  private void line(String name, String value) {
+    say("%-17s %s".formatted(name + ":", value));
+  }
+}

@@ -1,0 +1,147 @@
+package io.hotshot4j.examples.sequencer.members;
+
+import io.hotshot4j.api.EpochStatus;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.light.Checkpoint;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer of {@code members/status}; the OpenAPI description explains each field. It describes
+ * the state after the node's latest applied block.
+ */
+public record MembersStatus(
+    String genesis,
+    long epoch,
+    long firstHeight,
+    int protocolVersion,
+    boolean supported,
+    @Nullable String checkpoint,
+    long timeMillis,
+    List<Entry> members,
+    long lastNumber,
+    @Nullable String lastChange,
+    @Nullable Held held,
+    @Nullable Due due,
+    Node node) {
+
+  /** A member, as {@code keygen --member} prints it. */
+  public record Entry(String key, long stake, @Nullable String ethereum) {
+    /** Returns the entries of a roster. */
+    public static List<Entry> of(Roster roster) {
+      return roster.seats().stream()
+          .map(
+              seat ->
+                  new Entry(
+                      seat.key().toString(),
+                      seat.member().stake(),
+                      seat.address().map(found -> "0x" + found.encoded().toHex()).orElse(null)))
+          .toList();
+    }
+  }
+
+  /** A change that the node has taken and that no decided block has completed. */
+  public record Held(long number, String hash, boolean understood, List<String> notUpgraded) {
+    static Held of(
+        Change change, boolean understood, MembersState state, Predicate<PublicKey> isUpgraded) {
+      return new Held(
+          change.number(),
+          change.hash().toString(),
+          understood,
+          texts(
+              change.current().members().stream()
+                  .map(Member::key)
+                  .filter(key -> state.isAsReleased() && !isUpgraded.test(key))
+                  .toList()));
+    }
+  }
+
+  /** A change of members or protocol version that waits for the members to be ready. */
+  public record Due(
+      @Nullable Long number,
+      List<Entry> members,
+      int protocolVersion,
+      @Nullable Long sinceMillis,
+      List<String> notReady) {}
+
+  /** The node that answers. */
+  public record Node(String key, boolean member, boolean mayLeave, List<String> neededFor) {}
+
+  static MembersStatus of(
+      PublicKey self,
+      MembersState state,
+      long timeMillis,
+      EpochStatus engine,
+      Optional<Held> held,
+      List<String> obstacles) {
+    Membership membership = state.membership();
+    Block root = membership.root();
+    return new MembersStatus(
+        membership.domain().genesis().toString(),
+        membership.epoch().value(),
+        root.height().value() + 1,
+        membership.protocolVersion(),
+        engine.isSupported(),
+        root.header()
+            .end()
+            .map(end -> new Checkpoint(root.height(), root.commitment()).toString())
+            .orElse(null),
+        timeMillis,
+        Entry.of(state.roster()),
+        state.number(),
+        state.latest().map(change -> change.terms().hash(membership).toString()).orElse(null),
+        held.orElse(null),
+        due(state, engine).orElse(null),
+        node(self, state, engine, obstacles));
+  }
+
+  private static Optional<Due> due(MembersState state, EpochStatus engine) {
+    Roster next = state.due().map(MembersState.Complete::roster).orElseGet(state::roster);
+    // The engine learns of a change a moment after the application.
+    Optional<EpochStatus.Change> change =
+        engine
+            .change()
+            .filter(found -> engine.membership().equals(state.membership()))
+            .filter(found -> found.committee().equals(next.committee()));
+    if (state.due().isEmpty() && change.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Due(
+            state.due().map(found -> found.terms().number()).orElse(null),
+            Entry.of(next),
+            change
+                .map(EpochStatus.Change::protocolVersion)
+                .orElse(state.membership().protocolVersion()),
+            change.map(found -> found.dueSince().toEpochMilli()).orElse(null),
+            texts(change.map(EpochStatus.Change::missing).orElse(List.of()))));
+  }
+
+  private static Node node(
+      PublicKey self, MembersState state, EpochStatus engine, List<String> obstacles) {
+    boolean isMember = state.membership().committee().indexOf(self).isPresent();
+    List<String> reasons = new ArrayList<>();
+    if (isMember) {
+      reasons.add("it is a member");
+    } else if (state
+        .due()
+        .filter(due -> due.roster().committee().indexOf(self).isPresent())
+        .isPresent()) {
+      reasons.add("the change that is due names it");
+    } else if (!engine.mayLeave()) {
+      reasons.add("the current members have not certified a block yet");
+    }
+    reasons.addAll(isMember ? List.of() : obstacles);
+    return new Node(self.toString(), isMember, reasons.isEmpty(), reasons);
+  }
+
+  private static List<String> texts(List<PublicKey> keys) {
+    return keys.stream().map(PublicKey::toString).toList();
+  }
+}
