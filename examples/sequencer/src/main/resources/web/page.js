@@ -118,14 +118,15 @@ function showEpoch(state) {
   find('change').hidden = !epoch?.change
   if (!epoch) return
   setText('upgrade', `This release does not implement protocol version ${epoch.protocol_version}. Upgrade this node; until then it only serves the blocks that it has.`)
-  setText('leave', 'This node is no longer a member. ' + (epoch.may_leave ? 'You can stop it now.' : 'Keep it running: the network still needs it.'))
+  const stop = state.dispersed ? 'Consensus no longer needs it, but other nodes may still retrieve the payloads of its epochs from it.' : 'You can stop it now.'
+  setText('leave', 'This node is no longer a member. ' + (epoch.may_leave ? stop : 'Keep it running: the network still needs it.'))
   find('leave').className = 'notice' + (epoch.may_leave ? ' good' : '')
   setText('checkpoint', epoch.checkpoint ?? '')
   const change = epoch.change
   if (!change) return
   const due = duration(Math.max(0, Math.floor((state.now - change.due_since_millis) / 1000)))
   const waiting = change.missing.length ? `Waiting for ${count(change.missing.length, 'member')}.` : 'All members are ready.'
-  setText('change-summary', `Epoch ${epoch.epoch + 1} is to have ${count(change.members.length, 'member')} and protocol version ${change.protocol_version}. Due for ${due}. ${waiting}`)
+  setText('change-summary', `Epoch ${epoch.epoch + 1} will have ${count(change.members.length, 'member')} and protocol version ${change.protocol_version}. Due for ${due}. ${waiting}`)
   find('change-members').replaceChildren(...changeRows(state, change))
 }
 

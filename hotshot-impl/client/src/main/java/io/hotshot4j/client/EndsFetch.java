@@ -11,6 +11,7 @@ import io.hotshot4j.light.FinalityVerifier;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 
 /**
  * Fetches the ends of epochs from one node, page by page, and gives them to a verifier. Each page
@@ -34,12 +35,19 @@ final class EndsFetch {
   private final EpochFollower follower;
   private final Epoch target;
   private final Duration responseTime;
+  private final LongSupplier nanos;
 
   /** Only the node's time counts, not the verification. */
   private Duration timeLeft;
 
-  private EndsFetch(
-      URI uri, Connections connections, FinalityVerifier verifier, Epoch target, Pace pace) {
+  EndsFetch(
+      URI uri,
+      Connections connections,
+      FinalityVerifier verifier,
+      Epoch target,
+      Pace pace,
+      LongSupplier nanos) {
+    this.nanos = nanos;
     this.uri = uri;
     this.connections = connections;
     this.verifier = verifier;
@@ -55,10 +63,10 @@ final class EndsFetch {
    */
   static CompletableFuture<Void> start(
       URI uri, Connections connections, FinalityVerifier verifier, Epoch target, Pace pace) {
-    return new EndsFetch(uri, connections, verifier, target, pace).nextPage();
+    return new EndsFetch(uri, connections, verifier, target, pace, System::nanoTime).nextPage();
   }
 
-  private CompletableFuture<Void> nextPage() {
+  CompletableFuture<Void> nextPage() {
     if (timeLeft.isNegative()) {
       throw NodeFault.of(
           "the ends of epochs took more than "
@@ -66,12 +74,12 @@ final class EndsFetch {
               + " ms");
     }
     Epoch from = follower.next();
-    long askedAt = System.nanoTime();
+    long askedAt = nanos.getAsLong();
     return connections
         .send(Node.request(uri, "node/epoch-ends/" + from).build(), PAGE_BYTES, responseTime)
         .thenComposeAsync(
             answer -> {
-              timeLeft = timeLeft.minusNanos(System.nanoTime() - askedAt);
+              timeLeft = timeLeft.minusNanos(nanos.getAsLong() - askedAt);
               // Releases without epochs lack the route.
               boolean hasMore =
                   answer.status() != 404

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,29 @@ class EpochsClientTest {
     requireFoundOut(page -> List.of(), "does not prove the end of epoch 1");
     requireFoundOut(page -> List.of(first), "the end of epoch 1 at height 3 for epoch 2");
     requireFoundOut(page -> List.of(weak), "not from a quorum of epoch 1");
+  }
+
+  @Test
+  void givesUpOnANodeThatSendsEndsOneByOneAndSlowly() {
+    for (int i = 0; i < 10; i++) {
+      chain.end(i % 2, 1);
+    }
+    AtomicLong nanos = new AtomicLong();
+    ScriptedNode slow = node(chain);
+    slow.ends =
+        page -> {
+          nanos.addAndGet(Duration.ofSeconds(19).toNanos());
+          return page.subList(0, 1);
+        };
+    FinalityVerifier verifier = new FinalityVerifier(chain.genesis(), Ed25519.quorumScheme());
+    try (Connections connections = new Connections()) {
+      EndsFetch fetch =
+          new EndsFetch(slow.uri(), connections, verifier, EndsFetch.ALL, PACE, nanos::get);
+      NodeFault fault =
+          assertThrows(NodeFault.class, () -> HotShotClient.await(slow.uri(), fetch.nextPage()));
+      assertEquals("the ends of epochs took more than 120000 ms", fault.reason());
+    }
+    assertEquals(new Epoch(8), verifier.epochs().latest().epoch(), "the valid ends are kept");
   }
 
   private void requireFoundOut(UnaryOperator<List<EpochEnd>> lie, String reason) throws Exception {

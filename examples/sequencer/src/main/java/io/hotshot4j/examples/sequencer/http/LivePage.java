@@ -182,6 +182,7 @@ final class LivePage implements AutoCloseable {
       List<MemberState> members,
       List<RecentBlock> blocks,
       List<Second> seconds,
+      boolean dispersed,
       @Nullable EpochReport epoch) {}
 
   private State state() {
@@ -210,6 +211,7 @@ final class LivePage implements AutoCloseable {
         membership.map(known -> members(known, activity)).orElse(List.of()),
         activity.blocks(),
         activity.seconds(),
+        genesis.filter(known -> known.availability().isDispersed()).isPresent(),
         epoch.map(now -> EpochReport.of(node, now)).orElse(null));
   }
 
