@@ -168,6 +168,16 @@ class EpochsTest extends CdnTestBase {
   }
 
   @Test
+  void aMemberOfTheGenesisThatLeftAndReturnsGetsInAsWell() {
+    CdnServer server =
+        server(2, options -> options.withGenesis(ends.genesis()).withConnections(ONE_OBSERVER));
+    restarted(9, server, ends.then(4, 5).all);
+    awaitEpoch(server, ends);
+    restarted(0, server, ends.then(0, 5).all);
+    assertCounts(server, 1, 2, 1);
+  }
+
+  @Test
   void oneAddressCannotKeepAllPlacesForObservers() throws IOException, DecodeException {
     CdnConnectionLimits threeObservers = new CdnConnectionLimits(74, 74, 64);
     CdnServer server =

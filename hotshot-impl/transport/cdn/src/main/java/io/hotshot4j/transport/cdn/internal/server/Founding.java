@@ -97,7 +97,8 @@ final class Founding {
   boolean mayResume(Registrant registrant) {
     return registrant.hasRun()
         && registrant.presented().isPresent()
-        && registrant.provenGenesis().isEmpty()
+        && !isMember(registrant.key())
+        && !wouldAdopt(registrant)
         && objectionToGenesis(registrant).isEmpty();
   }
 
