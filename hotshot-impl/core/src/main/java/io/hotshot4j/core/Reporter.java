@@ -21,7 +21,11 @@ final class Reporter {
   private final Map<PeerId, Long> answered = new TreeMap<>();
   private final Set<PeerId> named = new TreeSet<>();
 
-  Reporter(ReplicaState state) {
+  /** Whether this node started without a safety record. */
+  private final boolean rejoins;
+
+  Reporter(ReplicaState state, boolean rejoins) {
+    this.rejoins = rejoins;
     this.state = state;
   }
 
@@ -38,7 +42,9 @@ final class Reporter {
 
   /** Answers if there is something to say and it can be proven; says whether it did. */
   boolean answer(PeerId from, Hash nonce) {
+    // A member that neither signs nor rejoins has a record that this replica does not see.
     if (state.memberIndex.isEmpty()
+        || state.self.isEmpty() && !rejoins
         || state.ending.isKnown()
         || state.isSelf(from)
         || !mayAsk(from)) {

@@ -53,7 +53,7 @@ final class SafetyRecovery {
 
   SafetyRecovery(ReplicaState state, Optional<Hash> nonce) {
     this.state = state;
-    this.reporter = new Reporter(state);
+    this.reporter = new Reporter(state, nonce.isPresent());
     this.self = state.memberIndex.orElse(-1);
     this.mayFound = state.epoch().equals(Epoch.FIRST) && state.record.floor().equals(View.GENESIS);
     this.nonce = nonce;

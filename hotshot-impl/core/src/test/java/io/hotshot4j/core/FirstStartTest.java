@@ -4,10 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.core.verify.Verification;
+import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -224,6 +235,28 @@ class FirstStartTest {
     cluster.nodes.stream().limit(2).forEach(Cluster.Node::restart);
     cluster.run(MINUTE);
     assertTrue(cluster.nodes.stream().noneMatch(FirstStartTest::hasVotedOrGivenUp));
+  }
+
+  /** Its replica of the first epoch has a placeholder record, and the guard would stop the node. */
+  @Test
+  void aMemberWhoseRecordIsAheadOfItsLogSendsNoBlankReport() {
+    Fixture fixture = new Fixture(1, 1, 1, 1);
+    Membership first = Membership.of(fixture.genesis);
+    BlockHeader ending = fixture.genesis.header().ending(NextEpoch.of(2, first.committee()));
+    Block end = Block.extending(first.root().leaf(), new View(1), Epoch.FIRST, ending);
+    SafetyGuard guard = new SafetyGuard(SafetyRecord.initial(first.next(end).rootCertificate()));
+    PublicKey self = first.committee().member(0).key();
+    Replica replica =
+        new Replica(
+            ReplicaConfig.of(
+                first, self, guard.maySignIn(Epoch.FIRST), Fixture.fastTiming(), fixture.crypto),
+            Recovered.fresh(fixture.genesis).in(first, guard, () -> Hash.ZERO));
+    replica.step(0, new Input.Started());
+    PeerId asker = first.committee().member(1).key().toPeerId();
+    var request =
+        (Verification.Passed) fixture.verifier().check(asker, new ReportRequest(Hash.ZERO));
+    List<Effect> effects = replica.step(0, new Input.Received(request.message()));
+    assertEquals(List.of(), effects.stream().filter(Effect.Attest.class::isInstance).toList());
   }
 
   private static boolean hasVotedOrGivenUp(Cluster.Node node) {
