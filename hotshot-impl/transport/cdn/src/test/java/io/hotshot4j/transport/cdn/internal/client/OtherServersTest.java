@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.cdn.Await;
 import io.hotshot4j.transport.cdn.CdnClient;
 import io.hotshot4j.transport.cdn.CdnClientListener;
 import io.hotshot4j.transport.cdn.Ends;
@@ -112,11 +113,11 @@ class OtherServersTest {
       assertEquals(List.of(all), register(control));
       assertEquals(Wire.MAX_PAYLOAD, transport.maxFrameLength());
       assertEquals(1, notices.stream().filter(text -> text.contains("upgrade the CDN")).count());
-      try (Socket bulk = accept(1)) {
-        transport.subscribe(Set.of(all, da));
-        control.getInputStream().readAllBytes();
-        bulk.getInputStream().readAllBytes();
-      }
+      Socket bulk = accept(1); // Or it would be taken for the next control connection.
+      transport.subscribe(Set.of(all, da));
+      Await.until(
+          "the reconnect", () -> notices.stream().anyMatch(text -> text.contains("change topics")));
+      bulk.close();
     }
     try (Socket control = accept(1)) {
       assertEquals(List.of(all, da), register(control));
