@@ -32,11 +32,17 @@ final class Act {
   /** Another member's report arrives; {@code other} says whose. */
   static final int REPORT = 1;
 
-  /** A quorum of reports is there. */
+  /** A quorum of reports is there. Across a boundary, {@code other} has the reporters' seats. */
   static final int RETURN = 2;
 
   /** Nobody knows of a start of the network. */
   static final int FOUND = 3;
+
+  /** Flag: the act belongs to the second epoch. */
+  static final long SECOND_EPOCH = 1L << 60;
+
+  /** Flag: the timeout certificate that comes with the proposal is from the first epoch. */
+  static final long OLD_TC = 1L << 61;
 
   private Act() {}
 
@@ -63,6 +69,15 @@ final class Act {
 
   static int kind(long act) {
     return (int) (act & 7);
+  }
+
+  static int epoch(long act) {
+    return (act & SECOND_EPOCH) == 0 ? 1 : 2;
+  }
+
+  /** Returns whether the act is a vote or a timeout. */
+  static boolean signs(long act) {
+    return kind(act) <= JOIN;
   }
 
   static int view(long act) {

@@ -1,5 +1,7 @@
 package io.hotshot4j.explore;
 
+import java.util.Optional;
+
 /**
  * What is explored.
  *
@@ -13,6 +15,7 @@ package io.hotshot4j.explore;
  * @param aim what counts as a violation
  * @param maxStates give up after so many distinct states
  * @param maxSeconds give up after so much time
+ * @param change the second epoch, if there is one; {@code views} then limits the first
  */
 public record Bounds(
     int views,
@@ -23,7 +26,8 @@ public record Bounds(
     boolean tornSends,
     Aim aim,
     int maxStates,
-    int maxSeconds) {
+    int maxSeconds,
+    Optional<Change> change) {
   /** What counts as a violation. */
   public enum Aim {
     /** A fork, or any statement or certificate that a fork could be made of. */
@@ -41,17 +45,32 @@ public record Bounds(
           "views must be 1 to 7, variants 1 or 2 and wipes 0 to 2, not %s, %s and %s"
               .formatted(views, variants, wipes));
     }
+    if (change.isPresent() && (views < 2 || wipes > 1)) {
+      throw new IllegalArgumentException(
+          "across a boundary, views must be 2 to 7 and wipes 0 or 1, not %s and %s"
+              .formatted(views, wipes));
+    }
   }
 
   /** The protocol as it is, up to a view, without bounds on time. */
   public static Bounds of(int views) {
     return new Bounds(
-        views, 2, Mutant.NONE, true, 0, false, Aim.ANYTHING, Integer.MAX_VALUE, Integer.MAX_VALUE);
+        views,
+        2,
+        Mutant.NONE,
+        true,
+        0,
+        false,
+        Aim.ANYTHING,
+        Integer.MAX_VALUE,
+        Integer.MAX_VALUE,
+        Optional.empty());
   }
 
   /** The same with one leaf for each view and parent. */
   public Bounds withVariants(int count) {
-    return new Bounds(views, count, mutant, reduced, wipes, tornSends, aim, maxStates, maxSeconds);
+    return new Bounds(
+        views, count, mutant, reduced, wipes, tornSends, aim, maxStates, maxSeconds, change);
   }
 
   /**
@@ -69,29 +88,53 @@ public record Bounds(
         tornSends,
         other == Mutant.NONE ? Aim.ANYTHING : Aim.FORK,
         maxStates,
-        maxSeconds);
+        maxSeconds,
+        change);
   }
 
   /** The same without reductions, and with crashes between durable and sent. */
   public Bounds unreduced() {
-    return new Bounds(views, variants, mutant, false, wipes, true, aim, maxStates, maxSeconds);
+    return new Bounds(
+        views, variants, mutant, false, wipes, true, aim, maxStates, maxSeconds, change);
   }
 
   /** The same with members that may lose their disks. */
   public Bounds withWipes(int count) {
     return new Bounds(
-        views, variants, mutant, reduced, count, tornSends, aim, maxStates, maxSeconds);
+        views, variants, mutant, reduced, count, tornSends, aim, maxStates, maxSeconds, change);
+  }
+
+  /** The same with members that may crash after a statement is durable and before it is sent. */
+  public Bounds withTornSends() {
+    return new Bounds(
+        views, variants, mutant, reduced, wipes, true, aim, maxStates, maxSeconds, change);
+  }
+
+  /** The same with a second epoch. */
+  public Bounds across(Change boundary) {
+    return new Bounds(
+        views,
+        variants,
+        mutant,
+        reduced,
+        wipes,
+        tornSends,
+        aim,
+        maxStates,
+        maxSeconds,
+        Optional.of(boundary));
   }
 
   /** The same, looking for something else. */
   public Bounds withAim(Aim other) {
     return new Bounds(
-        views, variants, mutant, reduced, wipes, tornSends, other, maxStates, maxSeconds);
+        views, variants, mutant, reduced, wipes, tornSends, other, maxStates, maxSeconds, change);
   }
 
   /** The same for so many distinct states and seconds at most. */
   public Bounds atMost(int states, int seconds) {
-    return new Bounds(views, variants, mutant, reduced, wipes, tornSends, aim, states, seconds);
+    return new Bounds(
+        views, variants, mutant, reduced, wipes, tornSends, aim, states, seconds, change);
   }
 
   /**

@@ -3,19 +3,25 @@ package io.hotshot4j.explore;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Recovered;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.rules.Ruleset;
+import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.core.verify.CertificateCheck;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.CommitProofVerifier;
 import io.hotshot4j.core.verify.MessageVerifier;
@@ -23,86 +29,136 @@ import io.hotshot4j.core.verify.Verification;
 import io.hotshot4j.core.verify.Verified;
 import io.hotshot4j.core.votes.TimeoutCollector;
 import io.hotshot4j.core.votes.VoteCollector;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Real messages and certificates of a network of four, put together by the real collectors and
- * checked by the real verifier. Member {@link #BYZANTINE} signs whatever is asked of it and leads
- * every view: whatever an honest leader may propose, it may propose as well.
+ * Real messages and certificates of one epoch with four members, put together by the real
+ * collectors and checked by the real verifier. Member {@link #BYZANTINE} signs whatever is asked of
+ * it and leads every view: whatever an honest leader may propose, it may propose as well.
  */
 final class Evidence {
   static final int HONEST = 3;
   static final int BYZANTINE = 3;
 
+  final Mutant mutant;
   final Genesis genesis;
+  final Membership membership;
+
+  /** The leaf that the epoch builds on. */
+  final int root;
+
   final Leaves leaves;
   final Ruleset rules;
   final KeyedHashes crypto = new KeyedHashes();
+  private final Optional<Evidence> previous;
   private final Map<Integer, QuorumCertificate> qcs = new HashMap<>();
   private final Map<List<Integer>, TimeoutCertificate> tcs = new HashMap<>();
+  private final CertificateCheck certificates;
   private final MessageVerifier verifier;
-  private final MessageVerifier inTurn;
   private final CommitProofVerifier proofs;
 
-  Evidence(Mutant mutant) {
-    genesis =
-        Genesis.of(
-            Committee.ofEqualStake(
-                IntStream.rangeClosed(0, HONEST)
-                    .mapToObj(i -> new PublicKey(Bytes.ofUtf8("member-" + i)))
-                    .toList()));
-    leaves = new Leaves(genesis);
-    rules = mutant.rules(genesis.committee());
-    CertificateVerifier certificates = new CertificateVerifier(genesis, rules.thresholds(), crypto);
+  private Evidence(
+      Mutant mutant, Membership membership, int root, Leaves leaves, Optional<Evidence> previous) {
+    this.mutant = mutant;
+    this.membership = membership;
+    this.root = root;
+    this.leaves = leaves;
+    this.previous = previous;
+    genesis = membership.genesis();
+    rules = mutant.rules(membership.committee());
+    CertificateCheck real = new CertificateVerifier(membership, rules.thresholds(), crypto);
+    certificates = previous.map(old -> mutant.certificates(real, old.certificates)).orElse(real);
     verifier =
         new MessageVerifier(
-            genesis, view -> BYZANTINE, crypto, certificates, (header, payload) -> true);
-    inTurn = new MessageVerifier(genesis, crypto, certificates, (header, payload) -> true);
+            membership, view -> BYZANTINE, crypto, certificates, (header, payload) -> true);
     proofs = new CommitProofVerifier(certificates);
   }
 
+  /** Returns the first epoch of a network whose ending blocks, if any, declare {@code next}. */
+  static Evidence first(Mutant mutant, Optional<NextEpoch> next) {
+    Genesis genesis = Genesis.of(committee(0));
+    Leaves leaves = new Leaves(genesis, mutant, next);
+    return new Evidence(mutant, Membership.of(genesis), Leaves.GENESIS, leaves, Optional.empty());
+  }
+
+  /** Returns the epoch that follows this one and begins on a leaf. */
+  Evidence next(int end) {
+    return new Evidence(
+        mutant, membership.next(leaves.asRoot(end)), end, leaves, Optional.of(this));
+  }
+
+  /** Returns three honest nodes from this number on, and the Byzantine member. */
+  static Committee committee(int first) {
+    return Committee.ofEqualStake(
+        Stream.concat(
+                IntStream.range(first, first + HONEST).mapToObj(Evidence::nodeKey),
+                Stream.of(new PublicKey(Bytes.ofUtf8("byzantine"))))
+            .toList());
+  }
+
+  /** Returns the key of an honest node, whichever committees it is in. */
+  static PublicKey nodeKey(int node) {
+    return new PublicKey(Bytes.ofUtf8("member-" + node));
+  }
+
+  /** Returns the epoch before this one, which must exist. */
+  Evidence previous() {
+    return previous.orElseThrow();
+  }
+
   PublicKey key(int member) {
-    return genesis.committee().member(member).key();
+    return membership.committee().member(member).key();
+  }
+
+  /** Returns the record of a member that has signed nothing in this epoch. */
+  SafetyRecord initial() {
+    return SafetyRecord.initial(membership.rootCertificate());
   }
 
   /** The message as a replica gets it, if the real verifier lets it pass. */
-  Optional<Verified> verified(Message message) {
-    return verifier.check(key(BYZANTINE).toPeerId(), message) instanceof Verification.Passed passed
+  Optional<Verified> verified(PublicKey from, Message message) {
+    return verifier.check(from.toPeerId(), message) instanceof Verification.Passed passed
         ? Optional.of(passed.message())
         : Optional.empty();
   }
 
-  /** A message between honest members, who lead in turn; all of them pass. */
-  Verified fromHonest(int member, Message message) {
-    if (inTurn.check(key(member).toPeerId(), message) instanceof Verification.Passed passed) {
-      return passed.message();
+  /** Returns whether the verifier accepts these certificates. */
+  boolean accepts(QuorumCertificate qc, Optional<TimeoutCertificate> tc) {
+    return verified(key(BYZANTINE), new Certificates(qc, tc)).isPresent();
+  }
+
+  /** Returns the leaf and its ancestors as a node stores them, oldest first. */
+  List<Recovered.Undecided> stored(int leaf) {
+    List<Recovered.Undecided> blocks = new ArrayList<>();
+    for (int each : leaves.pathTo(leaf)) {
+      int parent = leaves.parent(each);
+      Evidence epoch = leaves.epoch(each) < membership.epoch().value() ? previous() : this;
+      blocks.add(new Recovered.Undecided(leaves.block(each), epoch.qc(parent), true));
     }
-    throw new IllegalStateException("an honest member's message does not verify: " + message);
+    return blocks;
   }
 
   /** Whether the votes of these honest members and the Byzantine one make a certificate. */
   boolean certifies(int honest) {
-    VoteCollector votes = new VoteCollector(genesis, crypto, rules.thresholds().quorum());
+    VoteCollector votes = new VoteCollector(membership, crypto, rules.thresholds().quorum());
     Hash leaf = genesis.hash();
     signers(honest).forEach(i -> votes.add(vote(i, 1, leaf)));
     Optional<QuorumCertificate> qc = votes.certificate(new View(1), leaf);
-    return qc.isPresent()
-        && verified(new io.hotshot4j.core.message.Certificates(qc.get(), Optional.empty()))
-            .isPresent();
+    return qc.isPresent() && accepts(qc.get(), Optional.empty());
   }
 
   /** Whether the timeouts of these honest members and the Byzantine one make a certificate. */
   boolean givesUp(int honest) {
-    TimeoutCollector timeouts = new TimeoutCollector(genesis, crypto, rules.thresholds());
+    TimeoutCollector timeouts = new TimeoutCollector(membership, crypto, rules.thresholds());
     signers(honest).forEach(i -> timeouts.add(timeout(i, 1, Leaves.GENESIS)));
     Optional<TimeoutCertificate> tc = timeouts.certificate(new View(1));
-    return tc.isPresent()
-        && verified(new io.hotshot4j.core.message.Certificates(genesis.quorumCertificate(), tc))
-            .isPresent();
+    return tc.isPresent() && accepts(qc(root), tc);
   }
 
   private static IntStream signers(int honest) {
@@ -114,10 +170,13 @@ final class Evidence {
   }
 
   private QuorumCertificate assembledQc(int leaf) {
-    if (leaf == Leaves.GENESIS) {
-      return genesis.quorumCertificate();
+    if (leaf == root) {
+      return membership.rootCertificate();
     }
-    VoteCollector votes = new VoteCollector(genesis, crypto, rules.thresholds().quorum());
+    if (leaves.epoch(leaf) < membership.epoch().value()) {
+      return previous().qc(leaf);
+    }
+    VoteCollector votes = new VoteCollector(membership, crypto, rules.thresholds().quorum());
     Hash hash = leaves.block(leaf).commitment();
     signers(3).forEach(i -> votes.add(vote(i, leaves.view(leaf), hash)));
     return votes.certificate(new View(leaves.view(leaf)), hash).orElseThrow();
@@ -129,26 +188,27 @@ final class Evidence {
   }
 
   private TimeoutCertificate assembledTc(int view, int leaf) {
-    TimeoutCollector timeouts = new TimeoutCollector(genesis, crypto, rules.thresholds());
+    TimeoutCollector timeouts = new TimeoutCollector(membership, crypto, rules.thresholds());
     timeouts.add(timeout(0, view, leaf));
     timeouts.add(timeout(1, view, leaf));
-    timeouts.add(timeout(BYZANTINE, view, Leaves.GENESIS));
+    timeouts.add(timeout(BYZANTINE, view, root));
     return timeouts.certificate(new View(view)).orElseThrow();
   }
 
   private Vote vote(int signer, int view, Hash leaf) {
-    Statement statement = Statement.vote(genesis.domain(), Epoch.FIRST, new View(view), leaf);
+    Statement statement =
+        Statement.vote(membership.domain(), membership.epoch(), new View(view), leaf);
     return new Vote(
-        new View(view), Epoch.FIRST, leaf, signer, KeyedHashes.sign(key(signer), statement));
+        new View(view), membership.epoch(), leaf, signer, KeyedHashes.sign(key(signer), statement));
   }
 
   Timeout timeout(int signer, int view, int highLeaf) {
     QuorumCertificate high = qc(highLeaf);
     Statement statement =
-        Statement.timeout(genesis.domain(), Epoch.FIRST, new View(view), high.view());
+        Statement.timeout(membership.domain(), membership.epoch(), new View(view), high.view());
     return new Timeout(
         new View(view),
-        Epoch.FIRST,
+        membership.epoch(),
         signer,
         high,
         Optional.empty(),
@@ -159,7 +219,8 @@ final class Evidence {
   Proposal proposal(int leaf, Optional<TimeoutCertificate> tc) {
     View view = new View(leaves.view(leaf));
     Statement statement =
-        Statement.proposal(genesis.domain(), Epoch.FIRST, view, leaves.block(leaf).commitment());
+        Statement.proposal(
+            membership.domain(), membership.epoch(), view, leaves.block(leaf).commitment());
     return new Proposal(
         view,
         leaves.block(leaf),
@@ -171,12 +232,17 @@ final class Evidence {
   /** Whether a replica or a light client that is shown this certified leaf decides its parent. */
   boolean decidesParent(int child) {
     int parent = leaves.parent(child);
-    if (parent == Leaves.GENESIS) {
+    if (parent == root) {
       return false;
     }
-    CommitProof proof =
-        new CommitProof(
-            List.of(leaves.block(parent).leaf()), leaves.block(child).leaf(), qc(child));
-    return leaves.decides(rules.commit(), parent, child) || proofs.isValid(proof);
+    return leaves.decides(rules.commit(), parent, child) || provesParent(child);
+  }
+
+  /**
+   * Returns whether a light client accepts this certified leaf as proof that its parent is final.
+   */
+  boolean provesParent(int child) {
+    Leaf parent = leaves.block(leaves.parent(child)).leaf();
+    return proofs.isValid(new CommitProof(List.of(parent), leaves.block(child).leaf(), qc(child)));
   }
 }

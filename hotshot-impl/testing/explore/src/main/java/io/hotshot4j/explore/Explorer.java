@@ -17,12 +17,7 @@ public final class Explorer {
 
   private final Bounds bounds;
   private final Consumer<String> progress;
-  private final Evidence evidence;
-  private final LocalStep local;
-  private final Canonicalizer canonicalizer;
-  private final Successors successors;
-  private final Properties properties;
-  private final Story stories;
+  private final Model model;
   private final FingerprintSet seen = new FingerprintSet();
   private long[] fingerprints = new long[1 << 12];
   private int[] parents = new int[1 << 12];
@@ -35,17 +30,15 @@ public final class Explorer {
   public Explorer(Bounds bounds, Consumer<String> progress) {
     this.bounds = bounds;
     this.progress = progress;
-    evidence = new Evidence(bounds.mutant());
-    local = new LocalStep(bounds.mutant(), evidence);
-    canonicalizer = new Canonicalizer(bounds, evidence);
-    successors = new Successors(bounds, evidence, local, canonicalizer);
-    properties = new Properties(bounds, evidence, canonicalizer);
-    stories = new Story(evidence, canonicalizer, properties);
+    model =
+        bounds.change().isPresent()
+            ? new Boundary(bounds, bounds.change().get())
+            : new SingleEpoch(bounds);
   }
 
   /** Explores. */
   public Report run() {
-    return run(state -> Optional.empty());
+    return run(StateCheck.NONE);
   }
 
   /** Explores, and asks about every distinct state whether anything is wrong with it. */
@@ -54,24 +47,23 @@ public final class Explorer {
   }
 
   /** Takes only the steps that a counterexample names, whichever member takes them. */
-  Report replay(List<String> story) {
+  Report replay(List<String> story, StateCheck check) {
     return run(
-        state -> Optional.empty(),
-        (depth, act) -> depth < story.size() && story.get(depth).contains(stories.action(act)));
+        check,
+        (depth, act) -> depth < story.size() && Story.names(story.get(depth), model.action(act)));
   }
 
   private Report run(StateCheck check, StepFilter allowed) {
     long began = System.nanoTime();
     long told = began;
-    Frontier frontier = new Frontier(State.length(bounds.views()));
-    State state = new State(bounds.views());
-    canonicalizer.normalize(state);
+    State state = model.initial();
+    Frontier frontier = new Frontier(state.cells.length);
     found(state, -1, frontier);
     int depth = 0;
     int lastOfDepth = 0;
     int at = 0;
     boolean complete = true;
-    State current = State.blank(bounds.views());
+    State current = state.blank();
     while (frontier.size() > 0 && violation.isEmpty()) {
       frontier.removeInto(current);
       Optional<String> wrong = check.violation(current);
@@ -81,7 +73,7 @@ public final class Explorer {
         violated(wrong.get(), index);
         break;
       }
-      successors.of(
+      model.successors(
           current,
           (next, member, act, sent) -> {
             if (!allowed.test(taken, act)) {
@@ -89,20 +81,18 @@ public final class Explorer {
             }
             steps++;
             if (violation.isEmpty()) {
-              properties
+              model
                   .violation(current, member, act)
                   .ifPresent(what -> violated(what, index, next.fingerprint()));
             }
             if (violation.isEmpty() && seen.add(next.fingerprint())) {
               record(next.fingerprint(), index);
               frontier.add(next);
-              properties
-                  .violation(next)
-                  .ifPresent(what -> violated(what, index, next.fingerprint()));
+              model.violation(next).ifPresent(what -> violated(what, index, next.fingerprint()));
             }
           });
-      if (violation.isEmpty() && !local.complaints().isEmpty()) {
-        violated(local.complaints().get(0), index);
+      if (violation.isEmpty() && !model.complaints().isEmpty()) {
+        violated(model.complaints().get(0), index);
       }
       if (at == lastOfDepth && violation.isEmpty() && frontier.size() > 0) {
         depth++;
@@ -133,14 +123,17 @@ public final class Explorer {
         states,
         steps,
         depth,
-        local.asked(),
+        model.asked(),
         seconds,
         violation,
-        violation.isEmpty() ? List.of() : stories.tell(bounds, way));
+        violation.isEmpty() ? List.of() : Story.tell(model, way));
   }
 
   /** A property of states that is looked at for each distinct one. */
   interface StateCheck {
+    /** Accepts every state. */
+    StateCheck NONE = state -> Optional.empty();
+
     /** What is wrong, if anything; the state is valid during the call only. */
     Optional<String> violation(State state);
   }
@@ -150,17 +143,8 @@ public final class Explorer {
   }
 
   /** What the states mean. */
-  Evidence evidence() {
-    return evidence;
-  }
-
-  /** What the members' bits mean. */
-  LocalStep local() {
-    return local;
-  }
-
-  Canonicalizer canonicalizer() {
-    return canonicalizer;
+  Model model() {
+    return model;
   }
 
   private void found(State state, int parent, Frontier frontier) {

@@ -6,38 +6,58 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.rules.CommitRule;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * All leaves anybody has proposed in any behaviour, numbered; 0 is the genesis leaf. A leaf is
- * known by the view it is proposed in, the view written into it, its parent and its variant.
+ * known by the view it is proposed in, the view written into it, its parent and its variant. The
+ * variant also gives its kind and its epoch.
  */
 final class Leaves {
   /** The genesis leaf. */
   static final int GENESIS = 0;
 
+  /** The variant of a leaf that ends the first epoch. Variants 0 and 1 are ordinary leaves. */
+  static final int ENDING = 2;
+
+  /** The variant of a closing leaf. */
+  static final int CLOSING = 3;
+
+  /** Added to the variant of a leaf of the second epoch. */
+  static final int SECOND_EPOCH = 4;
+
+  private static final int VARIANTS = 8;
   private static final int VIEWS = 8;
 
   private record Name(int view, int claimed, int parent, int variant) {}
 
-  private final Genesis genesis;
+  private final Mutant mutant;
+  private final Optional<NextEpoch> next;
+  private final Map<Hash, Integer> byHash = new HashMap<>();
   private final List<Name> names = new ArrayList<>();
   private final List<Block> blocks = new ArrayList<>();
   private int[] ids = new int[1 << 12];
 
-  Leaves(Genesis genesis) {
-    this.genesis = genesis;
+  Leaves(Genesis genesis, Mutant mutant, Optional<NextEpoch> next) {
+    this.mutant = mutant;
+    this.next = next;
+    byHash.put(genesis.block().commitment(), GENESIS);
     names.add(new Name(0, 0, -1, 0));
     blocks.add(genesis.block());
   }
 
   int id(int view, int claimed, int parent, int variant) {
-    int at = (parent * VIEWS + view) * VIEWS * 2 + claimed * 2 + variant;
+    int at = ((parent * VIEWS + view) * VIEWS + claimed) * VARIANTS + variant;
     if (at >= ids.length) {
       ids = Arrays.copyOf(ids, 2 * at);
     }
@@ -48,14 +68,57 @@ final class Leaves {
   }
 
   private int add(Name name) {
-    BlockHeader header =
-        new BlockHeader(
-            Payload.EMPTY.merkleRoot(), 0, 0, Hash.ZERO, name.variant(), Hash.ZERO, Bytes.EMPTY);
+    int leaf = names.size();
     names.add(name);
+    BlockHeader header = kind(leaf) == CLOSING ? BlockHeader.closing() : ordinary(kind(leaf));
+    // A replica that cannot see the end goes on deciding blocks above it.
+    if (kind(leaf) == ENDING && mutant != Mutant.CONTENT_ABOVE_THE_END) {
+      header = header.ending(next.orElseThrow());
+    }
+    Block parent =
+        epoch(leaf) > epoch(name.parent()) ? asRoot(name.parent()) : block(name.parent());
     blocks.add(
-        Block.extending(
-            blocks.get(name.parent()).leaf(), new View(name.claimed()), Epoch.FIRST, header));
-    return names.size() - 1;
+        Block.extending(parent.leaf(), new View(name.claimed()), new Epoch(epoch(leaf)), header));
+    byHash.put(block(leaf).commitment(), leaf);
+    return leaf;
+  }
+
+  private static BlockHeader ordinary(int timestamp) {
+    return new BlockHeader(
+        Payload.EMPTY.merkleRoot(), 0, 0, Hash.ZERO, timestamp, Hash.ZERO, Bytes.EMPTY);
+  }
+
+  /**
+   * Returns the block as the second epoch sees it. The real code begins an epoch only on an ending
+   * header, so a mutant that begins it on another block gets a copy with such a header.
+   */
+  Block asRoot(int leaf) {
+    boolean copied =
+        mutant == Mutant.CONTENT_ABOVE_THE_END && kind(leaf) == ENDING
+            || mutant == Mutant.BEGINS_ON_THE_PROOF && kind(leaf) == CLOSING;
+    if (!copied) {
+      return block(leaf);
+    }
+    BlockHeader header = ordinary(ENDING).ending(next.orElseThrow());
+    Block copy =
+        Block.extending(block(parent(leaf)).leaf(), block(leaf).view(), Epoch.FIRST, header);
+    byHash.put(copy.commitment(), leaf);
+    return copy;
+  }
+
+  /** Returns the number of the leaf with this commitment. */
+  int of(Hash commitment) {
+    return Objects.requireNonNull(byHash.get(commitment));
+  }
+
+  /** Returns 1 or 2. */
+  int epoch(int leaf) {
+    return variant(leaf) < SECOND_EPOCH ? 1 : 2;
+  }
+
+  /** Returns the variant without the epoch. */
+  int kind(int leaf) {
+    return variant(leaf) % SECOND_EPOCH;
   }
 
   /** The view it is proposed and voted for in. */
@@ -80,10 +143,6 @@ final class Leaves {
     return blocks.get(leaf);
   }
 
-  Genesis genesis() {
-    return genesis;
-  }
-
   /** Whether a leaf is another one or descends from it. */
   boolean extendsLeaf(int leaf, int ancestor) {
     int at = leaf;
@@ -106,7 +165,11 @@ final class Leaves {
     return path;
   }
 
-  /** The views of the leaf and of its ancestors, as in {@code b1-2-4}. */
+  /**
+   * The views of the leaf and of its ancestors, as in {@code b1-2-4}. In {@code b1e/2-3}, the leaf
+   * of view 1 is an ending one, and the second epoch begins at the slash; {@code c} marks a closing
+   * leaf.
+   */
   String label(int leaf) {
     if (leaf == GENESIS) {
       return "genesis";
@@ -114,8 +177,9 @@ final class Leaves {
     StringBuilder label = new StringBuilder();
     for (int ancestor : pathTo(leaf)) {
       Name name = names.get(ancestor);
-      label.append(label.length() == 0 ? "b" : "-").append(name.view());
-      label.append(name.variant() == 0 ? "" : "'");
+      String link = epoch(ancestor) > epoch(name.parent()) ? "/" : "-";
+      label.append(label.length() == 0 ? "b" : link).append(name.view());
+      label.append(List.of("", "'", "e", "c").get(kind(ancestor)));
       label.append(name.view() == name.claimed() ? "" : "(claims view " + name.claimed() + ")");
     }
     return label.toString();

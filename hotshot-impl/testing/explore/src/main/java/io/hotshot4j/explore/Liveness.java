@@ -6,8 +6,8 @@ import java.util.Set;
 
 /**
  * Asks of states whether the network can be revived from them. What rules read of a state is what
- * the three members hold, so each combination of members is asked about once, whatever leaves there
- * are beside.
+ * the honest members hold, so each combination of members is asked about once, whatever leaves
+ * there are beside.
  */
 final class Liveness implements Explorer.StateCheck {
   private final Explorer explorer;
@@ -25,15 +25,13 @@ final class Liveness implements Explorer.StateCheck {
   @Override
   public Optional<String> violation(State state) {
     long members = 0;
-    for (int i = 0; i < Evidence.HONEST; i++) {
+    for (int i = 0; i < state.members; i++) {
       members = FingerprintSet.mix(members ^ state.member(i));
     }
     if (!asked.add(members) || asked.size() % oneIn != 0) {
       return Optional.empty();
     }
-    Optional<Long> millis =
-        new Revival(explorer.evidence(), explorer.local())
-            .millisToDecide(state, explorer.canonicalizer());
+    Optional<Long> millis = explorer.model().revival(state).millisToDecide();
     revived++;
     millis.ifPresent(took -> longestMillis = Math.max(longestMillis, took));
     return millis.isPresent()

@@ -7,6 +7,7 @@ public final class Main {
   private static final String HELP =
       """
       Explores every behavior of 4 members, one of them Byzantine, up to a given view.
+      With next=N, the first epoch may end in any view, and a second committee of 4 takes over.
       usage: run VIEWS [option=value ...]
         VIEWS             the last view in which members act, 1 to 7
         variants=N        leaves with the same parent that a leader may propose in a view, 1 or 2 (default 2)
@@ -15,6 +16,10 @@ public final class Main {
         wipes=N           members that may lose their disks, 0 to 2 (default 0)
         reduced=BOOLEAN   false disables reductions and adds crashes between storing and sending (default true)
         live=N            check liveness for 1 in N combinations of member states (default 0: never)
+        torn=BOOLEAN      true adds crashes between storing and sending across a boundary (default false)
+        next=N            the last view of a second epoch, 2 to 7 (default: the first epoch never ends)
+        replaced=N        honest members that the second epoch replaces, 0 to 2 (default 0: a higher version)
+        fresh=BOOLEAN     true starts the new members without a safety record (default false)
         seconds=N         stop after N seconds (default 3600)
         states=N          stop after N distinct states; 10 million take about 1.5 GB (default 20000000)
       Exit status: 0 if no property is violated, 1 if one is, 2 for an invalid option.
@@ -52,6 +57,10 @@ public final class Main {
   private static boolean explore(String[] args) {
     Bounds bounds = Bounds.of(number("VIEWS", args[0])).atMost(20_000_000, 3600);
     int live = 0;
+    int next = 0;
+    int replaced = 0;
+    boolean fresh = false;
+    boolean torn = false;
     for (int i = 1; i < args.length; i++) {
       String option = args[i].replaceFirst("=.*", "");
       String value = args[i].substring(Math.min(args[i].length(), option.length() + 1));
@@ -60,12 +69,22 @@ public final class Main {
         case "mutant" -> bounds = bounds.withMutant(mutant(value));
         case "aim" -> bounds = bounds.withAim(aim(value));
         case "wipes" -> bounds = bounds.withWipes(number(option, value));
-        case "reduced" -> bounds = Boolean.parseBoolean(value) ? bounds : bounds.unreduced();
+        case "reduced" -> bounds = flag(option, value) ? bounds : bounds.unreduced();
         case "live" -> live = number(option, value);
+        case "torn" -> torn = flag(option, value);
+        case "next" -> next = number(option, value);
+        case "replaced" -> replaced = number(option, value);
+        case "fresh" -> fresh = flag(option, value);
         case "seconds" -> bounds = bounds.atMost(bounds.maxStates(), number(option, value));
         case "states" -> bounds = bounds.atMost(number(option, value), bounds.maxSeconds());
         default -> throw new IllegalArgumentException("unknown option \"" + option + "\"");
       }
+    }
+    if (next != 0) {
+      bounds = bounds.across(new Change(next, replaced, fresh, live != 0));
+      bounds = torn ? bounds.withTornSends() : bounds;
+    } else if (replaced != 0 || fresh || torn) {
+      throw new IllegalArgumentException("replaced, fresh and torn need a second epoch; set next");
     }
     Explorer explorer = new Explorer(bounds, System.out::println);
     Liveness liveness = new Liveness(explorer, Math.max(1, live));
@@ -94,6 +113,13 @@ public final class Main {
       }
     }
     throw new IllegalArgumentException("unknown aim \"" + value + "\"");
+  }
+
+  private static boolean flag(String what, String value) {
+    if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+      throw new IllegalArgumentException(what + " must be true or false, not \"" + value + "\"");
+    }
+    return Boolean.parseBoolean(value);
   }
 
   private static int number(String what, String value) {

@@ -1,12 +1,22 @@
 package io.hotshot4j.explore;
 
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DaCertificate;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.rules.CommitRule;
 import io.hotshot4j.core.rules.RestartRule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.rules.VoteRule;
+import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.core.verify.CertificateCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +59,96 @@ public enum Mutant {
    */
   FOUNDERS_OF_ONE_LESS,
   /** A member with a wiped disk founds the network with members that have voted in view 1. */
-  VOTERS_FOUND;
+  VOTERS_FOUND,
+  /** The next epoch begins on an ending block that is certified but not final. */
+  BEGINS_BEFORE_FINAL,
+  /** The old committee certifies and decides blocks with content above the ending block. */
+  CONTENT_ABOVE_THE_END,
+  /** The next epoch begins on the closing block that proves the end; there may be several. */
+  BEGINS_ON_THE_PROOF,
+  /** Quorum certificates and blocks of the old epoch count in the new one. */
+  OLD_CERTIFICATES_COUNT,
+  /** Timeout certificates of the old epoch count in the new one. */
+  OLD_TIMEOUTS_COUNT,
+  /** A member signs in the old epoch again after its record was replaced. */
+  RETURNS_TO_THE_OLD_EPOCH,
+  /** A restart in the new epoch brings back the record with which the epoch began. */
+  RECORD_LOST_AT_THE_BOUNDARY,
+  /** A member without a record begins the new epoch with a new one once it knows the end. */
+  CAUGHT_UP_IS_CLEAN,
+  /** Any signing floor of the old epoch counts as a floor of the new one. */
+  OLD_FLOOR_COUNTS,
+  /** A signing floor two views above the ending block still counts in the new epoch. */
+  FLOOR_ONE_TOO_HIGH,
+  /** A member that knows the end does not send it to anybody. */
+  NOBODY_TELLS_THE_END,
+  /** The epoch ends without waiting for new members to get a record. */
+  NOBODY_IS_READY;
+
+  /** Returns whether the defect concerns the boundary between two epochs. */
+  boolean needsBoundary() {
+    return compareTo(BEGINS_BEFORE_FINAL) >= 0;
+  }
+
+  /** Returns the certificate check of the second epoch, given the real ones of both epochs. */
+  CertificateCheck certificates(CertificateCheck real, CertificateCheck old) {
+    return new CertificateCheck() {
+      @Override
+      public Optional<QuorumCertificate> verified(QuorumCertificate qc) {
+        return Mutant.this == OLD_CERTIFICATES_COUNT
+            ? real.verified(qc).or(() -> old.verified(qc))
+            : real.verified(qc);
+      }
+
+      @Override
+      public Optional<TimeoutCertificate> verified(TimeoutCertificate tc) {
+        return Mutant.this == OLD_TIMEOUTS_COUNT
+            ? real.verified(tc).or(() -> old.verified(tc))
+            : real.verified(tc);
+      }
+
+      @Override
+      public Optional<DaCertificate> verified(DaCertificate certificate) {
+        return real.verified(certificate);
+      }
+    };
+  }
+
+  /** Returns the real guard of a node that starts in an epoch, with or without a durable record. */
+  SafetyGuard guard(Optional<SafetyRecord> durable, Membership membership) {
+    boolean second = !membership.epoch().equals(Epoch.FIRST);
+    boolean replaced = durable.filter(record -> !record.epoch().equals(Epoch.FIRST)).isPresent();
+    boolean passesForNew =
+        switch (this) {
+          case RETURNS_TO_THE_OLD_EPOCH -> replaced && !second;
+          case RECORD_LOST_AT_THE_BOUNDARY -> replaced && second;
+          case CAUGHT_UP_IS_CLEAN -> durable.isEmpty() && second;
+          default -> false;
+        };
+    SafetyRecord initial = SafetyRecord.initial(membership.genesis().quorumCertificate());
+    SafetyGuard guard =
+        passesForNew
+            ? new SafetyGuard(initial)
+            : durable.map(SafetyGuard::new).orElseGet(() -> SafetyGuard.withoutRecord(initial));
+    View ended =
+        switch (this) {
+          case OLD_FLOOR_COUNTS -> new View(Integer.MAX_VALUE);
+          case FLOOR_ONE_TOO_HIGH -> membership.root().view().next();
+          default -> membership.root().view();
+        };
+    guard.enter(membership, epoch -> ended);
+    return guard;
+  }
+
+  /** Returns what a replica resumes from if its node has stored these blocks of any epoch. */
+  Recovered recovered(Membership membership, SafetyGuard guard, List<Recovered.Undecided> stored) {
+    Recovered real =
+        new Recovered(guard.record(), membership.root(), stored)
+            .in(membership, guard, () -> Hash.ZERO);
+    return this == OLD_CERTIFICATES_COUNT
+        ? new Recovered(real.record(), real.decided(), real.proof(), stored, real.wayBack())
+        : real;
+  }
 
   /** The rules to follow. */
   Ruleset rules(Committee committee) {

@@ -36,9 +36,10 @@ public record Report(
   public String summary() {
     return String.format(
         Locale.ROOT,
-        "views=%d variants=%d mutant=%s reduced=%b wipes=%d tornSends=%b: %s, states=%,d"
+        "views=%d%s variants=%d mutant=%s reduced=%b wipes=%d tornSends=%b: %s, states=%,d"
             + " steps=%,d depth=%d asked=%,d seconds=%.1f states/s=%,.0f %s",
         bounds.views(),
+        bounds.change().map(change -> " " + change).orElse(""),
         bounds.variants(),
         bounds.mutant(),
         bounds.reduced(),

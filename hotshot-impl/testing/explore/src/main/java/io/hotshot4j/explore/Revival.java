@@ -3,21 +3,40 @@ package io.hotshot4j.explore;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Sha256;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
+import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
 import io.hotshot4j.core.TimerKind;
+import io.hotshot4j.core.internal.MessageEpoch;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.rules.LeaderSchedule;
+import io.hotshot4j.core.rules.Ruleset;
+import io.hotshot4j.core.rules.Thresholds;
+import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.verify.CertificateVerifier;
+import io.hotshot4j.core.verify.MessageVerifier;
+import io.hotshot4j.core.verify.Verification;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,161 +47,276 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Takes a state as the moment from which the network is perfect and the Byzantine member dead: what
- * was on its way is lost, every message from now on arrives after a millisecond. The three honest
- * members, real replicas with their records, must decide a new block.
+ * was on its way is lost, every message from now on arrives after a millisecond. The honest
+ * members, real replicas with their records, must decide a new block. If a change is due, that must
+ * be a block of the next epoch, and this class does what the runtime does at a boundary.
  */
 final class Revival {
   private static final long MILLI_NANOS = 1_000_000L;
   private static final long PATIENCE_NANOS = 400_000L * MILLI_NANOS;
+  private static final Timing TIMING =
+      Timing.defaults()
+          .withViewTimeout(Duration.ofSeconds(1))
+          .withProposeTimes(Duration.ZERO, Duration.ZERO);
 
-  private final Evidence evidence;
-  private final LocalStep local;
+  private final Mutant mutant;
+  private final View oldView;
+  private final Optional<NextEpoch> due;
+  private final KeyedHashes crypto = new KeyedHashes();
   private final PriorityQueue<Event> events =
       new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
   private final List<Survivor> survivors = new ArrayList<>();
   private final Map<Hash, BlockResponse> blocks = new HashMap<>();
+  private final Map<Membership, MessageVerifier> verifiers = new HashMap<>();
   private long order;
   private long now;
 
   private record Event(long at, long order, Runnable action) {}
 
-  Revival(Evidence evidence, LocalStep local) {
-    this.evidence = evidence;
-    this.local = local;
+  /**
+   * Creates a network without nodes.
+   *
+   * @param oldView a block is new if its view is higher
+   * @param certified the blocks that any node can fetch
+   * @param due the change that the application asks for
+   */
+  Revival(
+      Mutant mutant, View oldView, List<Recovered.Undecided> certified, Optional<NextEpoch> due) {
+    this.mutant = mutant;
+    this.oldView = oldView;
+    this.due = due;
+    certified.forEach(each -> serve(each.block(), each.justify()));
   }
 
-  /**
-   * How many milliseconds the first new decide of all three takes, or nothing if it never comes.
-   */
-  Optional<Long> millisToDecide(State state, Canonicalizer canonicalizer) {
-    List<Recovered.Undecided> known = known(state, canonicalizer);
-    for (int i = 0; i < Evidence.HONEST; i++) {
-      survivors.add(new Survivor(i, state, canonicalizer, known));
-    }
-    survivors.forEach(survivor -> survivor.input(new Input.Started()));
-    for (Survivor survivor : survivors) {
-      for (Survivor other : survivors) {
-        if (other != survivor) {
-          survivor.input(new Input.PeerChanged(other.peer(), true));
-        }
-      }
-    }
+  /** Adds an honest node. It has the {@code end} of the first epoch if it starts in the second. */
+  void add(
+      PublicKey key,
+      Membership membership,
+      Optional<SafetyRecord> record,
+      Ruleset rules,
+      List<Recovered.Undecided> stored,
+      Optional<EpochEnd> end) {
+    // Its vote helps nobody: the leader may have shown a different leaf to each of them.
+    Hash unknown = Sha256.hash(key.encoded());
+    Optional<SafetyRecord> lonely =
+        record.map(
+            kept -> kept.lastVote().map(vote -> kept.withVote(vote.view(), unknown)).orElse(kept));
+    survivors.add(
+        new Survivor(key, membership, mutant.guard(lonely, membership), rules, stored, end));
+  }
+
+  /** How many milliseconds it takes until all members have decided a new block, if they ever do. */
+  Optional<Long> millisToDecide() {
+    survivors.forEach(Survivor::start);
     while (!events.isEmpty() && events.peek().at() < PATIENCE_NANOS) {
       Event next = events.remove();
       now = next.at();
       next.action().run();
-      if (survivors.stream().allMatch(survivor -> survivor.decidedNew)) {
+      if (survivors.stream().allMatch(survivor -> survivor.decidedNew || !survivor.stays)) {
         return Optional.of(now / MILLI_NANOS);
       }
     }
     return Optional.empty();
   }
 
-  /** A certified block can be fetched from the honest ones that voted for it; all hold it here. */
-  private List<Recovered.Undecided> known(State state, Canonicalizer canonicalizer) {
-    TreeMap<Integer, Recovered.Undecided> known = new TreeMap<>();
-    for (int view = 1; view <= state.views; view++) {
-      for (int slot = 0; slot < State.SLOTS; slot++) {
-        int leaf = state.leaf(view, slot) - 1;
-        if (leaf > 0 && canonicalizer.isCertified(state, view, slot)) {
-          for (int each : evidence.leaves.pathTo(leaf)) {
-            known.put(
-                each,
-                new Recovered.Undecided(
-                    evidence.leaves.block(each), evidence.qc(evidence.leaves.parent(each)), true));
-          }
-        }
-      }
-    }
-    return List.copyOf(known.values());
+  private void serve(Block block, QuorumCertificate justify) {
+    blocks.put(block.commitment(), new BlockResponse(block, justify, Bytes.EMPTY));
+  }
+
+  private MessageVerifier verifier(Membership membership) {
+    return new MessageVerifier(
+        membership,
+        LeaderSchedule.of(membership),
+        crypto,
+        new CertificateVerifier(membership, Thresholds.of(membership.committee()), crypto),
+        (header, payload) -> true);
+  }
+
+  /** V7: the honest members of the next committee, a quorum, can all sign in the next epoch. */
+  private boolean mayEnd() {
+    return mutant == Mutant.NOBODY_IS_READY
+        || survivors.stream().allMatch(survivor -> !survivor.stays || survivor.isReady());
+  }
+
+  private static Set<PeerId> peers(Stream<PublicKey> keys) {
+    return keys.map(PublicKey::toPeerId).collect(Collectors.toCollection(TreeSet::new));
   }
 
   private final class Survivor implements Effect.Visitor {
-    private final int index;
-    private final Replica replica;
+    private final PublicKey key;
+    private final SafetyGuard guard;
     private final Map<TimerKind, Long> timers = new EnumMap<>(TimerKind.class);
-    private final long oldView;
+
+    /** Whether it is in the committee that has to decide. */
+    private final boolean stays;
+
+    private Membership membership;
+    private Replica replica;
+
+    /** The end of the first epoch, once this node has begun the second. */
+    private Optional<EpochEnd> end;
+
     private boolean decidedNew;
 
-    Survivor(int index, State state, Canonicalizer canonicalizer, List<Recovered.Undecided> known) {
-      this.index = index;
-      long member = state.member(index);
-      int leaf = canonicalizer.certifiedLeaf(state, MemberBits.get(member, MemberBits.HIGH_QC));
-      oldView = state.views;
-      replica =
-          new Replica(
-              new ReplicaConfig(
-                  evidence.genesis,
-                  evidence.key(index),
-                  true,
-                  Timing.defaults()
-                      .withViewTimeout(Duration.ofSeconds(1))
-                      .withProposeTimes(Duration.ZERO, Duration.ZERO),
-                  local.resumingIn(MemberBits.get(member, MemberBits.VIEW)),
-                  evidence.crypto),
-              new Recovered(
-                  withLonelyVote(local.record(member, leaf)), evidence.genesis.block(), known));
+    Survivor(
+        PublicKey key,
+        Membership membership,
+        SafetyGuard guard,
+        Ruleset rules,
+        List<Recovered.Undecided> stored,
+        Optional<EpochEnd> end) {
+      this.key = key;
+      this.membership = membership;
+      this.guard = guard;
+      this.end = end;
+      stays = due.map(next -> next.committee().indexOf(key).isPresent()).orElse(true);
+      replica = newReplica(rules, stored);
     }
 
-    /** Its vote helps nobody: the leader may have shown a different leaf to each of them. */
-    private SafetyRecord withLonelyVote(SafetyRecord record) {
-      Hash unknown = Sha256.hash(Bytes.ofUtf8("leaf for " + index));
-      return record.lastVote().map(vote -> record.withVote(vote.view(), unknown)).orElse(record);
+    private Replica newReplica(Ruleset rules, List<Recovered.Undecided> stored) {
+      BlockHeight decided = membership.root().height();
+      return new Replica(
+          new ReplicaConfig(
+              membership.genesis(),
+              key,
+              guard.maySignIn(membership.epoch()),
+              TIMING,
+              rules,
+              LeaderSchedule.of(membership),
+              crypto),
+          membership,
+          mutant.recovered(
+              membership,
+              guard,
+              stored.stream().filter(each -> each.block().height().isAfter(decided)).toList()),
+          Limits.VOTE_TO_EVERYONE_MEMBERS);
     }
 
-    PeerId peer() {
-      return evidence.key(index).toPeerId();
+    void start() {
+      input(new Input.Started());
+      others().forEach(other -> input(new Input.PeerChanged(other.key.toPeerId(), true)));
+      if (end.isEmpty() && due.isPresent()) {
+        Stream<PublicKey> named = due.get().committee().members().stream().map(Member::key);
+        execute(replica.onNamed(now, peers(named)));
+      }
+      if (replica.status().record().highQc().equals(membership.rootCertificate())) {
+        others().forEach(this::tellEnd);
+      }
     }
 
-    void input(Input input) {
-      replica.step(now, input).forEach(effect -> effect.accept(this));
+    private void beginNextEpoch() {
+      Replica previous = replica;
+      end = previous.end();
+      Block root = end.orElseThrow().block();
+      membership = membership.next(root);
+      guard.enter(membership, epoch -> root.view());
+      timers.clear();
+      replica = newReplica(Ruleset.of(membership.committee()), List.of());
+      execute(replica.inherit(now, previous));
+      start();
     }
 
+    private void tellEnd(Survivor other) {
+      if (end.isPresent() && mutant != Mutant.NOBODY_TELLS_THE_END) {
+        EpochEnd known = end.get();
+        events.add(new Event(now + MILLI_NANOS, order++, () -> other.receive(known)));
+      }
+    }
+
+    private void receive(EpochEnd received) {
+      if (end.isEmpty()) {
+        Set<PeerId> present = peers(others().map(other -> other.key));
+        execute(replica.onEnd(now, received, received.next().committee(), present));
+      }
+    }
+
+    private boolean isReady() {
+      return guard.hasRecord() && replica.status().view().isAfter(guard.record().floor());
+    }
+
+    private Stream<Survivor> others() {
+      return survivors.stream().filter(other -> other != this);
+    }
+
+    private void input(Input input) {
+      execute(replica.step(now, input));
+    }
+
+    private void execute(List<Effect> effects) {
+      effects.forEach(effect -> effect.accept(this));
+    }
+
+    /** Schedules an action for the current replica; a later one does not get it. */
     private void later(long nanos, Runnable action) {
-      events.add(new Event(now + nanos, order++, action));
+      Replica current = replica;
+      events.add(
+          new Event(
+              now + nanos,
+              order++,
+              () -> {
+                if (replica == current) {
+                  action.run();
+                }
+              }));
     }
 
     private void transmit(Recipients to, Message message) {
       for (Survivor other : survivors) {
         boolean addressed =
-            to instanceof Recipients.Only only ? only.peer().equals(other.peer()) : other != this;
+            !(to instanceof Recipients.Only only) || only.peer().equals(other.key.toPeerId());
         if (addressed && other != this) {
-          later(MILLI_NANOS, () -> other.receive(this, message));
+          events.add(new Event(now + MILLI_NANOS, order++, () -> other.receive(this, message)));
         }
       }
     }
 
     private void receive(Survivor from, Message message) {
-      if (message instanceof BlockRequest request) {
+      if (!MessageEpoch.of(message, membership.epoch()).equals(membership.epoch())) {
+        tellEnd(from);
+        from.tellEnd(this); // This node has asked for it.
+      } else if (message instanceof BlockRequest request) {
         BlockResponse block = blocks.get(request.leaf());
         if (block != null) {
-          transmit(Recipients.only(from.peer()), block);
+          transmit(Recipients.only(from.key.toPeerId()), block);
         }
       } else if (!(message instanceof RangeRequest)) {
-        input(new Input.Received(evidence.fromHonest(from.index, message)));
+        MessageVerifier verifier = verifiers.computeIfAbsent(membership, Revival.this::verifier);
+        if (!(verifier.check(from.key.toPeerId(), message) instanceof Verification.Passed passed)) {
+          throw new IllegalStateException("an honest member's message does not verify: " + message);
+        }
+        input(new Input.Received(passed.message()));
+      }
+    }
+
+    private void require(Optional<String> objection) {
+      if (objection.isPresent() && mutant == Mutant.NONE) {
+        throw new IllegalStateException("the guard objects: " + objection.get());
       }
     }
 
     @Override
     public void onAttest(Effect.Attest effect) {
+      Unsigned statement = effect.statement();
+      require(guard.objection(effect.after(), statement));
       Message message =
-          effect
-              .statement()
-              .signed(
-                  KeyedHashes.sign(
-                      evidence.key(index),
-                      effect.statement().statement(evidence.genesis.domain())));
+          statement.signed(KeyedHashes.sign(key, statement.statement(membership.domain())));
       transmit(effect.to(), message);
       later(0, () -> input(new Input.Attested(message)));
     }
 
     @Override
     public void onReturn(Effect.Return effect) {
-      throw new IllegalStateException("no survivor has lost its record");
+      Committee committee = membership.committee();
+      int seat = committee.indexOf(key).orElse(-1);
+      require(guard.objectionToReturn(effect.after(), effect.reports(), committee, seat));
+      later(0, () -> input(new Input.Returned()));
     }
 
     @Override
@@ -197,18 +331,14 @@ final class Revival {
 
     @Override
     public void onStoreBlock(Effect.StoreBlock effect) {
-      effect
-          .justify()
-          .ifPresent(
-              justify ->
-                  blocks.put(
-                      effect.block().commitment(),
-                      new BlockResponse(effect.block(), justify, Bytes.EMPTY)));
+      effect.justify().ifPresent(justify -> serve(effect.block(), justify));
     }
 
     @Override
     public void onBuild(Effect.Build effect) {
-      BlockHeader header = evidence.genesis.header();
+      BlockHeader ordinary = membership.genesis().header();
+      BlockHeader header =
+          due.filter(next -> end.isEmpty() && mayEnd()).map(ordinary::ending).orElse(ordinary);
       later(0, () -> input(new Input.Built(effect.view(), effect.parent().commitment(), header)));
     }
 
@@ -221,7 +351,10 @@ final class Revival {
     public void onDecide(Effect.Decide effect) {
       for (Effect.Decided decided : effect.blocks()) {
         Block block = decided.block();
-        decidedNew |= block.view().value() > oldView;
+        decidedNew |= block.view().isAfter(oldView) && due.isPresent() == end.isPresent();
+        if (membership.isEndedBy(block)) {
+          later(0, this::beginNextEpoch);
+        }
       }
     }
 

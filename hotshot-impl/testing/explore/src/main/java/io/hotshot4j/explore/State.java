@@ -6,7 +6,7 @@ package io.hotshot4j.explore;
  *
  * <p>Cells, as shorts: for each view two leaves (number plus one) with their honest voters by bit;
  * for each view the certificate view that each honest member signed in its timeout, plus one; the
- * honest members, four shorts each.
+ * honest members, four shorts each. {@link Ledger} describes how two epochs use the cells.
  */
 final class State {
   /** Leaves that may be voted for in one view: with four members a third cannot be certified. */
@@ -16,28 +16,24 @@ final class State {
   static final int CERTIFIED = 8;
 
   final int views;
+  final int members;
   final short[] cells;
 
-  State(int views) {
+  /** Creates a state in which every cell is zero. */
+  State(int views, int members) {
     this.views = views;
-    cells = new short[length(views)];
-    for (int i = 0; i < Evidence.HONEST; i++) {
-      setMember(i, MemberBits.fresh());
-    }
+    this.members = members;
+    cells = new short[(2 * SLOTS + Evidence.HONEST) * views + 4 * members];
   }
 
-  private State(int views, short[] cells) {
-    this.views = views;
-    this.cells = cells;
-  }
-
-  static int length(int views) {
-    return 2 * SLOTS * views + Evidence.HONEST * views + 4 * Evidence.HONEST;
-  }
-
-  /** Room for a state that is about to be filled in. */
+  /** Returns room for a state of one epoch that is about to be filled in. */
   static State blank(int views) {
-    return new State(views, new short[length(views)]);
+    return new State(views, Evidence.HONEST);
+  }
+
+  /** Returns room for another state of the same size. */
+  State blank() {
+    return new State(views, members);
   }
 
   void set(State other) {

@@ -2,45 +2,43 @@ package io.hotshot4j.explore;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Tells how a state came about, in the words of the protocol. */
 final class Story {
-  private final Evidence evidence;
+  private static final Pattern AFTER_ACTION =
+      Pattern.compile("|( =>| from | with |, and |, epoch ).*");
+
   private final Leaves leaves;
   private final Canonicalizer canonicalizer;
   private final Properties properties;
 
-  Story(Evidence evidence, Canonicalizer canonicalizer, Properties properties) {
-    this.evidence = evidence;
-    this.leaves = evidence.leaves;
+  Story(Leaves leaves, Canonicalizer canonicalizer, Properties properties) {
+    this.leaves = leaves;
     this.canonicalizer = canonicalizer;
     this.properties = properties;
   }
 
   /** Goes the way that these fingerprints are on and tells what happens. */
-  List<String> tell(Bounds bounds, List<Long> way) {
-    // A fresh one: the explorer's own may be in the middle of a state.
-    Successors successors =
-        new Successors(bounds, evidence, new LocalStep(bounds.mutant(), evidence), canonicalizer);
+  static List<String> tell(Model model, List<Long> way) {
     List<String> lines = new ArrayList<>();
-    State current = new State(bounds.views());
-    canonicalizer.normalize(current);
-    String names = "ABC";
+    State current = model.initial();
+    String names = "ABCEF"; // D is the Byzantine member.
     for (long wanted : way) {
-      State reached = State.blank(bounds.views());
+      State reached = current.blank();
       List<String> line = new ArrayList<>();
       State from = current;
       String before = names;
       StringBuilder after = new StringBuilder();
-      successors.of(
+      model.successors(
           from,
           (next, member, act, sent) -> {
             if (line.isEmpty() && next.fingerprint() == wanted) {
               reached.set(next);
-              for (int i : canonicalizer.order()) {
+              for (int i : model.order()) {
                 after.append(before.charAt(i));
               }
-              line.add(words(from, member, act, sent, before) + consequences(from, next));
+              line.add(model.describe(from, next, member, act, sent, before));
             }
           });
       lines.add(lines.size() + 1 + ". " + String.join("", line));
@@ -50,18 +48,26 @@ final class Story {
     return lines;
   }
 
-  private String words(State from, int member, long act, boolean sent, String names) {
+  /** Returns whether a line has this action, and not only one that begins with the same words. */
+  static boolean names(String line, String action) {
+    int at = line.indexOf(action);
+    return at >= 0 && AFTER_ACTION.matcher(line.substring(at + action.length())).matches();
+  }
+
+  /** Describes a step within one epoch. */
+  String describe(State from, State next, int member, long act, boolean sent, String names) {
     boolean report = Act.kind(act) == Act.RECOVERY && Act.view(act) == Act.REPORT;
     return names.charAt(member)
         + standing(from, member)
         + (Act.learnt(act) == 0 ? "" : "receives QC(" + leaves.label(Act.learnt(act) - 1) + "), ")
-        + action(act)
+        + action(leaves, act)
         + (report ? " from " + names.charAt(Act.other(act)) : "")
-        + (sent ? "" : ", and crashes before sending");
+        + (sent ? "" : ", and crashes before sending")
+        + consequences(from, next);
   }
 
   /** Describes an act without naming any honest member. */
-  String action(long act) {
+  static String action(Leaves leaves, long act) {
     int view = Act.view(act);
     String timeout = "times out in view " + view;
     return switch (Act.kind(act)) {
@@ -69,8 +75,11 @@ final class Story {
           "votes in view %d for %s".formatted(view, leaves.label(Act.leaf(act)))
               + (Act.tcLeaf(act) == 0
                   ? ""
-                  : ", proposed with TC(%d) whose highest certificate view is %d"
-                      .formatted(view - 1, leaves.view(Act.tcLeaf(act) - 1)));
+                  : ", proposed with %sTC(%d) whose highest certificate view is %d"
+                      .formatted(
+                          (act & Act.OLD_TC) == 0 ? "" : "the old ",
+                          view - 1,
+                          leaves.view(Act.tcLeaf(act) - 1)));
       case Act.TIMEOUT -> timeout;
       case Act.TIMEOUT_AFTER_QC ->
           "receives QC(" + leaves.label(Act.leaf(act)) + ") and " + timeout;

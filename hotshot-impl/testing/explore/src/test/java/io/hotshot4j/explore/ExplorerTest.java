@@ -1,9 +1,7 @@
 package io.hotshot4j.explore;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -44,12 +42,7 @@ class ExplorerTest {
    */
   @Test
   void theHonestMembersDecideFromWhereverTheyAre() {
-    Explorer explorer = new Explorer(Bounds.of(VIEWS - 1).withVariants(1), System.out::println);
-    Liveness liveness = new Liveness(explorer, 2);
-    Report report = explorer.run(liveness);
-    System.out.println(report.summary() + "; " + liveness.summary());
-    assertEquals(Optional.empty(), report.violation(), () -> String.join("\n", report.story()));
-    assertTrue(report.complete());
+    Liveness liveness = Exploration.completeAndLive(Bounds.of(VIEWS - 1).withVariants(1), 2);
     assertTrue(liveness.revived() > 300, liveness::summary);
   }
 }

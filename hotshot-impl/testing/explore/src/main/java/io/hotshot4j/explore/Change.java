@@ -1,0 +1,73 @@
+package io.hotshot4j.explore;
+
+import io.hotshot4j.api.types.NextEpoch;
+
+/**
+ * The second epoch of an exploration. Honest nodes 0 to 2 are in the first committee, and the three
+ * from number {@code replaced} on are in the second. Both committees include a Byzantine member.
+ *
+ * @param views the last view in which members act in the second epoch, 2 to 7
+ * @param replaced the number of honest members that are replaced, 0 to 2; with 0, the protocol
+ *     version rises
+ * @param fresh whether new members start without a safety record
+ * @param live whether states keep everything that the liveness check reads
+ */
+public record Change(int views, int replaced, boolean fresh, boolean live) {
+  /** The highest view that can be explored. */
+  static final int MAX_VIEW = 7;
+
+  /** Checks the ranges. */
+  public Change {
+    if (views < 2 || views > MAX_VIEW || replaced < 0 || replaced > 2) {
+      throw new IllegalArgumentException(
+          "next must be 2 to 7 and replaced 0 to 2, not %s and %s".formatted(views, replaced));
+    }
+    if (fresh && replaced == 0) {
+      throw new IllegalArgumentException("fresh=true needs a new member; set replaced to 1 or 2");
+    }
+  }
+
+  /** Returns a change whose new members have a safety record from the start. */
+  public static Change of(int views, int replaced) {
+    return new Change(views, replaced, false, false);
+  }
+
+  /** The same with new members that start without a safety record. */
+  public Change withFreshMembers() {
+    return new Change(views, replaced, true, live);
+  }
+
+  /** The same for the liveness check. */
+  public Change forLiveness() {
+    return new Change(views, replaced, fresh, true);
+  }
+
+  /** Returns what an ending block declares. */
+  NextEpoch next() {
+    return NextEpoch.of(replaced == 0 ? 2 : 1, Evidence.committee(replaced));
+  }
+
+  /** Returns the number of honest nodes in either committee. */
+  int nodes() {
+    return Evidence.HONEST + replaced;
+  }
+
+  /** Returns the first honest node of an epoch's committee. */
+  int firstOf(int epoch) {
+    return epoch == 1 ? 0 : replaced;
+  }
+
+  boolean isMember(int node, int epoch) {
+    return node >= firstOf(epoch) && node < firstOf(epoch) + Evidence.HONEST;
+  }
+
+  /** Returns whether two nodes are in the same committees, and so interchangeable. */
+  boolean areAlike(int node, int other) {
+    return isMember(node, 1) == isMember(other, 1) && isMember(node, 2) == isMember(other, 2);
+  }
+
+  @Override
+  public String toString() {
+    return "next=%d replaced=%d fresh=%b".formatted(views, replaced, fresh);
+  }
+}

@@ -1,0 +1,249 @@
+package io.hotshot4j.explore;
+
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.TimeoutCertificate;
+import io.hotshot4j.core.Effect;
+import io.hotshot4j.core.Input;
+import io.hotshot4j.core.Limits;
+import io.hotshot4j.core.Recovered;
+import io.hotshot4j.core.Replica;
+import io.hotshot4j.core.ReplicaConfig;
+import io.hotshot4j.core.TimerKind;
+import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.rules.Ruleset;
+import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
+import io.hotshot4j.core.safety.Unsigned.UnsignedVote;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One real replica behind its real guard, from a restart to the one thing that the adversary wants
+ * of it. The Byzantine member leads every view, and the application accepts every block.
+ */
+final class Conversation {
+  private static final long HOUR_NANOS = 3_600_000_000_000L;
+
+  private final Evidence evidence;
+  private final PublicKey self;
+  private final List<String> complaints;
+  private final SafetyGuard guard;
+  private final SafetyRecord record;
+  private final Replica replica;
+  private final Deque<Effect.Attest> attested = new ArrayDeque<>();
+  private Optional<Effect.Return> returned = Optional.empty();
+  private boolean begun;
+
+  /**
+   * Starts a node in the epoch of the evidence.
+   *
+   * @param durable its safety record, of any epoch; empty if it has none
+   * @param stored its undecided blocks, of any epoch
+   * @param complaints receives what must never happen inside a replica
+   */
+  Conversation(
+      Evidence evidence,
+      PublicKey self,
+      Optional<SafetyRecord> durable,
+      Ruleset rules,
+      List<Recovered.Undecided> stored,
+      List<String> complaints) {
+    this.evidence = evidence;
+    this.self = self;
+    this.complaints = complaints;
+    Membership membership = evidence.membership;
+    guard = evidence.mutant.guard(durable, membership);
+    record = guard.record();
+    replica =
+        new Replica(
+            new ReplicaConfig(
+                evidence.genesis,
+                self,
+                guard.maySignIn(membership.epoch()),
+                Timing.defaults(),
+                rules,
+                any -> Evidence.BYZANTINE,
+                evidence.crypto),
+            membership,
+            evidence.mutant.recovered(membership, guard, stored),
+            Limits.VOTE_TO_EVERYONE_MEMBERS);
+  }
+
+  /** Delivers what makes a member vote or time out, if its rules allow that. */
+  void bringTo(long act) {
+    if (Act.learnt(act) > 0) {
+      show(Act.learnt(act) - 1);
+    }
+    int view = Act.view(act);
+    int kind = Act.kind(act);
+    switch (kind) {
+      case Act.VOTE -> {
+        Evidence source = (act & Act.OLD_TC) == 0 ? evidence : evidence.previous();
+        Optional<TimeoutCertificate> tc =
+            Act.tcLeaf(act) == 0
+                ? Optional.empty()
+                : Optional.of(source.tc(view - 1, Act.tcLeaf(act) - 1));
+        deliver(evidence.proposal(Act.leaf(act), tc));
+      }
+      case Act.TIMEOUT_AFTER_QC -> show(Act.leaf(act));
+      case Act.TIMEOUT_AFTER_TC ->
+          deliver(
+              new Certificates(
+                  evidence.qc(evidence.root), Optional.of(evidence.tc(view - 1, Act.leaf(act)))));
+      case Act.JOIN -> {
+        int other = self.equals(evidence.key(1)) ? 0 : 1;
+        deliver(evidence.timeout(other, Act.other(act), Act.leaf(act)));
+        deliver(evidence.timeout(Evidence.BYZANTINE, view, evidence.root));
+      }
+      default -> {
+        // It gives up where it is.
+      }
+    }
+    if (kind != Act.VOTE && kind != Act.JOIN) {
+      input(HOUR_NANOS, new Input.TimerFired(TimerKind.VIEW));
+    }
+  }
+
+  /** Delivers the certificate of a leaf. */
+  void show(int leaf) {
+    deliver(new Certificates(evidence.qc(leaf), Optional.empty()));
+  }
+
+  private void deliver(Message message) {
+    deliver(evidence.key(Evidence.BYZANTINE), message);
+  }
+
+  /** Delivers a message if the verifier accepts it. */
+  void deliver(PublicKey from, Message message) {
+    begin();
+    evidence.verified(from, message).ifPresent(passed -> input(0, new Input.Received(passed)));
+  }
+
+  /** Tells the replica that the application names this node as a future member. */
+  void name(PublicKey node) {
+    begin();
+    replica.onNamed(0, Set.of(node.toPeerId()));
+  }
+
+  /** Returns whether the replica signs something new as soon as it starts. */
+  boolean signsAtOnce() {
+    begun = true;
+    input(0, new Input.Started());
+    attested.removeIf(said -> said.after().equals(record));
+    return !attested.isEmpty();
+  }
+
+  /** Bit 0: the stored vote is said again; bit 1: the stored timeout is. */
+  long restated() {
+    long said = 0;
+    begun = true;
+    input(0, new Input.Started());
+    for (Effect.Attest restated : attested) {
+      said |= restated.statement() instanceof UnsignedVote ? 1 : 2;
+    }
+    return said;
+  }
+
+  private void begin() {
+    if (begun) {
+      return;
+    }
+    begun = true;
+    input(0, new Input.Started());
+    for (Member member : evidence.membership.committee().members()) {
+      if (!member.key().equals(self)) {
+        input(0, new Input.PeerChanged(member.key().toPeerId(), true));
+      }
+    }
+    for (Effect.Attest restated : attested) {
+      if (!restated.after().equals(record)) {
+        complaints.add("a restart changes what was signed: " + restated.statement());
+      }
+    }
+    attested.clear();
+  }
+
+  private void input(long now, Input first) {
+    begin();
+    Deque<Input> inputs = new ArrayDeque<>(List.of(first));
+    while (!inputs.isEmpty()) {
+      for (Effect effect : replica.step(now, inputs.remove())) {
+        if (effect instanceof Effect.Attest attest) {
+          attested.add(attest);
+        } else if (effect instanceof Effect.Return back) {
+          returned = Optional.of(back);
+        } else if (effect instanceof Effect.Validate validate) {
+          inputs.add(new Input.Validated(validate.block().commitment(), true));
+        }
+      }
+    }
+  }
+
+  /** Returns the statement that the replica signs, if any. */
+  Optional<Effect.Attest> statement() {
+    Effect.Attest attest = attested.poll();
+    if (attest == null) {
+      return Optional.empty();
+    }
+    Unsigned statement = attest.statement();
+    if (!attested.isEmpty()) {
+      complaints.add("one occasion, two statements: " + statement + ", " + attested);
+    }
+    Optional<String> objection = guard.objection(attest.after(), statement);
+    if (objection.isPresent() && evidence.mutant == Mutant.NONE) {
+      complaints.add("the guard objects to " + statement + ": " + objection.get());
+    }
+    // The other mutants change rules that the guard enforces too, and stand for both being wrong.
+    return objection.isPresent() && evidence.mutant.needsBoundary()
+        ? Optional.empty()
+        : Optional.of(attest);
+  }
+
+  /** Returns the new record if the replica has made the vote or timeout of this act. */
+  Optional<SafetyRecord> recordAfter(long act) {
+    return statement().filter(attest -> isOf(attest.statement(), act)).map(Effect.Attest::after);
+  }
+
+  private boolean isOf(Unsigned statement, long act) {
+    boolean wanted =
+        Act.kind(act) == Act.VOTE
+            ? statement instanceof UnsignedVote vote
+                && vote.leaf().equals(evidence.leaves.block(Act.leaf(act)).commitment())
+            : statement instanceof UnsignedTimeout;
+    return wanted && statement.view().value() == Act.view(act);
+  }
+
+  /** Returns the new record if the reports so far have let the node rejoin. */
+  Optional<SafetyRecord> recordAfterReports() {
+    Committee committee = evidence.membership.committee();
+    int seat = committee.indexOf(self).orElse(-1);
+    returned
+        .flatMap(back -> guard.objectionToReturn(back.after(), back.reports(), committee, seat))
+        .ifPresent(objection -> complaints.add("the guard objects to a rejoin: " + objection));
+    return returned.map(Effect.Return::after);
+  }
+
+  int view() {
+    return (int) replica.status().view().value();
+  }
+
+  Block decided() {
+    return replica.status().decided();
+  }
+
+  Optional<EpochEnd> end() {
+    return replica.end();
+  }
+}
