@@ -210,7 +210,7 @@ final class BoundaryCanonicalizer {
     for (int node = 0; node < order.length; node++) {
       long bits = state.member(node);
       int at = node;
-      for (; at > 0 && change.areAlike(at - 1, node) && state.member(at - 1) > bits; at--) {
+      for (; at > change.firstLike(node) && state.member(at - 1) > bits; at--) {
         state.setMember(at, state.member(at - 1));
         order[at] = order[at - 1];
       }

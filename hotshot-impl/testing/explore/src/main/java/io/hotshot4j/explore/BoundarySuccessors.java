@@ -57,9 +57,7 @@ final class BoundarySuccessors {
   }
 
   private boolean isLikePrevious(State state, int node) {
-    return node > 0
-        && change.areAlike(node, node - 1)
-        && state.member(node) == state.member(node - 1);
+    return node > change.firstLike(node) && state.member(node) == state.member(node - 1);
   }
 
   /** Everything that the adversary can ask of a member of an epoch. */
@@ -137,7 +135,7 @@ final class BoundarySuccessors {
 
   private void attempt(State state, int node, long act, Successors.Sink sink) {
     long before = state.member(node);
-    long record = step.after(node, before, ledger.root(state), act);
+    long record = step.after(change.firstLike(node), before, ledger.root(state), act);
     if (record == LocalStep.REFUSED) {
       return;
     }

@@ -61,9 +61,11 @@ public record Change(int views, int replaced, boolean fresh, boolean live) {
     return node >= firstOf(epoch) && node < firstOf(epoch) + Evidence.HONEST;
   }
 
-  /** Returns whether two nodes are in the same committees, and so interchangeable. */
-  boolean areAlike(int node, int other) {
-    return isMember(node, 1) == isMember(other, 1) && isMember(node, 2) == isMember(other, 2);
+  /**
+   * Returns the first node that is in the same committees, and so interchangeable with this one.
+   */
+  int firstLike(int node) {
+    return node < replaced ? 0 : node < Evidence.HONEST ? replaced : Evidence.HONEST;
   }
 
   @Override
