@@ -262,8 +262,11 @@ public final class MessageVerifier {
     return Optional.of(new RangeResponse(response.decided(), entries, proof));
   }
 
-  /** Where payloads are dispersed a block may come without. */
+  /** Where payloads are dispersed a block may come without. A closing block has none. */
   private boolean matches(BlockHeader header, Bytes payload) {
+    if (header.isClosing()) {
+      return payload.isEmpty();
+    }
     return dispersed && payload.isEmpty() && header.payloadLength() > 0
         || payloads.matches(header, payload);
   }
