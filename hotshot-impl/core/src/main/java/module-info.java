@@ -2,7 +2,7 @@
  * The replica: a pure state machine without threads, clocks or I/O. The runtime and the simulator
  * use it; a program that embeds a node does not use it directly.
  */
-@SuppressWarnings("module") // The runtime is compiled later.
+@SuppressWarnings("module") // The runtime and the simulator are compiled later.
 module io.hotshot4j.core {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
@@ -16,5 +16,6 @@ module io.hotshot4j.core {
   exports io.hotshot4j.core.verify;
   exports io.hotshot4j.core.votes;
   exports io.hotshot4j.core.internal to
-      io.hotshot4j.runtime;
+      io.hotshot4j.runtime,
+      io.hotshot4j.sim;
 }

@@ -1,5 +1,7 @@
 package io.hotshot4j.sim;
 
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.sim.check.AgreementChecker;
 import io.hotshot4j.sim.disk.SimDisk;
 import io.hotshot4j.sim.kit.Violation;
@@ -13,8 +15,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * After the faults: in bounded virtual time every live honest node decides more blocks, everything
- * accepted by a live node is decided, and a network with nothing to do does next to nothing.
+ * After the faults: in bounded virtual time every live honest node decides more blocks, the
+ * remaining changes of members take place, everything accepted by a live node is decided, and a
+ * network with nothing to do does next to nothing.
  */
 final class LivenessPhase {
   private static final int MORE_BLOCKS = 3;
@@ -44,9 +47,7 @@ final class LivenessPhase {
   }
 
   void play(Patience patience) {
-    List<SimNode> alive =
-        world.honest().stream().filter(node -> !cluster.isDead(node.index)).toList();
-    long views = 4L * world.config.nodes() + 12;
+    long views = 4L * largestCommittee() + 12;
     long bound = world.scenario.boundNanos(views);
     long target = world.checkers.agreement.height() + MORE_BLOCKS;
     AgreementChecker agreement = world.checkers.agreement;
@@ -54,11 +55,19 @@ final class LivenessPhase {
         () -> agreement.height() > target - MORE_BLOCKS, bound, "a block after healing");
     world.checkers.liveness.onRecovered(
         world.highestView() - healedView, world.scenario.viewTimeoutNanos);
-    patience.runUntil(() -> lowest(alive) >= target, bound, "more blocks after healing");
+    patience.runUntil(() -> lowest(alive()) >= target, bound, "more blocks after healing");
+    while (!world.changesAfter(world.latest()).isEmpty()) {
+      Membership ending = world.latest();
+      patience.runUntil(() -> !world.latest().equals(ending), bound, "the end of " + ending);
+    }
     patience.runUntil(
-        () -> alive.stream().allMatch(this::signsIfMember), bound, "wiped members to rejoin");
-    for (SimNode node : alive) {
-      if (node.index < world.config.nodes()) {
+        () -> alive().stream().allMatch(this::isInLastEpoch),
+        bound,
+        "all nodes to begin the last epoch");
+    patience.runUntil(
+        () -> alive().stream().allMatch(this::signsIfMember), bound, "wiped members to rejoin");
+    for (SimNode node : alive()) {
+      if (isMember(node)) {
         clients.submit(node);
       }
     }
@@ -67,26 +76,25 @@ final class LivenessPhase {
         2 * bound,
         "pending transactions to be decided");
     long height = world.checkers.agreement.height();
-    patience.runUntil(() -> lowest(alive) >= height, bound, "all nodes to catch up");
-    idle(alive, patience);
+    patience.runUntil(() -> lowest(alive()) >= height, bound, "all nodes to catch up");
+    idle(patience);
     if (world.scenario.losesQuorumInTheEnd) {
-      withoutQuorum(alive, patience);
+      withoutQuorum(patience);
     }
-    alive.forEach(this::checkLog);
+    alive().forEach(this::checkLog);
     world.checkers.accounting.onEnd();
   }
 
   /** C-15: less than a quorum decides nothing, and goes on as soon as it is one again. */
-  private void withoutQuorum(List<SimNode> alive, Patience patience) {
+  private void withoutQuorum(Patience patience) {
     long timeout = world.scenario.viewTimeoutNanos;
-    List<SimNode> members =
-        alive.stream().filter(node -> node.index < world.config.nodes()).toList();
+    List<SimNode> members = alive().stream().filter(this::isMember).toList();
     long up = members.stream().mapToLong(this::stake).sum();
     if (!world.scenario.byzantineDies) {
       up += world.byzantine.stream().mapToLong(i -> stake(world.nodes.get(i))).sum();
     }
     for (SimNode node : members) {
-      if (up >= world.genesis.committee().quorum()) {
+      if (up >= world.latest().committee().quorum()) {
         up -= stake(node);
         cluster.crash(node, STALL_SPANS * timeout);
       }
@@ -94,13 +102,13 @@ final class LivenessPhase {
     wait(patience, 3 * timeout);
     long before = world.checkers.agreement.height();
     wait(patience, (STALL_SPANS - 4) * timeout);
-    if (world.scenario.byzantineDies || world.byzantine.isEmpty()) {
+    if (!hasByzantineMember()) {
       // Otherwise a vote from before, kept back until now, can still complete a certificate.
       world.checkers.liveness.onNoQuorum(before, world.checkers.agreement.height());
     }
     patience.runUntil(
-        () -> lowest(alive) > before,
-        world.scenario.boundNanos(4L * world.config.nodes() + 12),
+        () -> lowest(alive()) > before,
+        world.scenario.boundNanos(4L * largestCommittee() + 12),
         "more blocks after the quorum is restored");
   }
 
@@ -112,7 +120,33 @@ final class LivenessPhase {
   }
 
   private long stake(SimNode node) {
-    return world.genesis.committee().member(node.index).stake();
+    return world.stake(world.latest(), node);
+  }
+
+  private List<SimNode> alive() {
+    return world.honest().stream().filter(node -> !cluster.isDead(node.index)).toList();
+  }
+
+  private boolean isMember(SimNode node) {
+    return world.seat(world.latest(), node) >= 0;
+  }
+
+  private boolean hasByzantineMember() {
+    return !world.scenario.byzantineDies
+        && world.members(world.latest()).stream().anyMatch(node -> world.byzantine.get(node.index));
+  }
+
+  /** Returns the size of the largest committee that is still to decide anything. */
+  private int largestCommittee() {
+    return world.changesAfter(world.latest()).stream()
+        .mapToInt(next -> next.committee().size())
+        .reduce(world.latest().committee().size(), Math::max);
+  }
+
+  private boolean isInLastEpoch(SimNode node) {
+    Incarnation running = node.running();
+    return world.latest().epoch().equals(Epoch.FIRST)
+        || running != null && running.epoch().equals(world.latest().epoch());
   }
 
   private void checkLog(SimNode node) {
@@ -138,8 +172,8 @@ final class LivenessPhase {
    * With nothing pending there is one empty block for each wait of a leader, and no more. A leader
    * whose last view failed does not wait, which each of them may do once.
    */
-  private void idle(List<SimNode> alive, Patience patience) {
-    if (!world.scenario.byzantineDies && !world.byzantine.isEmpty()) {
+  private void idle(Patience patience) {
+    if (hasByzantineMember()) {
       return;
     }
     long wait =
@@ -148,10 +182,10 @@ final class LivenessPhase {
     if (wait < 4 * world.scenario.mostLatencyNanos) {
       return;
     }
-    long unasked = world.config.nodes();
+    long unasked = world.latest().committee().size();
     for (int attempt = 0; attempt < IDLE_ATTEMPTS; attempt++) {
       patience.runUntil(
-          () -> alive.stream().allMatch(LivenessPhase::hasNothingPending),
+          () -> alive().stream().allMatch(LivenessPhase::hasNothingPending),
           world.scenario.boundNanos(IDLE_SPANS),
           "empty pools");
       long transactions = world.checkers.delivery.decidedTransactions();
@@ -183,7 +217,7 @@ final class LivenessPhase {
 
   private boolean signsIfMember(SimNode node) {
     Incarnation running = node.running();
-    return node.index >= world.config.nodes() || running != null && running.status().signs();
+    return !isMember(node) || running != null && running.status().signs();
   }
 
   private static long lowest(List<SimNode> nodes) {

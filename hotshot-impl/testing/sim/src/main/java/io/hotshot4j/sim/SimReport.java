@@ -50,6 +50,7 @@ public record SimReport(
         + " -Dsim.nodes="
         + config.nodes()
         + (config.views() == SimConfig.DEFAULT_VIEWS ? "" : " -Dsim.views=" + config.views())
+        + (config.dispersed() ? " -Dsim.dispersed=true" : "")
         + (config.mutant() == Mutant.NONE ? "" : " -Dsim.mutant=" + config.mutant())
         + (config.restriction().equals(Restriction.NONE)
             ? ""

@@ -37,6 +37,7 @@ import java.util.function.Consumer;
  * Simulates one network in two phases. The safety phase injects the seed's faults and checks that
  * no invariant is violated. Then the network heals, with as many members permanently down as the
  * protocol tolerates and others just restarted, and all pending work must be decided in time.
+ * {@link SimConfig#withChanges} lets the members change during both.
  */
 public final class Simulation {
   private static final long MOST_EVENTS = 8_000_000;
@@ -57,7 +58,7 @@ public final class Simulation {
     this.config = config;
     Dice root = Dice.of(config.seed());
     plan = new FaultPlan(root.split(), config.restriction());
-    scenario = new Scenario(config, root.split());
+    scenario = new Scenario(config, root.split(), plan);
     dice = root.split();
     world = createWorld(root.split(), log);
     cluster = new Cluster(world, root.split());
@@ -70,6 +71,8 @@ public final class Simulation {
             world.nodes.size(),
             this::deliver,
             new Ears());
+    cluster.carryEndsBy(network);
+    cluster.prepareChange(world.latest());
     nemesis = new Nemesis(world, cluster, network, root.split());
     adversary = new Adversary(world, network, cluster, root.split());
     Dice treason = root.split();
@@ -79,6 +82,12 @@ public final class Simulation {
                 ? adversary.mouthOf(node, treason.split())
                 : Mouth.open(network, node));
     clients = new Clients(world, root.split());
+    world.onEpoch(
+        membership -> {
+          cluster.prepareChange(membership);
+          adversary.onEpoch(membership);
+          nemesis.onEpoch();
+        });
   }
 
   /** Runs a simulation to its end or to the first violation. */
@@ -110,16 +119,17 @@ public final class Simulation {
 
   private World createWorld(Dice keys, Consumer<String> log) {
     FakeCrypto crypto = new FakeCrypto();
-    int count = config.nodes() + (scenario.observer ? 1 : 0);
+    int count = scenario.nodes();
     List<PublicKey> names = new ArrayList<>();
+    BitSet byzantine = new BitSet();
     for (int i = 0; i < count; i++) {
       names.add(crypto.createKey(i, keys));
+      byzantine.set(i, !scenario.isHonest(i));
     }
     List<Member> members = new ArrayList<>();
-    BitSet byzantine = new BitSet();
+
     for (int i = 0; i < config.nodes(); i++) {
       members.add(new Member(names.get(i), scenario.stakes.get(i)));
-      byzantine.set(i, !scenario.isHonest(i));
     }
     Genesis genesis =
         Genesis.of(Committee.of(members))
@@ -186,7 +196,7 @@ public final class Simulation {
     if (scenario.isAvailable()) {
       new LivenessPhase(world, cluster, clients, highestView()).play(this::runUntil);
     }
-    world.checkers.availability.onEnd(world.disks(), scenario.doomed);
+    world.checkers.onFinished(world.disks(), scenario.doomed);
   }
 
   private long highestView() {
@@ -211,7 +221,7 @@ public final class Simulation {
       network.dropInFlight();
     }
     for (SimNode node : world.honest()) {
-      if (node.index < config.nodes()
+      if (!scenario.isObserver(node.index)
           && node.isUp()
           && dice.chance(scenario.restartBeforeHealing)) {
         cluster.crash(node, 1);
@@ -251,7 +261,9 @@ public final class Simulation {
         text.append("down; ");
       } else {
         var status = running.status();
-        text.append("view ")
+        text.append("epoch ")
+            .append(running.epoch())
+            .append(", view ")
             .append(status.view())
             .append(", voted ")
             .append(status.record().lastVotedView())

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Every broken replica is found out within a number of seeds, among four and seven members. */
+/** Every broken replica is found out within a number of seeds, in small networks. */
 class CanaryTest {
   private static final int BUDGET = Integer.getInteger("sim.mutantSeeds", 240);
 
@@ -27,13 +27,19 @@ class CanaryTest {
   }
 
   private static boolean kills(Mutant mutant, int seed) {
-    SimConfig config =
-        SimConfig.of(seed, seed % 3 == 0 ? 7 : 4)
-            .with(mutant)
-            .withDispersal(mutant.isAboutDispersal());
+    SimConfig config = config(mutant, seed).with(mutant);
     Optional<Violation> violation = Simulation.run(config).violation();
     violation.ifPresent(
         found -> System.out.printf("%s: seed %d, caught by %s%n", mutant, seed, found.checker()));
     return violation.isPresent();
+  }
+
+  private static SimConfig config(Mutant mutant, int seed) {
+    if (!mutant.isAboutEpochs()) {
+      return SimConfig.of(seed, seed % 3 == 0 ? 7 : 4).withDispersal(mutant.isAboutDispersal());
+    }
+    SimConfig config = SimConfig.swarmWithChanges(seed);
+    // This one halts the network, which takes far longer to establish before healing than after.
+    return mutant == Mutant.READINESS_UNCHECKED ? config.withViews(1) : config;
   }
 }

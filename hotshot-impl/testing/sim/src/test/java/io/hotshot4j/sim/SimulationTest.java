@@ -1,6 +1,7 @@
 package io.hotshot4j.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -9,6 +10,7 @@ import io.hotshot4j.sim.plan.FaultKind;
 import io.hotshot4j.sim.plan.Restriction;
 import io.hotshot4j.sim.plan.SimConfig;
 import io.hotshot4j.sim.soak.FailureFile;
+import io.hotshot4j.sim.soak.Soak;
 import io.hotshot4j.sim.soak.Tally;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,14 +20,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Sound replicas under everything that can go wrong, on networks of 1 to 18 members. The fast tier
  * runs the first seeds; the slow tier runs the rest up to {@code -Dsim.seeds=...}, and as many
- * fresh ones.
+ * fresh ones. Members change in a third of the fresh seeds, and in a few fixed ones that have every
+ * kind of fault at a boundary.
  */
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("sim.seeds", 120);
@@ -33,6 +38,9 @@ class SimulationTest {
 
   /** Seeds up to this one run twice, which covers every size of network. */
   private static final int REPEATED_SEEDS = 20;
+
+  /** Between them, these replace all members and raise the version in both availability modes. */
+  private static final List<Long> CHANGING_SEEDS = List.of(7L, 45L);
 
   private static final int THREADS = 2;
   private static final Path FAILURES = Path.of("target", "sim-failures");
@@ -48,10 +56,11 @@ class SimulationTest {
     Tally tally = new Tally();
     List<SimReport> reports =
         Runs.inParallel(
-            LongStream.concat(
-                    LongStream.rangeClosed(FAST_SEEDS + 1, SEEDS),
-                    LongStream.range(fresh, fresh + SEEDS))
-                .mapToObj(SimConfig::swarm)
+            Stream.of(
+                    LongStream.rangeClosed(FAST_SEEDS + 1, SEEDS).mapToObj(SimConfig::swarm),
+                    LongStream.rangeClosed(1, REPEATED_SEEDS).mapToObj(SimConfig::swarmWithChanges),
+                    LongStream.range(fresh, fresh + SEEDS).mapToObj(Soak::mixed))
+                .flatMap(Function.identity())
                 .toList(),
             THREADS,
             tally::add);
@@ -85,6 +94,39 @@ class SimulationTest {
     assertReproducible(first);
   }
 
+  @Test
+  void membersChangeUnderFaultsAndGiveTheSameTraceTwice() throws InterruptedException, IOException {
+    List<SimConfig> configs = CHANGING_SEEDS.stream().map(SimConfig::swarmWithChanges).toList();
+    List<SimReport> reports = Runs.inParallel(configs, THREADS, report -> {});
+    failOnViolation(reports);
+    assertAllViewsRan(reports);
+    for (SimReport report : reports) {
+      assertEquals(
+          report.struck().get(FaultKind.EPOCH_END),
+          report.faults().get(FaultKind.EPOCH_END),
+          report::summary);
+    }
+    assertEquals(traces(reports), traces(Runs.inParallel(configs, THREADS, report -> {})));
+  }
+
+  /** The replay command and the file of a failing run know only the restriction. */
+  @Test
+  void theRestrictionCarriesTheChanges() {
+    SimConfig plain = SimConfig.of(1, 4).withViews(5);
+    SimConfig changing = plain.withChanges(2);
+    assertEquals(changing, plain.with(Restriction.parse(changing.restriction().toString())));
+    assertEquals(2, endedEpochs(changing));
+    assertEquals(
+        0, endedEpochs(changing.with(changing.restriction().without(FaultKind.EPOCH_END))));
+    assertEquals(
+        Simulation.run(plain).traceHash(), Simulation.run(plain.withChanges(0)).traceHash());
+    assertThrows(IllegalArgumentException.class, () -> plain.withChanges(-1));
+  }
+
+  private static long endedEpochs(SimConfig config) {
+    return Simulation.run(config).faults().getOrDefault(FaultKind.EPOCH_END, 0L);
+  }
+
   /** Different seeds have different traces, and the first seeds have the same trace again. */
   private static void assertReproducible(List<SimReport> reports) throws InterruptedException {
     List<SimReport> first =
@@ -100,7 +142,7 @@ class SimulationTest {
 
   private static void assertAllViewsRan(List<SimReport> reports) {
     reports.forEach(
-        report -> assertTrue(report.views() >= SimConfig.DEFAULT_VIEWS, report::summary));
+        report -> assertTrue(report.views() >= report.config().views(), report::summary));
   }
 
   private static void failOnViolation(List<SimReport> reports) throws IOException {

@@ -1,8 +1,8 @@
 package io.hotshot4j.sim.adversary;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Sha256;
@@ -32,13 +32,15 @@ import java.util.stream.IntStream;
 /** Makes what must not be taken for real: by nobody, whatever else is in it. */
 final class Counterfeiter {
   private final World world;
+  private final Membership membership;
   private final Knowledge knowledge;
   private final Forger forger;
   private final SigningDomain abroad;
   private final Dice dice;
 
-  Counterfeiter(World world, Knowledge knowledge, Forger forger, Dice dice) {
+  Counterfeiter(World world, Membership membership, Knowledge knowledge, Forger forger, Dice dice) {
     this.world = world;
+    this.membership = membership;
     this.knowledge = knowledge;
     this.forger = forger;
     this.dice = dice;
@@ -63,21 +65,26 @@ final class Counterfeiter {
   /** A certificate or timeout that must not verify. */
   Message forgery(SimNode member, long view) {
     QuorumCertificate real = knowledge.highestQcBelow(Long.MAX_VALUE);
-    SignerSet all = SignerSet.of(IntStream.range(0, world.config.nodes()).toArray());
-    Bytes garbage = Bytes.copyOf(new byte[8 * world.config.nodes()]);
+    SignerSet all = SignerSet.of(IntStream.range(0, membership.committee().size()).toArray());
+    Bytes garbage = Bytes.copyOf(new byte[8 * membership.committee().size()]);
     Hash leaf = anyLeaf("forged");
     View later = new View(view + 1 + dice.below(3));
     return switch (dice.below(9)) {
-      case 0 -> pair(new QuorumCertificate(leaf, later, Epoch.FIRST, all, garbage));
+      case 0 -> pair(new QuorumCertificate(leaf, later, membership.epoch(), all, garbage));
       case 1 ->
-          pair(new QuorumCertificate(leaf, real.view(), Epoch.FIRST, real.signers(), real.proof()));
+          pair(
+              new QuorumCertificate(
+                  leaf, real.view(), membership.epoch(), real.signers(), real.proof()));
       case 2 ->
           pair(
-              new QuorumCertificate(real.leaf(), later, Epoch.FIRST, real.signers(), real.proof()));
+              new QuorumCertificate(
+                  real.leaf(), later, membership.epoch(), real.signers(), real.proof()));
       case 3 -> pair(alone(member, later, leaf));
       case 4 -> inTheNameOfAnother(member, later, real);
       case 5 ->
-          pair(new QuorumCertificate(leaf, View.GENESIS, Epoch.FIRST, SignerSet.NONE, Bytes.EMPTY));
+          pair(
+              new QuorumCertificate(
+                  leaf, membership.root().view(), membership.epoch(), SignerSet.NONE, Bytes.EMPTY));
       case 6 -> pair(outOfRange(member, later, leaf));
       case 7 -> lowTc(member, later);
       default -> lyingTc(member, later);
@@ -87,41 +94,45 @@ final class Counterfeiter {
   /** What the very same members may have signed in another network with the same keys (B-25). */
   Message fromAbroad(long view) {
     View later = new View(view + dice.below(3));
-    SimNode any = world.nodes.get(dice.below(world.config.nodes()));
+    int seat = dice.below(membership.committee().size());
+    SimNode any = world.members(membership).get(seat);
     Hash leaf = anyLeaf("abroad");
-    Statement vote = Statement.vote(abroad, Epoch.FIRST, later, leaf);
+    Statement vote = Statement.vote(abroad, membership.epoch(), later, leaf);
     QuorumCertificate real = knowledge.highestQcBelow(view);
     return switch (dice.below(4)) {
-      case 0 -> new Vote(later, Epoch.FIRST, leaf, any.index, sign(any, vote));
+      case 0 -> new Vote(later, membership.epoch(), leaf, seat, sign(any, vote));
       case 1 ->
           new Timeout(
               later.next(),
-              Epoch.FIRST,
-              any.index,
+              membership.epoch(),
+              seat,
               real,
               Optional.empty(),
               Optional.empty(),
-              sign(any, Statement.timeout(abroad, Epoch.FIRST, later.next(), real.view())));
+              sign(any, Statement.timeout(abroad, membership.epoch(), later.next(), real.view())));
       case 2 -> proposalFromAbroad(later);
       default -> {
         SortedMap<Integer, Signature> signatures = new TreeMap<>();
-        for (int i = 0; i < world.config.nodes(); i++) {
-          signatures.put(i, sign(world.nodes.get(i), vote));
+        for (int i = 0; i < membership.committee().size(); i++) {
+          signatures.put(i, sign(world.members(membership).get(i), vote));
         }
         yield pair(
             new QuorumCertificate(
                 leaf,
                 later,
-                Epoch.FIRST,
+                membership.epoch(),
                 SignerSet.of(signatures.keySet().stream().mapToInt(Integer::intValue).toArray()),
-                world.crypto.assemble(world.genesis.committee(), vote, signatures)));
+                world.crypto.assemble(membership.committee(), vote, signatures)));
       }
     };
   }
 
   private Proposal proposalFromAbroad(View view) {
-    SimNode leader = world.nodes.get(world.leaders.leader(view));
-    Proposal here = forger.propose(leader, Math.max(1, view.value())).proposal();
+    SimNode leader = world.leader(membership, view);
+    Proposal here =
+        forger
+            .propose(leader, Math.max(membership.root().view().value() + 1, view.value()))
+            .proposal();
     return new Proposal(
         here.view(),
         here.block(),
@@ -129,20 +140,21 @@ final class Counterfeiter {
         here.timeoutCertificate(),
         sign(
             leader,
-            Statement.proposal(abroad, Epoch.FIRST, here.view(), here.block().commitment())));
+            Statement.proposal(
+                abroad, membership.epoch(), here.view(), here.block().commitment())));
   }
 
   /** A vote or timeout in the name of an honest member, before that one can speak (B-30). */
   Message premature(SimNode member, long view) {
     View soon = new View(view + dice.below(3));
-    int other = dice.below(world.config.nodes());
+    int other = dice.below(membership.committee().size());
     Vote own = forger.vote(member, soon, anyLeaf("bogus"));
     if (dice.chance(0.7)) {
-      return new Vote(soon, Epoch.FIRST, own.leaf(), other, own.signature());
+      return new Vote(soon, membership.epoch(), own.leaf(), other, own.signature());
     }
     return new Timeout(
         soon.next(),
-        Epoch.FIRST,
+        membership.epoch(),
         other,
         knowledge.highestQcBelow(soon.next().value()),
         Optional.empty(),
@@ -161,8 +173,8 @@ final class Counterfeiter {
   private Timeout inTheNameOfAnother(SimNode member, View view, QuorumCertificate real) {
     return new Timeout(
         view,
-        Epoch.FIRST,
-        (member.index + 1) % world.config.nodes(),
+        membership.epoch(),
+        (forger.seat(member) + 1) % membership.committee().size(),
         real,
         Optional.empty(),
         Optional.empty(),
@@ -172,18 +184,19 @@ final class Counterfeiter {
   /** One good signature under the name of many. */
   private QuorumCertificate alone(SimNode member, View view, Hash leaf) {
     Bytes one = forger.vote(member, view, leaf).signature().encoded();
-    return new QuorumCertificate(leaf, view, Epoch.FIRST, SignerSet.of(member.index), one);
+    return new QuorumCertificate(
+        leaf, view, membership.epoch(), SignerSet.of(forger.seat(member)), one);
   }
 
   /** A signer the committee has not got. */
   private QuorumCertificate outOfRange(SimNode member, View view, Hash leaf) {
     QuorumCertificate sound = alone(member, view, leaf);
-    int beyond = world.config.nodes() + dice.below(100);
+    int beyond = membership.committee().size() + dice.below(100);
     return new QuorumCertificate(
         leaf,
         view,
-        Epoch.FIRST,
-        SignerSet.of(member.index, beyond),
+        membership.epoch(),
+        SignerSet.of(forger.seat(member), beyond),
         Bytes.copyOf(
             (sound.proof().toHex() + sound.proof().toHex())
                 .getBytes(java.nio.charset.StandardCharsets.US_ASCII)));
@@ -194,12 +207,12 @@ final class Counterfeiter {
     List<TimeoutCertificate.Group> groups = new ArrayList<>();
     List<QuorumCertificate> known = knowledge.qcsBelow(view.value());
     QuorumCertificate highest = known.get(known.size() - 1);
-    long first = Math.max(0, highest.view().value() - world.config.nodes());
+    long first = Math.max(0, highest.view().value() - membership.committee().size());
     for (long at = first; at <= highest.view().value(); at++) {
       groups.add(group(member, view, new View(at)));
     }
     return new Certificates(
-        highest, Optional.of(new TimeoutCertificate(view, Epoch.FIRST, groups, highest)));
+        highest, Optional.of(new TimeoutCertificate(view, membership.epoch(), groups, highest)));
   }
 
   /** A certificate of real timeouts that brings an older justification than the highest signed. */
@@ -219,9 +232,9 @@ final class Counterfeiter {
   }
 
   private TimeoutCertificate.Group group(SimNode member, View view, View signed) {
-    Statement statement = Statement.timeout(world.genesis.domain(), Epoch.FIRST, view, signed);
+    Statement statement = Statement.timeout(membership.domain(), membership.epoch(), view, signed);
     return new TimeoutCertificate.Group(
-        signed, SignerSet.of(member.index), sign(member, statement).encoded());
+        signed, SignerSet.of(forger.seat(member)), sign(member, statement).encoded());
   }
 
   private Signature sign(SimNode member, Statement statement) {

@@ -4,8 +4,8 @@ import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.DaCommittee;
-import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.Signature;
@@ -34,15 +34,17 @@ final class Dispersal {
   private static final int VIEWS_KEPT = 40;
 
   private final World world;
+  private final Membership membership;
   private final Dice dice;
   private final DaCommittee committee;
   private final TreeMap<View, Map<String, TreeMap<Integer, DaVote>>> votes = new TreeMap<>();
   private final TreeMap<View, List<DaCertificate>> certificates = new TreeMap<>();
 
-  Dispersal(World world, Dice dice) {
+  Dispersal(World world, Membership membership, Dice dice) {
     this.world = world;
+    this.membership = membership;
     this.dice = dice;
-    this.committee = world.genesis.daCommittee();
+    this.committee = membership.daCommittee();
   }
 
   /** Hears what members vouch for; tells of a certificate that can be made of it. */
@@ -72,7 +74,7 @@ final class Dispersal {
             vote.epoch(),
             SignerSet.of(same.keySet().stream().mapToInt(Integer::intValue).toArray()),
             world.crypto.assemble(
-                world.genesis.committee(), vote.statement(world.genesis.domain()), signatures));
+                membership.committee(), vote.statement(membership.domain()), signatures));
     remember(certificate);
     return Optional.of(certificate);
   }
@@ -92,20 +94,21 @@ final class Dispersal {
   }
 
   private long stake(int member) {
-    return world.genesis.committee().member(member).stake();
+    return membership.committee().member(member).stake();
   }
 
   /** What a member gets of a payload: the payload, its share, something else or nothing. */
-  Optional<Message> part(BlockHeader header, DaProposal payload, int to) {
+  Optional<Message> part(BlockHeader header, DaProposal payload, SimNode node) {
     if (!world.dispersed()) {
       return Optional.of(payload);
     }
-    if (to >= world.config.nodes()) {
+    int to = world.seat(membership, node);
+    if (to < 0) {
       return Optional.empty();
     }
     Hash vid = header.vidCommitment();
     return twist(
-        world.storesPayloads(to)
+        committee.contains(to)
             ? payload
             : new VidShare(payload.view(), vid, to, Bytes.EMPTY, world.vid.share(vid, to)));
   }
@@ -125,7 +128,7 @@ final class Dispersal {
   }
 
   private VidShare spoilt(VidShare share) {
-    int other = (share.member() + 1) % world.config.nodes();
+    int other = (share.member() + 1) % membership.committee().size();
     return switch (dice.below(3)) {
       case 0 -> with(share, world.vid.share(share.vid(), other));
       case 1 -> with(share, Bytes.copyOf(new byte[8]));
@@ -138,14 +141,20 @@ final class Dispersal {
   }
 
   DaVote vote(SimNode member, View view, Hash payload, Hash vid) {
-    Statement statement = Statement.daVote(world.genesis.domain(), Epoch.FIRST, view, payload, vid);
+    Statement statement =
+        Statement.daVote(membership.domain(), membership.epoch(), view, payload, vid);
     return new DaVote(
-        view, Epoch.FIRST, payload, vid, member.index, world.crypto.sign(member.key, statement));
+        view,
+        membership.epoch(),
+        payload,
+        vid,
+        world.seat(membership, member),
+        world.crypto.sign(member.key, statement));
   }
 
   /** What a member of the committee may say of a header, true or not: nothing, one or two votes. */
   List<DaVote> votes(SimNode member, View view, BlockHeader header) {
-    if (!committee.contains(member.index)
+    if (!committee.contains(world.seat(membership, member))
         || header.payloadLength() == 0
         || world.plan.strikes(FaultKind.WITHHELD_DA_VOTE, 0.7, dice)) {
       return List.of();
@@ -158,11 +167,11 @@ final class Dispersal {
 
   /** A certificate that must not verify. */
   Message forgery(SimNode member, BlockHeader header, View view, QuorumCertificate real) {
-    int members = world.config.nodes();
+    int members = membership.committee().size();
     SignerSet all = SignerSet.of(IntStream.range(0, members).toArray());
     Bytes garbage = Bytes.copyOf(new byte[8 * members]);
     DaVote own = vote(member, view, header.payloadCommitment(), header.vidCommitment());
-    SignerSet alone = SignerSet.of(member.index);
+    SignerSet alone = SignerSet.of(world.seat(membership, member));
     return switch (dice.below(5)) {
       case 0 -> certified(header, view, all, garbage);
       case 1 -> certified(header, view, committee.members(), garbage);
@@ -172,10 +181,15 @@ final class Dispersal {
     };
   }
 
-  private static Message certified(BlockHeader header, View view, SignerSet signers, Bytes proof) {
+  private Message certified(BlockHeader header, View view, SignerSet signers, Bytes proof) {
     return new DaCertified(
         new DaCertificate(
-            header.payloadCommitment(), header.vidCommitment(), view, Epoch.FIRST, signers, proof));
+            header.payloadCommitment(),
+            header.vidCommitment(),
+            view,
+            membership.epoch(),
+            signers,
+            proof));
   }
 
   /** A certificate of an earlier view, as it is or as if it were of this one. */

@@ -3,9 +3,11 @@ package io.hotshot4j.sim.adversary;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Sha256;
@@ -34,6 +36,7 @@ import java.util.Optional;
 /** Writes the adversary's messages: well signed, and as wrong as the plan of the seed asks for. */
 final class Forger {
   private final World world;
+  private final Membership membership;
   private final Knowledge knowledge;
   private final Dice dice;
   private long created;
@@ -41,8 +44,9 @@ final class Forger {
   /** A proposal with everything that belongs to it. */
   record Offer(Proposal proposal, Optional<DaProposal> payload, BlockResponse response) {}
 
-  Forger(World world, Knowledge knowledge, Dice dice) {
+  Forger(World world, Membership membership, Knowledge knowledge, Dice dice) {
     this.world = world;
+    this.membership = membership;
     this.knowledge = knowledge;
     this.dice = dice;
   }
@@ -64,17 +68,21 @@ final class Forger {
               ? tc.get().highQc()
               : known.get(Math.max(0, known.size() - 1 - staleness(view)));
     }
-    Block parent = knowledge.block(justify.leaf()).orElse(world.genesis.block());
+    Block parent = knowledge.block(justify.leaf()).orElse(membership.root());
     View leafView = falseView ? parent.view().next() : new View(view);
-    Payload payload = payload();
-    Block block = Block.extending(parent.leaf(), leafView, Epoch.FIRST, header(parent, payload));
+    boolean closing = isClosing(parent);
+    Payload payload = closing ? Payload.EMPTY : payload();
+    BlockHeader header =
+        closing ? BlockHeader.closing() : maybeEnding(member, header(parent, payload));
+    Block block = Block.extending(parent.leaf(), leafView, membership.epoch(), header);
     if (falseHeight) {
       block = atOtherHeight(block);
     }
     Optional<TimeoutCertificate> evidence =
         justify.view().value() == view - 1 && dice.chance(0.9) ? Optional.empty() : tc;
     Statement statement =
-        Statement.proposal(world.genesis.domain(), Epoch.FIRST, new View(view), block.commitment());
+        Statement.proposal(
+            membership.domain(), membership.epoch(), new View(view), block.commitment());
     Proposal proposal =
         new Proposal(new View(view), block, justify, evidence, sign(member, statement));
     Optional<DaProposal> part =
@@ -82,6 +90,30 @@ final class Forger {
             ? Optional.empty()
             : Optional.of(new DaProposal(new View(view), payload.encoded()));
     return new Offer(proposal, part, new BlockResponse(block, justify, payload.encoded()));
+  }
+
+  /** Returns the seat that a node signs for. A node that is not a member claims the first. */
+  int seat(SimNode node) {
+    return Math.max(0, world.seat(membership, node));
+  }
+
+  private boolean isClosing(Block parent) {
+    return membership.isEndedBy(parent) || parent.header().isClosing()
+        ? !world.plan.strikes(FaultKind.CONTENT_ABOVE_END, 0.6, dice)
+        : world.plan.strikes(FaultKind.FALSE_CLOSING_BLOCK, 0.25, dice);
+  }
+
+  /** Makes a header end the epoch, with the next committee or with one of the member's choice. */
+  private BlockHeader maybeEnding(SimNode member, BlockHeader header) {
+    if (world.plan.strikes(FaultKind.FALSE_COMMITTEE, 0.25, dice)) {
+      Committee chosen =
+          dice.chance(0.3) ? membership.committee() : Committee.ofEqualStake(List.of(member.key));
+      return header.ending(NextEpoch.of(membership.protocolVersion(), chosen));
+    }
+    List<NextEpoch> changes = world.changesAfter(membership);
+    return !changes.isEmpty() && world.plan.strikes(FaultKind.RIVAL_ENDING_BLOCK, 0.7, dice)
+        ? header.ending(changes.get(0))
+        : header;
   }
 
   /** The very same, except that it claims another height. */
@@ -96,11 +128,14 @@ final class Forger {
   Report report(SimNode member, Hash nonce, int requester) {
     UnsignedReport nothing =
         UnsignedReport.of(
-            SafetyRecord.initial(world.genesis.quorumCertificate()),
-            nonce,
-            requester,
-            member.index);
-    return nothing.signed(sign(member, nothing.statement(world.genesis.domain())));
+            SafetyRecord.initial(membership.rootCertificate()), nonce, requester, seat(member));
+    return nothing.signed(sign(member, nothing.statement(membership.domain())));
+  }
+
+  /** An ordinary block in place of a closing one. */
+  Proposal withContent(SimNode member, Proposal closing) {
+    Block parent = knowledge.block(closing.justify().leaf()).orElse(membership.root());
+    return with(member, closing, header(parent, Payload.EMPTY));
   }
 
   /** Another header in the same leaf otherwise, signed as well. */
@@ -119,7 +154,7 @@ final class Forger {
             old.timestampMillis() + (badPayload ? 0 : 1 + dice.below(1_000)),
             old.stateCommitment(),
             old.application());
-    return with(member, proposal, header);
+    return with(member, proposal, maybeEnding(member, header));
   }
 
   private Proposal with(SimNode member, Proposal proposal, BlockHeader header) {
@@ -130,7 +165,7 @@ final class Forger {
             header);
     Statement statement =
         Statement.proposal(
-            world.genesis.domain(), Epoch.FIRST, proposal.view(), block.commitment());
+            membership.domain(), membership.epoch(), proposal.view(), block.commitment());
     return new Proposal(
         proposal.view(),
         block,
@@ -206,8 +241,8 @@ final class Forger {
   }
 
   Vote vote(SimNode member, View view, Hash leaf) {
-    Statement statement = Statement.vote(world.genesis.domain(), Epoch.FIRST, view, leaf);
-    return new Vote(view, Epoch.FIRST, leaf, member.index, sign(member, statement));
+    Statement statement = Statement.vote(membership.domain(), membership.epoch(), view, leaf);
+    return new Vote(view, membership.epoch(), leaf, seat(member), sign(member, statement));
   }
 
   /** With the highest certificate there is, or with an older one. */
@@ -218,11 +253,11 @@ final class Forger {
             ? known.get(known.size() - 1 - dice.below(Math.min(known.size(), 8)))
             : knowledge.highestQcBelow(view.value());
     Statement statement =
-        Statement.timeout(world.genesis.domain(), Epoch.FIRST, view, highQc.view());
+        Statement.timeout(membership.domain(), membership.epoch(), view, highQc.view());
     return new Timeout(
         view,
-        Epoch.FIRST,
-        member.index,
+        membership.epoch(),
+        seat(member),
         highQc,
         Optional.empty(),
         Optional.empty(),

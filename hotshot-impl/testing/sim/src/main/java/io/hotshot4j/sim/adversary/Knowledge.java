@@ -1,8 +1,8 @@
 package io.hotshot4j.sim.adversary;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
@@ -31,14 +31,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the adversary has heard. It sees every message, whether it arrives or not, and makes
- * certificates of honest signatures as it pleases.
+ * What the adversary has heard in one epoch. It sees every message, whether it arrives or not, and
+ * makes certificates of honest signatures as it pleases.
  */
 final class Knowledge {
   private static final int VIEWS_KEPT = 40;
   private static final int SECRET_VIEWS = 2;
 
   private final World world;
+  private final Membership membership;
+  private final long firstView;
   private final Map<Hash, Block> blocks = new HashMap<>();
   private final TreeMap<Long, Map<Hash, TreeMap<Integer, Vote>>> votes = new TreeMap<>();
   private final TreeMap<Long, TreeMap<Integer, Timeout>> timeouts = new TreeMap<>();
@@ -47,11 +49,12 @@ final class Knowledge {
 
   private final Set<Long> secrets = new TreeSet<>();
 
-  Knowledge(World world) {
+  Knowledge(World world, Membership membership) {
     this.world = world;
-    Block genesis = world.genesis.block();
-    blocks.put(genesis.commitment(), genesis);
-    qcs.put(0L, world.genesis.quorumCertificate());
+    this.membership = membership;
+    firstView = membership.root().view().value() + 1;
+    blocks.put(membership.root().commitment(), membership.root());
+    qcs.put(firstView - 1, membership.rootCertificate());
   }
 
   void learn(Message message) {
@@ -103,7 +106,7 @@ final class Knowledge {
             .computeIfAbsent(vote.view().value(), view -> new TreeMap<>())
             .computeIfAbsent(vote.leaf(), leaf -> new TreeMap<>());
     if (same.putIfAbsent(vote.signer(), vote) == null
-        && weight(same.keySet()) >= world.genesis.committee().quorum()) {
+        && weight(same.keySet()) >= membership.committee().quorum()) {
       SortedMap<Integer, Signature> signatures = new TreeMap<>();
       same.forEach((signer, one) -> signatures.put(signer, one.signature()));
       learn(
@@ -113,13 +116,13 @@ final class Knowledge {
               vote.epoch(),
               signers(signatures),
               world.crypto.assemble(
-                  world.genesis.committee(), vote.statement(world.genesis.domain()), signatures)));
+                  membership.committee(), vote.statement(membership.domain()), signatures)));
     }
   }
 
   private long weight(Collection<Integer> members) {
     return members.stream()
-        .mapToLong(member -> world.genesis.committee().member(member).stake())
+        .mapToLong(member -> membership.committee().member(member).stake())
         .sum();
   }
 
@@ -131,6 +134,23 @@ final class Knowledge {
     return Optional.ofNullable(blocks.get(leaf));
   }
 
+  /** Returns the block with its ancestors down to the ending block, lowest first, or none. */
+  List<Block> fromEndingBlock(Hash leaf) {
+    List<Block> chain = new ArrayList<>();
+    for (Block at = blocks.get(leaf); at != null; at = blocks.get(at.leaf().parent())) {
+      chain.add(0, at);
+      if (!at.header().isClosing()) {
+        return membership.isEndedBy(at) ? chain : List.of();
+      }
+    }
+    return List.of();
+  }
+
+  /** Returns the timeouts of a view. */
+  List<Timeout> timeouts(long view) {
+    return List.copyOf(timeouts.getOrDefault(view, new TreeMap<>()).values());
+  }
+
   /** Leaves somebody has voted for in a view. */
   List<Hash> candidates(long view) {
     return new ArrayList<>(votes.getOrDefault(view, Map.of()).keySet());
@@ -138,7 +158,7 @@ final class Knowledge {
 
   /** Certificates of known blocks below a view, ascending. */
   List<QuorumCertificate> qcsBelow(long view) {
-    return qcs.headMap(Math.max(1, view), false).values().stream()
+    return qcs.headMap(Math.max(firstView, view), false).values().stream()
         .filter(qc -> blocks.containsKey(qc.leaf()))
         .toList();
   }
@@ -168,8 +188,8 @@ final class Knowledge {
     all.sort(Comparator.comparing(timeout -> timeout.highQc().view()));
     long weight = 0;
     for (int i = 0; i < all.size(); i++) {
-      weight += world.genesis.committee().member(all.get(i).signer()).stake();
-      if (weight >= world.genesis.committee().quorum()) {
+      weight += membership.committee().member(all.get(i).signer()).stake();
+      if (weight >= membership.committee().quorum()) {
         return Optional.of(assemble(new View(view), all.subList(0, i + 1)));
       }
     }
@@ -191,11 +211,11 @@ final class Knowledge {
                     high,
                     signers(signatures),
                     world.crypto.assemble(
-                        world.genesis.committee(),
-                        ascending.get(0).statement(world.genesis.domain()),
+                        membership.committee(),
+                        ascending.get(0).statement(membership.domain()),
                         signatures))));
     return new TimeoutCertificate(
-        view, Epoch.FIRST, proven, ascending.get(ascending.size() - 1).highQc());
+        view, membership.epoch(), proven, ascending.get(ascending.size() - 1).highQc());
   }
 
   /** Forgets what no longer matters; secrets come out. */
@@ -205,7 +225,7 @@ final class Knowledge {
     timeouts.headMap(currentView - VIEWS_KEPT).clear();
     tcs.headMap(currentView - VIEWS_KEPT).clear();
     if (qcs.size() > 2 * VIEWS_KEPT) {
-      qcs.subMap(1L, Math.max(1, currentView - VIEWS_KEPT)).clear();
+      qcs.subMap(firstView, Math.max(firstView, currentView - VIEWS_KEPT)).clear();
     }
   }
 }

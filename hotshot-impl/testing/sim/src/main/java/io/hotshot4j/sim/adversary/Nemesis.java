@@ -51,9 +51,22 @@ public final class Nemesis {
     stopped = true;
   }
 
+  /** Injects faults once more, right when the first node has learnt that an epoch has ended. */
+  public void onEpoch() {
+    later(dice.between(0, world.scenario.mostLatencyNanos), this::strike);
+  }
+
+  /** Where members change, many nodes have not been set up yet or have left. */
+  private SimNode victim() {
+    return dice.pick(
+        world.plan.has(FaultKind.EPOCH_END)
+            ? world.nodes.stream().filter(node -> !cluster.isDead(node.index)).toList()
+            : world.nodes);
+  }
+
   private void strike() {
     FaultPlan plan = world.plan;
-    SimNode victim = dice.pick(world.nodes);
+    SimNode victim = victim();
     if (plan.strikes(FaultKind.PARTITION, 0.4, dice)) {
       partition();
     } else if (plan.strikes(FaultKind.ONE_WAY_PARTITION, 0.4, dice)) {
@@ -77,7 +90,7 @@ public final class Nemesis {
       later(lasting(0.5, 4), () -> cluster.slowDisk(victim.index, 0));
     }
     if (plan.strikes(FaultKind.WRONG_PRESENCE, 0.5, dice)) {
-      SimNode about = dice.pick(world.nodes);
+      SimNode about = victim();
       if (about != victim) {
         cluster.notice(victim, about, !cluster.isReachable(about));
         later(lasting(0, 3), () -> cluster.notice(victim, about, cluster.isReachable(about)));

@@ -1,6 +1,7 @@
 package io.hotshot4j.sim.adversary;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
@@ -25,13 +26,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An honest replica's words twisted on their way out. The replica inside keeps up with the others,
- * so what it says is always nearly right: that reaches states a script does not.
+ * An honest replica's words in one epoch, twisted on their way out. The replica inside keeps up
+ * with the others, so what it says is always nearly right: that reaches states a script does not.
  */
 final class Traitor implements Mouth {
   private static final int HISTORY = 60;
 
   private final World world;
+  private final Membership membership;
   private final SimNetwork network;
   private final Knowledge knowledge;
   private final SimNode self;
@@ -60,15 +62,22 @@ final class Traitor implements Mouth {
     }
   }
 
-  Traitor(World world, SimNetwork network, Knowledge knowledge, SimNode self, Dice dice) {
+  Traitor(
+      World world,
+      Membership membership,
+      SimNetwork network,
+      Knowledge knowledge,
+      SimNode self,
+      Dice dice) {
     this.world = world;
+    this.membership = membership;
     this.network = network;
     this.knowledge = knowledge;
     this.self = self;
     this.dice = dice;
-    this.dispersal = new Dispersal(world, dice.split());
-    this.forger = new Forger(world, knowledge, dice.split());
-    this.counterfeiter = new Counterfeiter(world, knowledge, forger, dice.split());
+    this.dispersal = new Dispersal(world, membership, dice.split());
+    this.forger = new Forger(world, membership, knowledge, dice.split());
+    this.counterfeiter = new Counterfeiter(world, membership, knowledge, forger, dice.split());
   }
 
   @Override
@@ -117,7 +126,7 @@ final class Traitor implements Mouth {
 
   /** Something nobody has asked for. */
   private void babble() {
-    long view = world.highestView();
+    long view = world.highestView(membership);
     int victim = dice.below(network.nodes());
     if (strikes(FaultKind.FORGED_CERTIFICATE, 0.1)) {
       utter(victim, Optional.of(counterfeiter.forgery(self, view)), 0.1);
@@ -179,6 +188,10 @@ final class Traitor implements Mouth {
   }
 
   private Words twist(Proposal proposal) {
+    if (proposal.block().header().isClosing() && strikes(FaultKind.CONTENT_ABOVE_END, 1)) {
+      Proposal content = forger.withContent(self, proposal);
+      return Words.two(content, dice.chance(0.5) ? proposal : content);
+    }
     if (strikes(FaultKind.SLOW_LEADER, 0.7)) {
       return Words.same(proposal).after(0.99);
     }

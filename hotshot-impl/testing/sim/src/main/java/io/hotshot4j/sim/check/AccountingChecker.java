@@ -27,7 +27,7 @@ public final class AccountingChecker {
     SERVED,
     /** Transactions or a payload that the node stored. */
     KEPT,
-    /** Not verified, because its view is already certified. */
+    /** Not verified, because its view is already certified or it is of another epoch. */
     STALE,
     /** Transactions or a payload that the node does not need or has no capacity for. */
     USELESS,

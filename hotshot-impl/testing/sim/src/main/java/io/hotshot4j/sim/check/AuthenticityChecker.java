@@ -1,6 +1,6 @@
 package io.hotshot4j.sim.check;
 
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
@@ -33,12 +33,12 @@ final class AuthenticityChecker {
   private final CertificateChecker certificates;
 
   AuthenticityChecker(
-      Genesis genesis,
+      Membership membership,
       LeaderSchedule leaders,
       BitSet byzantine,
       SignatureChecker signatures,
       CertificateChecker certificates) {
-    this.domain = genesis.domain();
+    this.domain = membership.domain();
     this.leaders = leaders;
     this.byzantine = byzantine;
     this.signatures = signatures;

@@ -4,9 +4,8 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCommittee;
-import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.Unsigned.UnsignedDaVote;
@@ -27,7 +26,7 @@ import java.util.Optional;
 public final class AvailabilityChecker {
   private static final String NAME = "I-12 dispersal";
 
-  private final Genesis genesis;
+  private final Membership membership;
   private final Committee committee;
   private final DaCommittee daCommittee;
   private final BitSet byzantine;
@@ -35,17 +34,18 @@ public final class AvailabilityChecker {
   private final FakeVid vid;
   private final Map<Hash, Block> decided = new LinkedHashMap<>();
 
-  AvailabilityChecker(Genesis genesis, BitSet byzantine, SignatureChecker signatures, FakeVid vid) {
-    this.genesis = genesis;
-    this.committee = genesis.committee();
-    this.daCommittee = genesis.daCommittee();
+  AvailabilityChecker(
+      Membership membership, BitSet byzantine, SignatureChecker signatures, FakeVid vid) {
+    this.membership = membership;
+    this.committee = membership.committee();
+    this.daCommittee = membership.daCommittee();
     this.byzantine = byzantine;
     this.signatures = signatures;
     this.vid = vid;
   }
 
   private boolean isDispersed() {
-    return genesis.availability().isDispersed();
+    return membership.genesis().availability().isDispersed();
   }
 
   /** A vote is about to leave. */
@@ -80,8 +80,8 @@ public final class AvailabilityChecker {
   private long vouching(View view, BlockHeader header) {
     Statement statement =
         Statement.daVote(
-            genesis.domain(),
-            Epoch.FIRST,
+            membership.domain(),
+            membership.epoch(),
             view,
             header.payloadCommitment(),
             header.vidCommitment());

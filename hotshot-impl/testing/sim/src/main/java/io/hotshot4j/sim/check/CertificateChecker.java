@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.SigningDomain;
@@ -24,7 +25,7 @@ public final class CertificateChecker {
   private final Committee committee;
   private final DaCommittee daCommittee;
   private final SigningDomain domain;
-  private final QuorumCertificate genesis;
+  private final QuorumCertificate root;
   private final BitSet byzantine;
   private final SignatureChecker signatures;
   private final Set<QuorumCertificate> seen = new HashSet<>();
@@ -32,16 +33,21 @@ public final class CertificateChecker {
   private final Set<TimeoutCertificate> seenTcs = new HashSet<>();
 
   public CertificateChecker(Genesis genesis, BitSet byzantine, SignatureChecker signatures) {
-    this.committee = genesis.committee();
-    this.daCommittee = genesis.daCommittee();
-    this.domain = genesis.domain();
-    this.genesis = genesis.quorumCertificate();
+    this(Membership.of(genesis), byzantine, signatures);
+  }
+
+  /** Creates a checker for one epoch. Both other arguments go by the index in its committee. */
+  public CertificateChecker(Membership membership, BitSet byzantine, SignatureChecker signatures) {
+    this.committee = membership.committee();
+    this.daCommittee = membership.daCommittee();
+    this.domain = membership.domain();
+    this.root = membership.rootCertificate();
     this.byzantine = byzantine;
     this.signatures = signatures;
   }
 
   public void onBelieved(QuorumCertificate qc) {
-    if (!qc.equals(genesis) && seen.add(qc)) {
+    if (!qc.equals(root) && seen.add(qc)) {
       checkSigners(qc.statement(domain), qc.signers(), qc);
       checkWeight(qc.signers(), qc);
     }
@@ -68,6 +74,10 @@ public final class CertificateChecker {
   }
 
   private void checkSigners(Statement statement, SignerSet signers, Object what) {
+    Violation.unless(
+        statement.epoch().equals(root.epoch()),
+        NAME,
+        () -> what + " of epoch " + statement.epoch() + " counts in epoch " + root.epoch());
     for (int signer : signers.indices()) {
       Violation.unless(
           byzantine.get(signer) || signatures.hasSigned(signer, statement),

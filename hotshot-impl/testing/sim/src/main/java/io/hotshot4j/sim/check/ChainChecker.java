@@ -10,12 +10,12 @@ import io.hotshot4j.sim.kit.Violation;
 public final class ChainChecker {
   private static final String NAME = "I-1 chain";
 
-  private final CommitProofVerifier proofs;
+  private final CommitProofVerifier firstProofs;
   private final Leaf[] last;
 
   /** Creates a checker with a separate verifier, because the nodes' own may be mutated. */
   public ChainChecker(int nodes, CommitProofVerifier proofs) {
-    this.proofs = proofs;
+    this.firstProofs = proofs;
     this.last = new Leaf[nodes];
   }
 
@@ -24,6 +24,11 @@ public final class ChainChecker {
   }
 
   public void onDecided(int node, Decided decided) {
+    onDecided(node, decided, firstProofs);
+  }
+
+  /** Checks a block with the verifier of its epoch. */
+  void onDecided(int node, Decided decided, CommitProofVerifier proofs) {
     Leaf leaf = decided.block().leaf();
     Leaf before = last[node];
     Violation.unless(

@@ -1,27 +1,32 @@
 package io.hotshot4j.sim.check;
 
-import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.core.Effect.Decided;
+import io.hotshot4j.core.Footprint;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.rules.LeaderSchedule;
-import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.safety.Unsigned.UnsignedDaVote;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.core.safety.Unsigned.UnsignedVote;
-import io.hotshot4j.core.verify.CertificateVerifier;
-import io.hotshot4j.core.verify.CommitProofVerifier;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.FakeVid;
 import io.hotshot4j.sim.kit.Violation;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /** Passes the actions of honest nodes to all checkers, which may throw a {@link Violation}. */
 public final class Checkers {
@@ -30,18 +35,28 @@ public final class Checkers {
   public final DeliveryChecker delivery;
   public final DurabilityChecker durability;
   public final AccountingChecker accounting;
+
+  /** Checks the first epoch; {@link #onFootprint} checks any. */
   public final BoundsChecker bounds;
+
   public final CatchUpChecker catchUp = new CatchUpChecker(agreement);
   public final ExactlyOnceChecker exactlyOnce;
   public final IdempotenceChecker idempotence = new IdempotenceChecker();
   public final LivenessChecker liveness;
+
+  /** Checks the first epoch; {@link #onStored} and {@link #onFinished} check any. */
   public final AvailabilityChecker availability;
-  private final AuthenticityChecker authenticity;
-  private final EvidenceChecker evidence;
+
+  private final FakeCrypto crypto;
+  private final FakeVid vid;
+  private final BitSet byzantine;
+  private final List<EpochCheckers> epochs = new ArrayList<>();
+
+  /** The epoch of each node's replica. */
+  private final EpochCheckers[] current;
+
   private final ChainChecker chain;
-  private final SignatureChecker signatures;
-  private final CertificateChecker certificates;
-  private final CommittedChecker committed;
+  private final BoundaryChecker boundary;
   private final MonotoneChecker monotone;
   private long proposals;
 
@@ -68,53 +83,106 @@ public final class Checkers {
       BitSet byzantine,
       LeaderSchedule leaders,
       FakeVid vid) {
-    Committee committee = genesis.committee();
+    this.crypto = crypto;
+    this.vid = vid;
+    this.byzantine = byzantine;
+    int members = genesis.committee().size();
     ledger = new Ledger(genesis.block());
+    EpochCheckers first =
+        new EpochCheckers(
+            Membership.of(genesis),
+            IntStream.range(0, members).boxed().toList(),
+            leaders,
+            byzantine,
+            crypto,
+            vid,
+            ledger);
+    epochs.add(first);
     delivery = new DeliveryChecker(nodes);
     durability = new DurabilityChecker(nodes);
-    CertificateVerifier sound = new CertificateVerifier(genesis, Thresholds.of(committee), crypto);
-    chain = new ChainChecker(nodes, new CommitProofVerifier(sound));
-    signatures = new SignatureChecker(nodes);
-    certificates = new CertificateChecker(genesis, byzantine, signatures);
-    committed = new CommittedChecker(committee, byzantine, ledger, genesis.block().leaf());
+    chain = new ChainChecker(nodes, first.proofs);
+    boundary = new BoundaryChecker(ledger);
     monotone = new MonotoneChecker(nodes);
     accounting = new AccountingChecker(byzantine);
-    bounds = new BoundsChecker(committee.size());
-    exactlyOnce = new ExactlyOnceChecker(leaders, byzantine);
-    liveness = new LivenessChecker(committee.size());
-    authenticity = new AuthenticityChecker(genesis, leaders, byzantine, signatures, certificates);
-    evidence = new EvidenceChecker(genesis, leaders, crypto, byzantine);
-    availability = new AvailabilityChecker(genesis, byzantine, signatures, vid);
+    bounds = first.bounds;
+    exactlyOnce =
+        new ExactlyOnceChecker(block -> in(block.leaf().epoch()).leader(block.view()), byzantine);
+    liveness = new LivenessChecker(members);
+    availability = first.availability;
+    current = new EpochCheckers[nodes];
+    Arrays.fill(current, first);
+  }
+
+  private EpochCheckers in(Epoch epoch) {
+    long index = epoch.value() - Epoch.FIRST.value();
+    Violation.unless(
+        index >= 0 && index < epochs.size(),
+        BoundaryChecker.NAME,
+        () -> "epoch " + epoch + " has not begun");
+    return epochs.get((int) index);
+  }
+
+  /** Called once for each epoch after the first, in order, with the node in each of its seats. */
+  public void onEpoch(Membership membership, List<Integer> nodes) {
+    ledger.add(membership.root());
+    epochs.add(
+        new EpochCheckers(
+            membership, nodes, LeaderSchedule.of(membership), byzantine, crypto, vid, ledger));
+    liveness.onCommittee(nodes.size());
+  }
+
+  /** Called when a node takes an epoch for ended. */
+  public void onEnd(int node, EpochEnd end) {
+    boundary.onEnd(node, end);
+    in(end.epoch()).certificates.onBelieved(end.certificate());
   }
 
   /** Called when a node starts or restarts. */
   public void onStarted(int node, DurableState disk, SafetyRecord used, ReplicaStatus status) {
     durability.onRecovered(node, disk, used);
     chain.onStarted(node, status.decided().leaf());
-    monotone.onStarted(node, status);
-    evidence.onStarted(node);
     delivery.onStarted(node, status.decided().height().value());
+    onReplica(node, status);
+  }
+
+  /** Called when a running node has replaced its replica with that of the next epoch. */
+  public void onReplica(int node, ReplicaStatus status) {
+    current[node] = in(status.record().epoch());
+    monotone.onStarted(node, status);
+    current[node].evidence.onStarted(node);
   }
 
   /** Called when a node's disk has been wiped. */
   public void onWiped(int node) {
     durability.onWiped(node);
-    signatures.onWiped(node);
+    boundary.onWiped(node);
+    for (EpochCheckers epoch : epochs) {
+      if (epoch.seat(node) >= 0) {
+        epoch.signatures.onWiped(epoch.seat(node));
+      }
+    }
   }
 
   /** Called when a statement has been signed and is about to be sent. */
   public void onSaid(int node, DurableState disk, Unsigned unsigned, Statement statement) {
+    EpochCheckers epoch = in(statement.epoch());
+    int seat = epoch.seat(node);
+    Violation.unless(
+        seat >= 0 && statement.domain().equals(epoch.membership.domain()),
+        BoundaryChecker.NAME,
+        () -> "node " + node + " may not sign " + statement + " in " + epoch.membership);
     if (unsigned instanceof UnsignedReport report) {
-      signatures.onReported(node, report.draft(), statement);
-      return;
+      epoch.signatures.onReported(seat, report.draft(), statement);
+    } else {
+      epoch.signatures.onSigned(seat, statement);
+      durability.onSaid(node, disk, unsigned);
     }
-    signatures.onSigned(node, statement);
-    durability.onSaid(node, disk, unsigned);
+    boundary.onSaid(node, epoch.membership, disk, unsigned);
     if (unsigned instanceof UnsignedVote vote) {
-      committed.onVote(node, vote.view(), vote.leaf());
-      availability.onVote(node, disk, vote);
+      epoch.committed.onVote(seat, vote.view(), vote.leaf());
+      epoch.availability.onVote(seat, disk, vote);
     } else if (unsigned instanceof UnsignedDaVote vote) {
-      availability.onDaVote(node, disk, vote);
+      epoch.availability.onDaVote(seat, disk, vote);
     } else if (unsigned instanceof UnsignedProposal) {
       proposals++;
     }
@@ -122,16 +190,16 @@ public final class Checkers {
 
   /** Called when a node has verified a message and is about to process it. */
   public void onAccepted(int node, Message message, ReplicaStatus status) {
-    authenticity.onAccepted(node, message);
+    current[node].authenticity.onAccepted(node, message);
     if (message instanceof Vote vote) {
-      evidence.beforeVote(node, vote, status);
+      current[node].evidence.beforeVote(node, vote, status);
     }
   }
 
   /** Called when a node has processed a message without crashing. */
   public void onTaken(int node, Message message, ReplicaStatus before) {
     if (message instanceof Vote vote) {
-      evidence.afterVote(node, vote, before);
+      current[node].evidence.afterVote(node, vote, before);
     }
   }
 
@@ -141,22 +209,41 @@ public final class Checkers {
   }
 
   public void onDecided(int node, Decided decided) {
+    EpochCheckers epoch = current[node];
     agreement.onDecided(node, decided.block());
-    chain.onDecided(node, decided);
-    certificates.onBelieved(decided.proof().childQc());
+    chain.onDecided(node, decided, epoch.proofs);
+    boundary.onDecided(node, epoch.membership, decided.block());
+    epoch.certificates.onBelieved(decided.proof().childQc());
+  }
+
+  /** Checks that the members of a decided block's epoch that are not doomed store its payload. */
+  public void onStored(Block block, List<? extends DurableState> disks, BitSet doomed) {
+    EpochCheckers epoch = in(block.leaf().epoch());
+    epoch.availability.onDecided(block, epoch.disks(disks), epoch.seats(doomed));
+  }
+
+  /** Checks the same for all decided blocks at the end of a run. */
+  public void onFinished(List<? extends DurableState> disks, BitSet doomed) {
+    epochs.forEach(epoch -> epoch.availability.onEnd(epoch.disks(disks), epoch.seats(doomed)));
+  }
+
+  /** Checks the sizes of a node's collections against the limits of its epoch. */
+  public void onFootprint(int node, Footprint footprint, ReplicaStatus status) {
+    current[node].bounds.onFootprint(node, footprint, status);
   }
 
   public void onStatus(int node, ReplicaStatus status) {
     if (!monotone.onStatus(node, status)) {
       return;
     }
+    CertificateChecker certificates = current[node].certificates;
     certificates.onBelieved(status.record().highQc());
     status.record().highTc().ifPresent(certificates::onBelieved);
   }
 
   public void onTrace(int node, TraceEvent event) {
     if (event instanceof TraceEvent.Equivocation told) {
-      evidence.onEquivocation(node, told);
+      current[node].evidence.onEquivocation(node, told);
     }
   }
 }

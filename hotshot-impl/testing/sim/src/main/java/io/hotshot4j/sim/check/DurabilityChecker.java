@@ -1,6 +1,7 @@
 package io.hotshot4j.sim.check;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
@@ -22,10 +23,15 @@ public final class DurabilityChecker {
   private final long[] reported;
   private final View[] lock;
 
+  /** The epoch of each lock. */
+  private final Epoch[] epoch;
+
   public DurabilityChecker(int nodes) {
     reported = new long[nodes];
     lock = new View[nodes];
     Arrays.fill(lock, View.GENESIS);
+    epoch = new Epoch[nodes];
+    Arrays.fill(epoch, Epoch.FIRST);
   }
 
   /** Checks a statement that a node is about to send. */
@@ -51,6 +57,10 @@ public final class DurabilityChecker {
         !statement.view().isAfter(recorded),
         NAME,
         () -> "node " + node + " sent a statement that is not durable: " + statement);
+    if (!durable.epoch().equals(epoch[node])) {
+      epoch[node] = durable.epoch();
+      lock[node] = View.GENESIS;
+    }
     lock[node] = View.max(lock[node], durable.highQc().view());
   }
 
@@ -66,6 +76,7 @@ public final class DurabilityChecker {
   /** Resets the expectations for a node whose disk was wiped. */
   public void onWiped(int node) {
     reported[node] = 0;
+    epoch[node] = Epoch.FIRST;
     lock[node] = View.GENESIS;
   }
 
@@ -77,11 +88,12 @@ public final class DurabilityChecker {
         () ->
             "node %s reported height %s but recovered only %s blocks"
                 .formatted(node, reported[node], disk.decidedBlocks()));
+    int later = used.epoch().compareTo(epoch[node]);
     Violation.unless(
-        !lock[node].isAfter(used.highQc().view()),
+        later > 0 || later == 0 && !lock[node].isAfter(used.highQc().view()),
         NAME,
         () ->
-            "node %s was locked on view %s but recovered %s"
-                .formatted(node, lock[node], used.highQc()));
+            "node %s was locked on view %s of epoch %s but recovered %s"
+                .formatted(node, lock[node], epoch[node], used.highQc()));
   }
 }

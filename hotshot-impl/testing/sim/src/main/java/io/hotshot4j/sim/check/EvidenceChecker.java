@@ -1,7 +1,7 @@
 package io.hotshot4j.sim.check;
 
 import io.hotshot4j.api.crypto.Verifier;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.core.Limits;
@@ -27,7 +27,7 @@ import java.util.Set;
 final class EvidenceChecker {
   private static final String NAME = "I-15 evidence";
 
-  private final Genesis genesis;
+  private final Membership membership;
   private final LeaderSchedule leaders;
   private final Verifier signatures;
   private final BitSet byzantine;
@@ -38,8 +38,9 @@ final class EvidenceChecker {
 
   private record Accusation(int node, int member) {}
 
-  EvidenceChecker(Genesis genesis, LeaderSchedule leaders, Verifier signatures, BitSet byzantine) {
-    this.genesis = genesis;
+  EvidenceChecker(
+      Membership membership, LeaderSchedule leaders, Verifier signatures, BitSet byzantine) {
+    this.membership = membership;
     this.leaders = leaders;
     this.signatures = signatures;
     this.byzantine = byzantine;
@@ -93,29 +94,31 @@ final class EvidenceChecker {
     }
   }
 
-  private static boolean isKept(Vote vote, ReplicaStatus status) {
+  /** A replica that has decided the end of its epoch takes no more input. */
+  private boolean isKept(Vote vote, ReplicaStatus status) {
     long view = vote.view().value();
     long current = status.view().value();
-    return view > status.record().highQc().view().value()
+    return !membership.isEndedBy(status.decided())
+        && view > status.record().highQc().view().value()
         && view > current - Limits.VIEW_MEMORY
         && view <= current + Limits.VIEW_WINDOW;
   }
 
   private boolean isSigned(int member, Statement statement, Signature signature) {
-    return signatures.verify(genesis.committee().member(member).key(), statement, signature);
+    return signatures.verify(membership.committee().member(member).key(), statement, signature);
   }
 
   private Statement statement(Message message) {
     if (message instanceof Vote vote) {
-      return vote.statement(genesis.domain());
+      return vote.statement(membership.domain());
     }
     if (message instanceof Timeout timeout) {
-      return timeout.statement(genesis.domain());
+      return timeout.statement(membership.domain());
     }
     if (message instanceof DaVote vote) {
-      return vote.statement(genesis.domain());
+      return vote.statement(membership.domain());
     }
-    return ((Proposal) message).statement(genesis.domain());
+    return ((Proposal) message).statement(membership.domain());
   }
 
   private int signer(Message message) {

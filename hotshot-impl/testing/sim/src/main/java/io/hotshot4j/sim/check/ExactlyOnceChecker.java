@@ -4,13 +4,13 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.sim.kit.Violation;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /**
  * I-14: a transaction appears once in the decided chain. Only a Byzantine leader can repeat one,
@@ -19,12 +19,12 @@ import java.util.Set;
 public final class ExactlyOnceChecker {
   private static final String NAME = "I-14 exactly once";
 
-  private final LeaderSchedule leaders;
+  private final ToIntFunction<Block> leaders;
   private final BitSet byzantine;
   private final Map<Hash, Long> heights = new HashMap<>();
   private final Set<Long> seen = new HashSet<>();
 
-  ExactlyOnceChecker(LeaderSchedule leaders, BitSet byzantine) {
+  ExactlyOnceChecker(ToIntFunction<Block> leaders, BitSet byzantine) {
     this.leaders = leaders;
     this.byzantine = byzantine;
   }
@@ -35,7 +35,7 @@ public final class ExactlyOnceChecker {
     if (!seen.add(height)) {
       return;
     }
-    int leader = leaders.leader(block.view());
+    int leader = leaders.applyAsInt(block);
     for (Transaction transaction : payload.transactions()) {
       Long before = heights.putIfAbsent(transaction.hash(), height);
       Violation.unless(

@@ -9,29 +9,33 @@ import java.util.Optional;
 
 /** Records every leaf that an honest node has stored or proposed, even if the node crashed. */
 public final class Ledger {
-  private final Map<Hash, Leaf> leaves = new HashMap<>();
+  private final Map<Hash, Block> blocks = new HashMap<>();
 
   public Ledger(Block genesis) {
     add(genesis);
   }
 
   public void add(Block block) {
-    leaves.put(block.commitment(), block.leaf());
+    blocks.put(block.commitment(), block);
   }
 
   public Optional<Leaf> leaf(Hash commitment) {
-    return Optional.ofNullable(leaves.get(commitment));
+    return block(commitment).map(Block::leaf);
+  }
+
+  Optional<Block> block(Hash commitment) {
+    return Optional.ofNullable(blocks.get(commitment));
   }
 
   /** Returns whether {@code leaf} is {@code ancestor} or one of its descendants. */
   public boolean isOrExtends(Leaf leaf, Leaf ancestor) {
     Leaf at = leaf;
     while (at.view().isAfter(ancestor.view())) {
-      Leaf parent = leaves.get(at.parent());
+      Block parent = blocks.get(at.parent());
       if (parent == null) {
         return false;
       }
-      at = parent;
+      at = parent.leaf();
     }
     return at.equals(ancestor);
   }

@@ -21,11 +21,16 @@ public final class LivenessChecker {
     return 6L * members + 24 + FETCHING_NANOS / viewTimeoutNanos;
   }
 
-  private final int members;
+  private int members;
   private long mostViewsSeen;
 
   LivenessChecker(int members) {
     this.members = members;
+  }
+
+  /** Allows for the committee of another epoch. */
+  void onCommittee(int size) {
+    members = Math.max(members, size);
   }
 
   /** Checks the number of views between healing and the first decision. */

@@ -3,6 +3,7 @@ package io.hotshot4j.sim.disk;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
@@ -32,6 +33,7 @@ public final class SimDisk implements DurableState {
   private final Map<Hash, Stored> without = new LinkedHashMap<>();
 
   private final List<Final> decided = new ArrayList<>();
+  private final List<EpochEnd> ends = new ArrayList<>();
   private final SafetyRecord initial;
   private SafetyRecord durableRecord;
   private boolean recordLost;
@@ -79,6 +81,8 @@ public final class SimDisk implements DurableState {
 
   private record DecidedWrite() implements Write {}
 
+  private record EndWrite() implements Write {}
+
   public SimDisk(VirtualTime time, SafetyRecord initial) {
     this.time = time;
     this.initial = initial;
@@ -108,6 +112,12 @@ public final class SimDisk implements DurableState {
   public void append(Final block) {
     write(new DecidedWrite());
     decided.add(block);
+  }
+
+  /** Stores the end of the epoch after the last stored one. */
+  public void append(EpochEnd end) {
+    write(new EndWrite());
+    ends.add(end);
   }
 
   private void write(Write write) {
@@ -160,7 +170,7 @@ public final class SimDisk implements DurableState {
     return new Image(durableRecord, kept, decided.subList(0, decided.size() - (int) lost));
   }
 
-  /** Replaces the contents with an older copy. The node must be down. */
+  /** Replaces the contents with an older copy, except for the ends. The node must be down. */
   public void restore(Image image) {
     incarnation++;
     unsynced.clear();
@@ -177,6 +187,7 @@ public final class SimDisk implements DurableState {
   /** Erases the disk. The node must be down. */
   public void wipe() {
     restore(new Image(initial, List.of(), List.of()));
+    ends.clear();
     lastSyncNanos = 0;
     recordLost = true;
   }
@@ -213,6 +224,8 @@ public final class SimDisk implements DurableState {
         }
       } else if (write instanceof DecidedWrite) {
         decided.remove(decided.size() - 1);
+      } else if (write instanceof EndWrite) {
+        ends.remove(ends.size() - 1);
       }
     }
     settle(appended);
@@ -279,5 +292,10 @@ public final class SimDisk implements DurableState {
   /** Returns the decided blocks in order, starting at height 1. */
   public List<Final> decided() {
     return decided;
+  }
+
+  /** Returns the stored ends in order, starting with that of the first epoch. */
+  public List<EpochEnd> ends() {
+    return ends;
   }
 }

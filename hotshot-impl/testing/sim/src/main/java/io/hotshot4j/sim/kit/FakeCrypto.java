@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import java.util.HashMap;
 import java.util.Map;
@@ -82,7 +83,8 @@ public final class FakeCrypto implements Verifier, QuorumScheme {
       throw new IllegalArgumentException("no such key in this simulation: " + key);
     }
     long hash = mix(secret ^ statement.domain().genesis().prefix());
-    hash = mix(hash ^ statement.domain().chainId());
+    long upgrades = statement.domain().protocolVersion() - SigningDomain.PROTOCOL_VERSION;
+    hash = mix(hash ^ statement.domain().chainId() ^ upgrades << 32);
     hash = mix(hash ^ statement.type().code());
     hash = mix(hash ^ statement.epoch().value());
     hash = mix(hash ^ statement.view().value());

@@ -108,11 +108,40 @@ public enum Mutant {
   /** Forgets its last data availability vote in a crash. */
   LOST_DA_VOTE,
   /** Votes as soon as it has its share, without a DA certificate. */
-  DA_CERTIFICATE_NOT_NEEDED;
+  DA_CERTIFICATE_NOT_NEEDED,
+
+  // ---------------------------------------------------------------- where members change
+  /** Begins the next epoch on an end whose proof it has not verified. */
+  END_UNCHECKED,
+  /** Takes an ending block for final once any closing block above it is certified. */
+  END_ACROSS_VIEW_GAP,
+  /** Decides the ending block without storing the end. */
+  END_NOT_STORED,
+  /** Never sends an end to another node. */
+  END_NEVER_SENT,
+  /** Votes for an ending block whatever committee it declares. */
+  COMMITTEE_UNCHECKED,
+  /** Ends an epoch although the new members have no safety record yet. */
+  READINESS_UNCHECKED,
+  /** Accepts the certificates of the previous epoch in the messages of the current one. */
+  OLD_CERTIFICATES_COUNT,
+  /** Uses the thresholds of the first committee in every epoch. */
+  OLD_THRESHOLDS,
+  /** Begins its epoch with a record of nothing signed at every restart. */
+  RECORD_RESET_AT_RESTART,
+  /** Takes itself for a member that has signed nothing once it has caught up to a later epoch. */
+  CLEAN_BY_CATCHING_UP,
+  /** Asks only the members of its own epoch for blocks, although they may have left. */
+  ASKS_ONLY_FORMER_MEMBERS;
 
   /** Returns whether the defect has an effect only with dispersed payloads. */
   public boolean isAboutDispersal() {
-    return compareTo(SHARE_UNCHECKED) >= 0;
+    return compareTo(SHARE_UNCHECKED) >= 0 && !isAboutEpochs();
+  }
+
+  /** Returns whether the defect has an effect only if members change. */
+  public boolean isAboutEpochs() {
+    return compareTo(END_UNCHECKED) >= 0;
   }
 
   public Ruleset rules(Committee committee) {

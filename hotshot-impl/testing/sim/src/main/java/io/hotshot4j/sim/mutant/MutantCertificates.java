@@ -3,6 +3,7 @@ package io.hotshot4j.sim.mutant;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.TimeoutCertificate;
@@ -16,16 +17,22 @@ import java.util.Optional;
 public final class MutantCertificates implements CertificateCheck {
   private final Mutant mutant;
   private final CertificateVerifier sound;
-  private final Genesis genesis;
+  private final Membership membership;
   private final Thresholds thresholds;
   private final QuorumScheme quorums;
 
   /** Creates a verifier for one network. */
   public MutantCertificates(
       Mutant mutant, Genesis genesis, Thresholds thresholds, QuorumScheme quorums) {
+    this(mutant, Membership.of(genesis), thresholds, quorums);
+  }
+
+  /** Creates a verifier for one epoch. */
+  public MutantCertificates(
+      Mutant mutant, Membership membership, Thresholds thresholds, QuorumScheme quorums) {
     this.mutant = mutant;
-    this.sound = new CertificateVerifier(genesis, thresholds, quorums);
-    this.genesis = genesis;
+    this.sound = new CertificateVerifier(membership, thresholds, quorums);
+    this.membership = membership;
     this.thresholds = thresholds;
     this.quorums = quorums;
   }
@@ -33,6 +40,8 @@ public final class MutantCertificates implements CertificateCheck {
   @Override
   public Optional<QuorumCertificate> verified(QuorumCertificate qc) {
     return mutant == Mutant.GENESIS_ALWAYS_VALID && qc.view().equals(View.GENESIS)
+            || mutant == Mutant.OLD_CERTIFICATES_COUNT
+                && qc.epoch().next().equals(membership.epoch())
         ? Optional.of(qc)
         : sound.verified(qc);
   }
@@ -55,19 +64,19 @@ public final class MutantCertificates implements CertificateCheck {
     long weight = 0;
     SignerSet all = SignerSet.NONE;
     for (TimeoutCertificate.Group group : tc.groups()) {
-      if (group.signers().length() > genesis.committee().size()
+      if (group.signers().length() > membership.committee().size()
           || !quorums.verify(
-              genesis.committee(),
-              tc.statement(genesis.domain(), group),
+              membership.committee(),
+              tc.statement(membership.domain(), group),
               group.signers(),
               group.proof())) {
         return false;
       }
-      weight += genesis.committee().weightOf(group.signers());
+      weight += membership.committee().weightOf(group.signers());
       all = all.union(group.signers());
     }
     if (mutant == Mutant.TC_JUSTIFICATION_UNCHECKED) {
-      weight = genesis.committee().weightOf(all);
+      weight = membership.committee().weightOf(all);
     }
     return weight >= thresholds.quorum()
         && tc.view().isAfter(tc.highQc().view())

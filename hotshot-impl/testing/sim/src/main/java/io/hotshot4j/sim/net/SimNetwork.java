@@ -10,6 +10,7 @@ import io.hotshot4j.sim.plan.FaultPlan;
 import io.hotshot4j.sim.plan.Scenario;
 import java.util.Arrays;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /** An unreliable simulated network whose traffic the adversary can observe. */
 public final class SimNetwork {
@@ -98,9 +99,18 @@ public final class SimNetwork {
     time.after(delayNanos, () -> carry(from, to, message));
   }
 
+  /** Sends something that is not a {@link Message}, under the same faults, and runs its arrival. */
+  public void post(int from, int to, Runnable arrival) {
+    carry(from, to, null, arrival);
+  }
+
   private void carry(int from, int to, Message message) {
+    carry(from, to, message, () -> deliver.deliver(from, to, message));
+  }
+
+  private void carry(int from, int to, @Nullable Message message, Runnable arrival) {
     if (healed) {
-      schedule(from, to, message, latency(from, to));
+      schedule(arrival, latency(from, to));
       return;
     }
     int link = from * nodes + to;
@@ -108,7 +118,7 @@ public final class SimNetwork {
         || broken.get(link)
         || burstUntil[link] > time.nowNanos() && dice.chance(BURST_LOSS)
         || silent && (message instanceof Vote || message instanceof Timeout)
-        || tap.drops(to, message)
+        || message != null && tap.drops(to, message)
         || to == filteredNode && filteredKind.isInstance(message) && count()
         || plan.strikes(FaultKind.LOSS, 0.4, dice)) {
       return;
@@ -122,9 +132,9 @@ public final class SimNetwork {
     if (plan.strikes(FaultKind.DELAY, 0.1, dice)) {
       delay += (long) (scenario.viewTimeoutNanos / (0.05 + dice.unit()));
     }
-    schedule(from, to, message, delay);
+    schedule(arrival, delay);
     if (plan.strikes(FaultKind.DUPLICATION, 0.3, dice)) {
-      schedule(from, to, message, delay + dice.between(0, scenario.viewTimeoutNanos));
+      schedule(arrival, delay + dice.between(0, scenario.viewTimeoutNanos));
     }
   }
 
@@ -133,13 +143,13 @@ public final class SimNetwork {
     return true;
   }
 
-  private void schedule(int from, int to, Message message, long delay) {
+  private void schedule(Runnable arrival, long delay) {
     long sentIn = era;
     time.after(
         delay,
         () -> {
           if (sentIn == era) {
-            deliver.deliver(from, to, message);
+            arrival.run();
           }
         });
   }

@@ -10,7 +10,7 @@ import java.util.List;
  * The stakes of the members and who plays which part, so that less than a third of it is faulty.
  */
 final class Casting {
-  private static final List<Role> FAULTY =
+  static final List<Role> FAULTY =
       List.of(
           Role.SCRIPTED,
           Role.SCRIPTED,
@@ -48,7 +48,11 @@ final class Casting {
     roles = List.of(parts);
   }
 
-  private static long[] stakes(int members, Dice dice) {
+  boolean stays(int member) {
+    return roles.get(member) == Role.HONEST && !doomed.get(member);
+  }
+
+  static long[] stakes(int members, Dice dice) {
     long[] stakes = new long[members];
     Arrays.fill(stakes, 1);
     if (dice.chance(0.5)) {
@@ -60,7 +64,7 @@ final class Casting {
     return stakes;
   }
 
-  private static List<Integer> shuffled(int members, Dice dice) {
+  static List<Integer> shuffled(int members, Dice dice) {
     List<Integer> left = new ArrayList<>();
     for (int i = 0; i < members; i++) {
       left.add(i);

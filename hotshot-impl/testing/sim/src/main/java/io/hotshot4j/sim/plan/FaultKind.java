@@ -140,10 +140,44 @@ public enum FaultKind {
   /** A Byzantine member sends an invalid DA certificate (B-38). */
   FORGED_DA_CERTIFICATE,
   /** A Byzantine member sends the DA certificate of another view (B-38). */
-  DA_CERTIFICATE_REPLAY;
+  DA_CERTIFICATE_REPLAY,
+
+  // ---------------------------------------------------------------- where members change
+  /**
+   * An epoch ends, and the next has other members, stakes, order or protocol version. This kind and
+   * the following ones occur only {@linkplain SimConfig#withChanges on request}.
+   */
+  EPOCH_END,
+  /** No member of an epoch is a member of the next one. */
+  TOTAL_REPLACEMENT,
+  /** The next epoch has a higher protocol version. */
+  PROTOCOL_UPGRADE,
+  /** A former member shuts down permanently as soon as it may. */
+  DEPARTURE,
+  /** A Byzantine member uses certificates, votes or timeouts of the previous epoch. */
+  OLD_EPOCH_REPLAY,
+  /** A Byzantine leader proposes a block with content above an ending or a closing block. */
+  CONTENT_ABOVE_END,
+  /** A Byzantine leader proposes a closing block where the epoch is not ending. */
+  FALSE_CLOSING_BLOCK,
+  /** A Byzantine leader proposes an ending block of its own, whether or not a change is due. */
+  RIVAL_ENDING_BLOCK,
+  /** A Byzantine leader proposes an ending block with a committee that is not the named one. */
+  FALSE_COMMITTEE,
+  /** A Byzantine member knows the end of an epoch and sends it to one node at most. */
+  WITHHELD_END,
+  /** A Byzantine member sends an end whose block is not final. */
+  FORGED_END;
 
   /** Returns whether this fault requires a member that counts as Byzantine. */
   public boolean isByzantine() {
-    return compareTo(LYING_SYNC) >= 0 && this != STUCK_PRESENCE && this != WIPED_DISK;
+    return isAboutEpochs()
+        ? compareTo(OLD_EPOCH_REPLAY) >= 0
+        : compareTo(LYING_SYNC) >= 0 && this != STUCK_PRESENCE && this != WIPED_DISK;
+  }
+
+  /** Returns whether this kind occurs only in a run that changes members. */
+  public boolean isAboutEpochs() {
+    return compareTo(EPOCH_END) >= 0;
   }
 }

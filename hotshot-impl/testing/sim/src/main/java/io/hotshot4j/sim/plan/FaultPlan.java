@@ -2,6 +2,7 @@ package io.hotshot4j.sim.plan;
 
 import io.hotshot4j.sim.kit.Dice;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -17,14 +18,19 @@ public final class FaultPlan {
   /** Enables each kind with probability 0.5: a few intense faults find other bugs than all do. */
   public FaultPlan(Dice dice, Restriction restriction) {
     this.restriction = restriction;
+    List<Long> changes = restriction.changes();
     for (FaultKind kind : FaultKind.values()) {
-      boolean on = dice.chance(0.5);
+      boolean on = dice.chance(0.5) && !(kind.isAboutEpochs() && changes.isEmpty());
       double unit = dice.unit();
       // A network that loses nearly everything shows little; an adversary may be as busy as it can.
       double intensity = kind.isByzantine() ? 0.3 + 0.7 * unit : 0.1 + 0.9 * unit * unit;
       intensities.put(kind, on && !restriction.off().contains(kind) ? intensity : 0);
       injected.put(kind, 0L);
       struck.put(kind, 0L);
+    }
+    if (!changes.isEmpty()) {
+      intensities.put(FaultKind.EPOCH_END, 1.0);
+      struck.put(FaultKind.EPOCH_END, changes.get(changes.size() - 1));
     }
   }
 

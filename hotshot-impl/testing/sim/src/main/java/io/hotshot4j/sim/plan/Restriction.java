@@ -2,6 +2,7 @@ package io.hotshot4j.sim.plan;
 
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,7 +13,7 @@ import java.util.TreeSet;
  *
  * @param off the kinds that are disabled entirely
  * @param kept for each listed kind, the occurrences that are injected, numbered from 1; other kinds
- *     are not restricted
+ *     are not restricted, except that {@link FaultKind#EPOCH_END} occurs only if it is listed
  */
 public record Restriction(Set<FaultKind> off, Map<FaultKind, Set<Long>> kept) {
   /** The restriction that suppresses nothing. */
@@ -24,6 +25,13 @@ public record Restriction(Set<FaultKind> off, Map<FaultKind, Set<Long>> kept) {
     Map<FaultKind, Set<Long>> copy = new EnumMap<>(FaultKind.class);
     kept.forEach((kind, ordinals) -> copy.put(kind, Set.copyOf(ordinals)));
     kept = Map.copyOf(copy);
+  }
+
+  /** Returns the numbers of the changes of members that take place, in ascending order. */
+  List<Long> changes() {
+    return off.contains(FaultKind.EPOCH_END)
+        ? List.of()
+        : kept.getOrDefault(FaultKind.EPOCH_END, Set.of()).stream().sorted().toList();
   }
 
   boolean allows(FaultKind kind, long ordinal) {

@@ -3,9 +3,15 @@ package io.hotshot4j.sim.plan;
 import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -23,10 +29,10 @@ public final class Scenario {
   public final long transactionGapNanos;
   public final boolean observer;
 
-  /** The stake of each member. */
+  /** The stake of each member of the first epoch. */
   public final List<Long> stakes;
 
-  /** The role of each member. */
+  /** The role of each member, by the index of its node. */
   public final List<Role> roles;
 
   /** The honest members that go down permanently, at the latest when the network heals. */
@@ -41,7 +47,14 @@ public final class Scenario {
   public final boolean silenceBeforeHealing;
   public final boolean losesQuorumInTheEnd;
 
+  private final Succession succession;
+
   public Scenario(SimConfig config, Dice dice) {
+    this(config, dice, new FaultPlan(Dice.of(config.seed()), config.restriction()));
+  }
+
+  /** Creates a scenario whose changes of members are of the kinds that a plan enables. */
+  public Scenario(SimConfig config, Dice dice, FaultPlan plan) {
     long timeoutMillis = dice.pick(List.of(60L, 120L, 250L, 600L, 2_000L));
     viewTimeoutNanos = timeoutMillis * MILLI;
     long most = dice.pick(List.of(0L, timeoutMillis / 8, timeoutMillis / 2, 4 * timeoutMillis));
@@ -58,15 +71,13 @@ public final class Scenario {
     mostLatencyNanos =
         leastLatencyNanos
             + dice.between(0, viewTimeoutNanos / dice.pick(List.of(64, 16, 6))) / steps(config);
-    long quickest = quickestDiskNanos(config);
-    diskLatencyNanos =
-        Math.max(quickest, dice.chance(0.3) ? 0 : dice.between(10_000, viewTimeoutNanos / 40));
+    long disk = dice.chance(0.3) ? 0 : dice.between(10_000, viewTimeoutNanos / 40);
     applicationLatencyNanos = dice.chance(0.5) ? 0 : dice.between(1_000, viewTimeoutNanos / 40);
     transactionGapNanos = viewTimeoutNanos / dice.pick(List.of(1, 4, 20));
     observer = dice.chance(0.2);
     Casting casting = new Casting(config.nodes(), dice.split());
     stakes = Arrays.stream(casting.stakes).boxed().toList();
-    roles = casting.roles;
+
     doomed = casting.doomed;
     byzantineDies = dice.chance(0.6);
     restartBeforeHealing = dice.pick(List.of(0.0, 0.4, 0.6, 1.0));
@@ -75,8 +86,11 @@ public final class Scenario {
     losesQuorumInTheEnd = dice.chance(0.4);
     availability =
         config.dispersed()
-            ? DaCasting.of(stakes, this::stays, Dice.of(config.seed()))
+            ? DaCasting.of(stakes, casting::stays, Dice.of(config.seed()))
             : Availability.ALL;
+    succession = new Succession(config, casting, observer, availability, plan);
+    roles = List.copyOf(succession.roles);
+    diskLatencyNanos = Math.max(quickestDiskNanos(), disk);
   }
 
   /** A view in which payloads are dispersed takes two more messages, one after the other. */
@@ -84,13 +98,37 @@ public final class Scenario {
     return config.dispersed() ? 3 : 1;
   }
 
-  private boolean stays(int member) {
-    return isHonest(member) && !doomed.get(member);
+  /** Returns the number of nodes: the first members, any observer, and then all later members. */
+  public int nodes() {
+    return Math.max(roles.size(), stakes.size() + (observer ? 1 : 0));
+  }
+
+  /** Returns whether a node is a member of no epoch. */
+  public boolean isObserver(int node) {
+    return observer && node == stakes.size();
+  }
+
+  /** Returns what the end of each epoch must declare, given the key of each node. */
+  public List<NextEpoch> changes(List<PublicKey> keys) {
+    List<NextEpoch> changes = new ArrayList<>();
+    for (Succession.Term term : succession.terms.subList(1, succession.terms.size())) {
+      List<Member> members = new ArrayList<>();
+      for (int seat = 0; seat < term.nodes().size(); seat++) {
+        members.add(new Member(keys.get(term.nodes().get(seat)), term.stakes().get(seat)));
+      }
+      changes.add(NextEpoch.of(term.version(), Committee.of(members)));
+    }
+    return changes;
+  }
+
+  /** Returns how many blocks an epoch, other than the last, has before its change is due. */
+  public int blocksUntilChange(Epoch epoch) {
+    return succession.terms.get((int) epoch.value()).dueAfter();
   }
 
   /** Returns whether blocks with transactions can be certified once the network has healed. */
   public boolean isAvailable() {
-    return DaCasting.isLive(stakes, availability, this::stays);
+    return succession.isAvailable();
   }
 
   /** Returns whether a member is honest. */
@@ -102,8 +140,10 @@ public final class Scenario {
    * A member alone waits for nobody but its disk. An observer must be able to ask for what it
    * missed before the next block is there.
    */
-  private long quickestDiskNanos(SimConfig config) {
-    return config.nodes() == 1 ? 2 * mostLatencyNanos : 1_000;
+  private long quickestDiskNanos() {
+    return succession.terms.stream().anyMatch(term -> term.nodes().size() == 1)
+        ? 2 * mostLatencyNanos
+        : 1_000;
   }
 
   /** Returns enough virtual time for this many views, even if each takes the longest timeout. */
@@ -115,7 +155,7 @@ public final class Scenario {
   public String toString() {
     return String.format(
         "view timeout %s x%s, propose %s..%s, latency %d..%d us, disk %d us, stakes %s, roles %s%s,"
-            + " doomed %s%s, availability %s",
+            + " doomed %s%s, availability %s%s",
         timing.viewTimeout(),
         timing.timeoutRatio(),
         timing.minProposeTime(),
@@ -128,6 +168,7 @@ public final class Scenario {
         byzantineDies ? " (faulty ones die)" : "",
         doomed,
         observer ? ", an observer" : "",
-        availability);
+        availability,
+        succession);
   }
 }

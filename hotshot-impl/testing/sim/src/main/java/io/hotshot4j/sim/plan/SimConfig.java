@@ -3,12 +3,14 @@ package io.hotshot4j.sim.plan;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.mutant.Mutant;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * The configuration of a simulation.
  *
  * @param seed determines every random choice
- * @param nodes the number of members, 1 to 64
+ * @param nodes the number of members in the first epoch, 1 to 64
  * @param views the length of the safety phase, at least 1
  * @param mutant the deliberate defect of the replicas
  * @param restriction suppresses some of the seed's faults
@@ -19,6 +21,9 @@ public record SimConfig(
   private static final List<Integer> SIZES =
       List.of(4, 7, 4, 5, 4, 10, 4, 7, 4, 13, 4, 7, 5, 1, 4, 7, 10, 4, 18, 4);
 
+  private static final List<Integer> FOUNDERS = List.of(4, 4, 4, 4, 4, 4, 5, 5, 7, 1);
+  private static final int CHANGING_VIEWS = 30;
+  private static final int MOST_CHANGES = 32;
   private static final long DISPERSAL_SALT = 0x0DA0DA0DA0DA0DA0L;
 
   /** The default length of the safety phase, in views. */
@@ -41,6 +46,15 @@ public record SimConfig(
   public static SimConfig swarm(long seed) {
     return of(seed, SIZES.get(Math.floorMod(seed, SIZES.size())))
         .withDispersal(Dice.of(seed ^ DISPERSAL_SALT).chance(0.4));
+  }
+
+  /** Returns a small, short configuration in which the members change two to four times. */
+  public static SimConfig swarmWithChanges(long seed) {
+    Dice dice = Dice.of(seed ^ DISPERSAL_SALT);
+    return of(seed, dice.pick(FOUNDERS))
+        .withDispersal(dice.chance(0.4))
+        .withViews(CHANGING_VIEWS)
+        .withChanges(2 + dice.below(3));
   }
 
   /** Returns a configuration with correct replicas and the default number of views. */
@@ -71,5 +85,23 @@ public record SimConfig(
   /** Returns a copy with payload dispersal enabled or disabled. */
   public SimConfig withDispersal(boolean committee) {
     return new SimConfig(seed, nodes, views, mutant, restriction, committee);
+  }
+
+  /**
+   * Returns a copy in which this many epochs end, each with a random change of members, stakes,
+   * order or protocol version. The count is part of the {@link #restriction}, as the occurrences of
+   * {@link FaultKind#EPOCH_END}, so set the restriction first.
+   *
+   * @throws IllegalArgumentException unless the count is 0 to 32
+   */
+  public SimConfig withChanges(int count) {
+    if (count < 0 || count > MOST_CHANGES) {
+      throw new IllegalArgumentException(
+          "the number of changes is " + count + "; it must be 0 to " + MOST_CHANGES);
+    }
+    return with(
+        restriction.keeping(
+            FaultKind.EPOCH_END,
+            LongStream.rangeClosed(1, count).boxed().collect(Collectors.toSet())));
   }
 }

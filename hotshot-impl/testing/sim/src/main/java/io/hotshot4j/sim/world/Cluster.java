@@ -1,8 +1,12 @@
 package io.hotshot4j.sim.world;
 
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.sim.disk.SimDisk;
 import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.net.SimNetwork;
 import io.hotshot4j.sim.plan.FaultKind;
 import io.hotshot4j.sim.plan.FaultPlan;
 import io.hotshot4j.sim.plan.Role;
@@ -12,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Cluster {
   private static final int NOBODY = -1;
   private static final double MOST_CRASHES_PER_EFFECT = 0.001;
+  private static final int BOUNDARY_CRASH_FACTOR = 10;
 
   private final World world;
   private final Dice dice;
@@ -29,7 +35,12 @@ public final class Cluster {
   private final long[] plannedStarts;
   private final Map<Integer, SimDisk.Image> images = new HashMap<>();
   private final BitSet wiped = new BitSet();
+
+  /** The later members that have not been set up yet. Until then they count as dead. */
+  private final BitSet planned = new BitSet();
+
   private final int[] saidToBeGone;
+  private @Nullable SimNetwork network;
   private @Nullable IntFunction<Mouth> mouths;
   private boolean healed;
 
@@ -43,6 +54,79 @@ public final class Cluster {
     this.plannedStarts = new long[world.nodes.size()];
     this.saidToBeGone = new int[world.nodes.size()];
     Arrays.fill(saidToBeGone, NOBODY);
+    for (SimNode node : world.nodes.subList(world.config.nodes(), world.nodes.size())) {
+      if (!world.scenario.isObserver(node.index)) {
+        plan(node);
+      }
+    }
+  }
+
+  /** A later member may have no safety record, and may be set up only when its turn is near. */
+  private void plan(SimNode node) {
+    if (dice.chance(0.5)) {
+      node.disk.wipe();
+      wiped.set(node.index);
+    }
+    if (dice.chance(0.85)) {
+      planned.set(node.index);
+      dead[node.index] = true;
+    }
+  }
+
+  /**
+   * Sets up and starts the nodes that are members of the epoch after this one for the first time.
+   */
+  public void prepareChange(Membership membership) {
+    for (NextEpoch next : world.changesAfter(membership).stream().limit(1).toList()) {
+      for (SimNode node : world.nodes(next.committee())) {
+        if (planned.get(node.index)) {
+          planned.clear(node.index);
+          dead[node.index] = false;
+          startLater(node, dice.between(0, world.scenario.mostLatencyNanos));
+          if (world.isScripted(node.index)) {
+            world.nodes.forEach(other -> notice(other, node, true));
+          }
+        }
+      }
+    }
+  }
+
+  /**
+   * A node has seen a certified block of a new epoch. It may shut down if it has no further part.
+   */
+  void mayLeave(SimNode node, Membership begun) {
+    boolean needed =
+        world.scenario.isObserver(node.index)
+            || world.seat(begun, node) >= 0
+            || world.changesAfter(begun).stream()
+                .anyMatch(next -> next.committee().indexOf(node.key).isPresent());
+    if (!needed && world.plan.has(FaultKind.DEPARTURE)) {
+      world.plan.count(FaultKind.DEPARTURE);
+      bury(node);
+    }
+  }
+
+  /** Sets the network that carries the ends of epochs. */
+  public void carryEndsBy(SimNetwork by) {
+    network = by;
+  }
+
+  /** Sends ends of epochs, which need not be valid, to a node. */
+  public void sendEnds(SimNode from, SimNode to, List<EpochEnd> ends) {
+    post(from, to, peer -> peer.onEnds(from, ends));
+  }
+
+  void post(SimNode from, SimNode to, Consumer<Handover> arrival) {
+    Objects.requireNonNull(network)
+        .post(
+            from.index,
+            to.index,
+            () -> {
+              Incarnation running = to.running();
+              if (running != null) {
+                running.whenAwake(() -> arrival.accept(running.handover()));
+              }
+            });
   }
 
   public void connect(IntFunction<Mouth> by) {
@@ -159,6 +243,7 @@ public final class Cluster {
 
   /** Kills a node permanently. */
   public void bury(SimNode node) {
+    planned.clear(node.index);
     dead[node.index] = true;
     kill(node);
   }
@@ -179,13 +264,14 @@ public final class Cluster {
 
   /**
    * A disk that lies shows it after a crash only. In a large network a restart has so many effects
-   * that each would lead to another.
+   * that each would lead to another. The steps between two epochs are few, so they get more.
    */
   private double mostCrashes(Incarnation incarnation) {
     boolean lies = world.role(incarnation.node().index) == Role.BAD_DISK;
     double members = world.config.nodes();
     double most = MOST_CRASHES_PER_EFFECT * Math.min(1, 50 / (members * members));
-    return lies ? 5 * most : most;
+    return (lies ? 5 * most : most)
+        * (incarnation.handover().isAtBoundary() ? BOUNDARY_CRASH_FACTOR : 1);
   }
 
   public boolean isHealed() {

@@ -1,27 +1,22 @@
 package io.hotshot4j.sim.world;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
-import io.hotshot4j.core.ReplicaConfig;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TimerKind;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.TransactionForward;
-import io.hotshot4j.core.safety.SafetyGuard;
-import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.core.verify.Verified;
 import io.hotshot4j.sim.disk.SimDisk;
@@ -36,8 +31,9 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
-/** A node from a start to a crash: one replica, and everything that carries its effects out. */
+/** A node from a start to a crash: a replica for each epoch, and what executes its effects. */
 public final class Incarnation implements Effect.Visitor {
   private static final int STEPS_PER_LOOK = 16;
   private static final double REPETITION = 0.02;
@@ -50,26 +46,22 @@ public final class Incarnation implements Effect.Visitor {
   private final Persistence persistence;
   private final boolean byzantine;
   private final NodeClock clock;
-  private final SafetyGuard guard;
-  private final Replica replica;
+  private final Suspension process;
+  private final Handover handover;
   private final SimApplication application;
   private final SimPool pool;
-  private final Reception reception;
-  private final PayloadCache payloadCache;
+  private final BlockWork blocks;
+
   private final long[] timerSettings = new long[TimerKind.values().length];
+  private Replica replica;
+  private Reception reception;
+  private PayloadCache payloadCache;
   private ReplicaStatus status;
 
   /** Of the last input. */
   private List<Effect> lastEffects = List.of();
 
-  private boolean alive = true;
   private final Deque<Effect.Attest> unsaid = new ArrayDeque<>();
-  private long pausedUntil;
-
-  /** What has happened during a pause. */
-  private final Deque<Runnable> heldUp = new ArrayDeque<>();
-
-  private boolean goingOn;
   private long steps;
 
   Incarnation(World world, SimNode node, Mouth mouth, Cluster cluster, Dice dice) {
@@ -81,31 +73,58 @@ public final class Incarnation implements Effect.Visitor {
     this.persistence = new Persistence(world, node, cluster, dice.split());
     this.byzantine = world.byzantine.get(node.index);
     this.clock = new NodeClock(world.time, world.plan, dice);
-    boolean recordLost =
-        node.disk.isRecordLost() && world.config.mutant() != Mutant.SIGNS_WITHOUT_RECORD;
-    Optional<Hash> nonce =
-        recordLost
-            ? Optional.of(Sha256.hash(Bytes.ofUtf8("start " + dice.number())))
-            : Optional.empty();
-    Recovered recovered = Recovery.read(node.disk, world.genesis, world.config.mutant(), nonce);
-    SafetyRecord record = recovered.record();
-    guard = recordLost ? SafetyGuard.withoutRecord(record) : new SafetyGuard(record);
-    boolean member = node.index < world.config.nodes() && !recordLost;
-    replica =
-        new Replica(
-            new ReplicaConfig(
-                world.genesis, node.key, member, world.scenario.timing, world.rules, world.crypto),
-            recovered);
-    application = new SimApplication(recovered.decided());
-    boolean forgetful = world.config.mutant() == Mutant.POOL_FORGETS_DECIDED;
-    pool = new SimPool(node.disk, this::payload, !forgetful);
-    payloadCache = new PayloadCache(world, node, mouth, this::step);
-    reception = new Reception(world, this, payloadCache, mouth);
-    status = replica.status();
-    world.log(() -> node.index + " starts with " + record + " on " + recovered.decided());
+    this.process = new Suspension(world.time, byzantine ? this::contain : Runnable::run);
+    Recovered stored = stored();
+    handover = new Handover(world, cluster, this, persistence, stored);
+    application = new SimApplication(stored.decided());
+    pool =
+        new SimPool(
+            node.disk, world::payloadOf, world.config.mutant() != Mutant.POOL_FORGETS_DECIDED);
+    blocks =
+        new BlockWork(
+            world, application, pool, handover, () -> clock.wallMillis() + node.wallOffsetMillis());
+    createReplica(stored);
     if (!byzantine) {
-      world.checkers.onStarted(node.index, node.disk, record, status);
+      world.checkers.onStarted(node.index, node.disk, handover.guard().record(), status);
     }
+  }
+
+  private Recovered stored() {
+    return Recovery.read(node.disk, world.genesis, world.config.mutant(), Optional.empty());
+  }
+
+  private void createReplica(Recovered stored) {
+    replica = handover.replica(stored);
+    payloadCache = new PayloadCache(world, node, handover.membership(), mouth, this::step);
+    reception = new Reception(world, this, handover, payloadCache, mouth);
+    status = replica.status();
+    world.log(() -> node.index + " starts with " + status.record() + " on " + stored.decided());
+  }
+
+  /** Replaces the replica, whose ending block is durably decided. */
+  private void beginNextEpoch() {
+    Replica previous = replica;
+    createReplica(stored());
+    if (!byzantine) {
+      world.checkers.onReplica(node.index, status);
+    }
+    step(new Input.Started());
+    List.copyOf(handover.present()).forEach(peer -> step(new Input.PeerChanged(peer, true)));
+    call("the last epoch's measurements", (next, now) -> next.inherit(now, previous));
+    step(new Input.PoolChanged(pool.size()));
+  }
+
+  /** Returns the epoch of the node's replica. */
+  public Epoch epoch() {
+    return handover.membership().epoch();
+  }
+
+  Handover handover() {
+    return handover;
+  }
+
+  boolean isAlive() {
+    return process.isAlive();
   }
 
   public ReplicaStatus status() {
@@ -127,51 +146,18 @@ public final class Incarnation implements Effect.Visitor {
 
   /** The power goes off. */
   public void die() {
-    alive = false;
+    process.die();
   }
 
   // ---------------------------------------------------------------- inputs
 
   /** The process stands still for a while. */
   public void pause(long nanos) {
-    pausedUntil = Math.max(pausedUntil, world.time.nowNanos() + nanos);
+    process.pause(nanos);
   }
 
-  /**
-   * Runs something now or, in the order of the calls, as soon as the process goes on; never if it
-   * is dead by then.
-   */
-  private void whenAwake(Runnable action) {
-    if (!alive) {
-      return;
-    }
-    if (world.time.nowNanos() >= pausedUntil && (goingOn || heldUp.isEmpty())) {
-      run(action);
-      return;
-    }
-    heldUp.add(action);
-    if (heldUp.size() == 1) {
-      world.time.at(pausedUntil, this::goOn);
-    }
-  }
-
-  private void goOn() {
-    goingOn = true;
-    while (alive && !heldUp.isEmpty() && world.time.nowNanos() >= pausedUntil) {
-      run(heldUp.remove());
-    }
-    goingOn = false;
-    if (alive && !heldUp.isEmpty()) {
-      world.time.at(pausedUntil, this::goOn);
-    }
-  }
-
-  private void run(Runnable action) {
-    if (byzantine) {
-      contain(action);
-    } else {
-      action.run();
-    }
+  void whenAwake(Runnable action) {
+    process.whenAwake(action);
   }
 
   /** A member that breaks the rules may break itself: then its owner starts it again. */
@@ -187,35 +173,61 @@ public final class Incarnation implements Effect.Visitor {
 
   /** Lets the replica take an input and carries out what it wants, unless the node dies on it. */
   public void step(Input input) {
-    whenAwake(() -> stepNow(input));
+    step(replica, input);
+  }
+
+  /** An input is void once its replica is replaced, unless it is about the peers or the pool. */
+  private void step(Replica target, Input input) {
+    whenAwake(
+        () -> {
+          if (input instanceof Input.PeerChanged changed) {
+            handover.onPeer(changed);
+            stepNow(input);
+          } else if (input instanceof Input.Started) {
+            handover.passEnd();
+            stepNow(input);
+            handover.name();
+            handover.announce();
+          } else if (target.equals(replica) || input instanceof Input.PoolChanged) {
+            stepNow(input);
+          }
+        });
   }
 
   private void stepNow(Input input) {
-    world.trace.add(world.time.nowNanos());
-    world.trace.add(Fingerprint.of(node.index, input));
-    world.log(() -> node.index + " <- " + Words.of(input));
-    lastEffects = replica.step(clock.nowNanos(), input);
-    carryOut(lastEffects);
+    if (isAlive()) {
+      world.trace.add(world.time.nowNanos());
+      world.trace.add(Fingerprint.of(node.index, input));
+      world.log(() -> node.index + " <- " + Words.of(input));
+      lastEffects = replica.step(clock.nowNanos(), input);
+      carryOut(lastEffects);
+    }
+  }
+
+  /** Gives the replica something that is not an {@link Input}, and executes the effects. */
+  void call(Object what, BiFunction<Replica, Long, List<Effect>> call) {
+    if (isAlive()) {
+      world.log(() -> node.index + " <- " + what);
+      carryOut(call.apply(replica, clock.nowNanos()));
+    }
   }
 
   private void carryOut(List<Effect> effects) {
     status = replica.status();
+    replica.end().ifPresent(handover::keep);
     if (!byzantine) {
       world.checkers.onStatus(node.index, status);
       if (steps++ % STEPS_PER_LOOK == 0) {
-        world.checkers.bounds.onFootprint(node.index, replica.footprint(), status);
+        world.checkers.onFootprint(node.index, replica.footprint(), status);
       }
     }
     for (Effect effect : effects) {
-      if (cluster.strikesDown(this)) {
+      if (!isAlive() || cluster.strikesDown(this)) {
         return;
       }
       world.log(() -> node.index + " -> " + Words.of(effect));
       world.trace.add(Fingerprint.of(effect));
       effect.accept(this);
-      if (!alive) {
-        return;
-      }
     }
   }
 
@@ -229,10 +241,10 @@ public final class Incarnation implements Effect.Visitor {
     ReplicaStatus before = status;
     world.checkers.onAccepted(node.index, message.message(), before);
     step(input);
-    if (alive) {
+    if (isAlive()) {
       world.checkers.onTaken(node.index, message.message(), before);
     }
-    if (alive && dice.chance(REPETITION)) {
+    if (isAlive() && dice.chance(REPETITION)) {
       takeAgain(input, message.message());
     }
   }
@@ -248,7 +260,8 @@ public final class Incarnation implements Effect.Visitor {
   }
 
   private void stepLater(long delayNanos, Input input) {
-    world.time.after(delayNanos, () -> step(input));
+    Replica target = replica;
+    world.time.after(delayNanos, () -> step(target, input));
   }
 
   /** A peer has sent something. */
@@ -272,14 +285,6 @@ public final class Incarnation implements Effect.Visitor {
     }
   }
 
-  private long wallMillis() {
-    return clock.wallMillis() + node.wallOffsetMillis();
-  }
-
-  private Payload payload(SimDisk.Stored stored) {
-    return world.dispersed() ? world.payloadOf(stored.block().header()) : stored.payload();
-  }
-
   /** What is decided can be retrieved, which is not simulated here: it is there at once. */
   private Payload payload(Block block) {
     return world.dispersed() ? world.payloadOf(block.header()) : payloadCache.payload(block);
@@ -289,7 +294,7 @@ public final class Incarnation implements Effect.Visitor {
 
   @Override
   public void onAttest(Effect.Attest effect) {
-    Optional<String> objection = guard.objection(effect.after(), effect.statement());
+    Optional<String> objection = handover.guard().objection(effect.after(), effect.statement());
     if (objection.isPresent() && !world.config.mutant().isUnguarded()) {
       throw new Violation("I-4 guard", "node " + node.index + " wants " + objection.get());
     }
@@ -308,9 +313,15 @@ public final class Incarnation implements Effect.Visitor {
 
   @Override
   public void onReturn(Effect.Return effect) {
+    Membership membership = handover.membership();
     Optional<String> objection =
-        guard.objectionToReturn(
-            effect.after(), effect.reports(), world.genesis.committee(), node.index);
+        handover
+            .guard()
+            .objectionToReturn(
+                effect.after(),
+                effect.reports(),
+                membership.committee(),
+                world.seat(membership, node));
     if (objection.isPresent()) {
       throw new Violation("I-4 guard", "node " + node.index + " returns with " + objection.get());
     }
@@ -328,7 +339,7 @@ public final class Incarnation implements Effect.Visitor {
     if (cluster.strikesDown(this)) {
       return;
     }
-    Statement statement = effect.statement().statement(world.genesis.domain());
+    Statement statement = effect.statement().statement(handover.membership().domain());
     if (!byzantine) {
       world.checkers.onSaid(node.index, node.disk, effect.statement(), statement);
     }
@@ -375,44 +386,25 @@ public final class Incarnation implements Effect.Visitor {
 
   @Override
   public void onBuild(Effect.Build effect) {
-    Block parent = effect.parent();
-    Hash state =
-        application
-            .state(parent.commitment())
-            .orElseThrow(() -> new Violation("I-2 application", "a block is built on the unknown"));
-    Payload payload = pool.forBlockOn(parent, status.decided().commitment());
-    Hash vid = payloadCache.disperse(payload);
-    long timestamp = Math.max(parent.header().timestampMillis(), wallMillis());
-    BlockHeader header =
-        SimApplication.header(payload, vid, SimApplication.execute(state, payload), timestamp);
-    stepLater(
-        dice.between(0, world.scenario.applicationLatencyNanos),
-        new Input.Built(effect.view(), parent.commitment(), header));
+    answer(blocks.build(effect, payloadCache, status.decided()));
   }
 
   @Override
   public void onValidate(Effect.Validate effect) {
-    Block block = effect.block();
-    boolean valid =
-        world.dispersed()
-            ? application.validate(block)
-            : application.validate(block, payloadCache.payload(block));
-    boolean tooEarly =
-        effect.checkClock()
-            && block.header().timestampMillis() > wallMillis() + Limits.CLOCK_DRIFT_MILLIS
-            && application.isLaterThanParent(block);
-    stepLater(
-        dice.between(0, world.scenario.applicationLatencyNanos),
-        new Input.Validated(block.commitment(), valid && !tooEarly));
+    answer(blocks.validate(effect, payloadCache));
+  }
+
+  private void answer(Input input) {
+    stepLater(dice.between(0, world.scenario.applicationLatencyNanos), input);
   }
 
   @Override
   public void onDecide(Effect.Decide effect) {
-    List<Effect.Decided> blocks = new ArrayList<>(effect.blocks());
+    List<Effect.Decided> inOrder = new ArrayList<>(effect.blocks());
     if (world.config.mutant() == Mutant.WRONG_ANCESTOR_ORDER) {
-      Collections.reverse(blocks);
+      Collections.reverse(inOrder);
     }
-    for (Effect.Decided decided : blocks) {
+    for (Effect.Decided decided : inOrder) {
       Block block = decided.block();
       if (!byzantine) {
         world.checkers.onDecided(node.index, decided);
@@ -438,21 +430,26 @@ public final class Incarnation implements Effect.Visitor {
 
   /** A leader that has not got a payload does not know what is in it, and may say it again. */
   private void check(Block block, Payload payload) {
-    world.checkers.availability.onDecided(block, world.disks(), world.scenario.doomed);
+    world.checkers.onStored(block, world.disks(), world.scenario.doomed);
     if (!world.dispersed()) {
       world.checkers.exactlyOnce.onDecided(block, payload);
     }
   }
 
   private void report(Effect.Decide effect) {
-    if (byzantine) {
-      return;
+    Block last = effect.blocks().get(effect.blocks().size() - 1).block();
+    if (!byzantine) {
+      for (Effect.Decided decided : effect.blocks()) {
+        Block block = decided.block();
+        world.checkers.durability.onReported(
+            node.index, block.height(), block.commitment(), node.disk);
+        world.checkers.delivery.onReported(node.index, block.height().value(), payload(block));
+      }
     }
-    for (Effect.Decided decided : effect.blocks()) {
-      Block block = decided.block();
-      world.checkers.durability.onReported(
-          node.index, block.height(), block.commitment(), node.disk);
-      world.checkers.delivery.onReported(node.index, block.height().value(), payload(block));
+    if (handover.membership().isEndedBy(last)) {
+      beginNextEpoch();
+    } else {
+      handover.name();
     }
   }
 
@@ -460,11 +457,12 @@ public final class Incarnation implements Effect.Visitor {
   public void onSetTimer(Effect.SetTimer effect) {
     int timer = effect.timer().ordinal();
     long setting = ++timerSettings[timer];
+    Replica target = replica;
     world.time.at(
         clock.virtual(effect.atNanos()),
         () -> {
           if (timerSettings[timer] == setting) {
-            step(new Input.TimerFired(effect.timer()));
+            step(target, new Input.TimerFired(effect.timer()));
           }
         });
   }
@@ -486,8 +484,9 @@ public final class Incarnation implements Effect.Visitor {
 
   @Override
   public void onNextProposer(Effect.NextProposer effect) {
-    if (effect.member() != node.index && pool.size() > 0) {
-      mouth.send(effect.member(), new TransactionForward(pool.oldest().encoded()));
+    int proposer = world.members(handover.membership()).get(effect.member()).index;
+    if (proposer != node.index && pool.size() > 0) {
+      mouth.send(proposer, new TransactionForward(pool.oldest().encoded()));
     }
   }
 

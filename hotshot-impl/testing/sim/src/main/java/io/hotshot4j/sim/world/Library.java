@@ -35,7 +35,7 @@ public final class Library {
         .map(justify -> new BlockResponse(stored.block(), justify, stored.payload().encoded()));
   }
 
-  /** Returns decided blocks starting at a height. The response may be empty. */
+  /** Returns decided blocks starting at a height, from one epoch. The response may be empty. */
   public static RangeResponse range(SimDisk disk, BlockHeight from) {
     List<SimDisk.Final> decided = disk.decided();
     List<RangeResponse.Entry> entries = new ArrayList<>();
@@ -50,6 +50,9 @@ public final class Library {
       if (block.proof().isAbout(block.leaf())) {
         proof = Optional.of(block.proof());
         proven = entries.size();
+      }
+      if (stored.block().header().end().isPresent()) {
+        break;
       }
     }
     return new RangeResponse(new BlockHeight(decided.size()), entries.subList(0, proven), proof);

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
@@ -19,30 +20,54 @@ import io.hotshot4j.sim.disk.SimDisk;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.mutant.Mutant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What an incarnation has of payloads in its memory: whole ones, and its own shares. */
+/**
+ * What an incarnation has of payloads in its memory during one epoch: whole ones, and its own
+ * shares.
+ */
 final class PayloadCache {
   private final World world;
   private final SimNode node;
+  private final Membership membership;
+
+  /** The node's index in the committee, or -1. */
+  private final int seat;
+
   private final Mouth mouth;
   private final Consumer<Input> tell;
   private final Map<Hash, Payload> payloads = new HashMap<>();
   private final Map<Hash, Bytes> shares = new HashMap<>();
   private final Map<Long, Integer> ahead = new HashMap<>();
 
-  PayloadCache(World world, SimNode node, Mouth mouth, Consumer<Input> tell) {
+  PayloadCache(
+      World world, SimNode node, Membership membership, Mouth mouth, Consumer<Input> tell) {
     this.world = world;
     this.node = node;
+    this.membership = membership;
+    this.seat = world.seat(membership, node);
     this.mouth = mouth;
     this.tell = tell;
     hold(Payload.EMPTY);
     for (SimDisk.Stored stored : node.disk.blocks()) {
       hold(stored.payload());
-      stored.share().ifPresent(share -> shares.put(stored.block().header().vidCommitment(), share));
+      if (isOfEpoch(stored)) {
+        stored
+            .share()
+            .ifPresent(share -> shares.put(stored.block().header().vidCommitment(), share));
+      }
     }
+  }
+
+  private boolean isOfEpoch(SimDisk.Stored stored) {
+    return stored.block().leaf().epoch().equals(membership.epoch());
+  }
+
+  private boolean storesPayloads(int member) {
+    return membership.daCommittee().contains(member);
   }
 
   void hold(Payload payload) {
@@ -56,12 +81,15 @@ final class PayloadCache {
       return Hash.ZERO;
     }
     Hash vid = world.vid.disperse(payload);
-    shares.put(vid, world.vid.share(vid, node.index));
+    shares.put(vid, world.vid.share(vid, seat));
     return vid;
   }
 
   /** The payload of a block, which the replica takes for held. */
   Payload payload(Block block) {
+    if (block.header().payloadLength() == 0) {
+      return Payload.EMPTY;
+    }
     return find(block.header().payloadCommitment())
         .orElseThrow(
             () ->
@@ -80,14 +108,14 @@ final class PayloadCache {
     if (!world.dispersed()) {
       return payload(block);
     }
-    return world.storesPayloads(node.index)
+    return storesPayloads(seat)
         ? find(block.header().payloadCommitment()).orElse(Payload.EMPTY)
         : Payload.EMPTY;
   }
 
   /** And the own share, for those who do not keep payloads. */
   Optional<Bytes> shareToStore(Block block) {
-    return world.storesPayloads(node.index)
+    return storesPayloads(seat)
         ? Optional.empty()
         : Optional.ofNullable(shares.get(block.header().vidCommitment()));
   }
@@ -105,9 +133,10 @@ final class PayloadCache {
       return;
     }
     Hash vid = world.vid.disperse(payload);
-    for (int to = 0; to < world.config.nodes(); to++) {
-      if (to != node.index) {
-        mouth.send(to, world.storesPayloads(to) ? whole : share(view, vid, to));
+    List<SimNode> members = world.members(membership);
+    for (int to = 0; to < members.size(); to++) {
+      if (to != seat) {
+        mouth.send(members.get(to).index, storesPayloads(to) ? whole : share(view, vid, to));
       }
     }
   }
@@ -118,7 +147,7 @@ final class PayloadCache {
 
   /** A payload arrived ahead of its block. */
   Outcome onPayload(int from, DaProposal proposal, Payload payload, View current) {
-    boolean wanted = !world.dispersed() || world.storesPayloads(node.index);
+    boolean wanted = !world.dispersed() || storesPayloads(seat);
     if (!wanted || !hasRoom(from, proposal.view(), current)) {
       return Outcome.USELESS;
     }
@@ -136,16 +165,15 @@ final class PayloadCache {
 
   /** A share arrived, ahead of its block or asked for. */
   Outcome onShare(int from, VidShare share, View current) {
-    if (share.member() != node.index
-        || world.storesPayloads(node.index)
-        || !isNear(share.view(), current)) {
+    if (share.member() != seat || storesPayloads(seat) || !isNear(share.view(), current)) {
       return Outcome.USELESS;
     }
-    if (!world.vid.verify(share.vid(), node.index, share.share())
+    if (!world.vid.verify(share.vid(), seat, share.share())
         && world.config.mutant() != Mutant.SHARE_UNCHECKED) {
       return Outcome.REJECTED;
     }
-    if (world.leaders.leader(share.view()) == from && !hasRoom(from, share.view(), current)) {
+    if (world.leader(membership, share.view()).index == from
+        && !hasRoom(from, share.view(), current)) {
       return Outcome.USELESS;
     }
     shares.put(share.vid(), share.share());
@@ -157,7 +185,7 @@ final class PayloadCache {
   void believe(Proposal proposal) {
     BlockHeader header = proposal.block().header();
     if (header.payloadLength() > 0
-        && world.storesPayloads(node.index)
+        && storesPayloads(seat)
         && payloads.containsKey(header.payloadCommitment())) {
       tell.accept(
           new Input.PayloadAvailable(
@@ -170,7 +198,7 @@ final class PayloadCache {
   }
 
   private boolean hasRoom(int from, View view, View current) {
-    return world.leaders.leader(view) == from
+    return world.leader(membership, view).index == from
         && isNear(view, current)
         && ahead.merge(view.value(), 1, Integer::sum) <= BoundsChecker.PAYLOADS_AHEAD;
   }
@@ -182,8 +210,10 @@ final class PayloadCache {
 
   /** Somebody wants a share. */
   void serve(int to, ShareRequest request) {
-    Optional<SimDisk.Stored> stored = node.disk.block(request.leaf());
-    if (stored.isEmpty() || request.member() < 0 || request.member() >= world.config.nodes()) {
+    Optional<SimDisk.Stored> stored = node.disk.block(request.leaf()).filter(this::isOfEpoch);
+    if (stored.isEmpty()
+        || request.member() < 0
+        || request.member() >= membership.committee().size()) {
       return;
     }
     Block block = stored.get().block();
@@ -191,7 +221,7 @@ final class PayloadCache {
     Optional<Payload> payload =
         find(block.header().payloadCommitment())
             .filter(held -> !held.encoded().isEmpty() && world.vid.disperse(held).equals(vid));
-    if (payload.isPresent() || stored.get().share().isPresent() && request.member() == node.index) {
+    if (payload.isPresent() || stored.get().share().isPresent() && request.member() == seat) {
       mouth.send(to, share(block.view(), vid, request.member()));
     }
   }

@@ -3,8 +3,11 @@ package io.hotshot4j.sim.world;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Input;
+import io.hotshot4j.core.internal.MessageEpoch;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.DaProposal;
@@ -17,6 +20,7 @@ import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.core.verify.Verification;
 import io.hotshot4j.sim.check.AccountingChecker.Outcome;
@@ -31,18 +35,30 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** A node's side towards its peers: checks what comes in, and serves what others miss. */
+/**
+ * A node's side towards its peers in one epoch: checks what comes in, and serves what others miss.
+ */
 final class Reception {
   private final World world;
   private final Incarnation incarnation;
+  private final Handover handover;
+  private final Epoch epoch;
   private final PayloadCache payloadCache;
   private final SimDisk disk;
   private final Mouth mouth;
   private final MessageVerifier verifier;
   private final Set<String> firstComers = new HashSet<>();
 
-  Reception(World world, Incarnation incarnation, PayloadCache payloadCache, Mouth mouth) {
+  Reception(
+      World world,
+      Incarnation incarnation,
+      Handover handover,
+      PayloadCache payloadCache,
+      Mouth mouth) {
+    Membership membership = handover.membership();
     this.world = world;
+    this.handover = handover;
+    this.epoch = membership.epoch();
     this.payloadCache = payloadCache;
     this.incarnation = incarnation;
     this.disk = incarnation.node().disk;
@@ -51,9 +67,10 @@ final class Reception {
     MutantCrypto<FakeCrypto> crypto = new MutantCrypto<>(mutant, world.crypto, world.genesis);
     this.verifier =
         new MessageVerifier(
-            world.genesis,
+            membership,
+            LeaderSchedule.of(membership),
             crypto,
-            new MutantCertificates(mutant, world.genesis, world.rules.thresholds(), crypto),
+            new MutantCertificates(mutant, membership, handover.rules().thresholds(), crypto),
             mutant == Mutant.PAYLOAD_UNCHECKED ? (header, payload) -> true : this::matches);
   }
 
@@ -85,6 +102,11 @@ final class Reception {
   }
 
   private Outcome handle(int from, Message message) {
+    Epoch claimed = MessageEpoch.of(message, epoch);
+    if (!claimed.equals(epoch)) {
+      handover.onOtherEpoch(world.nodes.get(from), claimed);
+      return Outcome.STALE;
+    }
     if (message instanceof BlockRequest request) {
       serve(from, request);
       return Outcome.SERVED;

@@ -1,27 +1,39 @@
 package io.hotshot4j.sim.world;
 
 import io.hotshot4j.api.types.BlockHeader;
-import io.hotshot4j.api.types.DaCommittee;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.sim.check.Checkers;
 import io.hotshot4j.sim.disk.SimDisk;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.FakeVid;
+import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
+import io.hotshot4j.sim.plan.FaultKind;
 import io.hotshot4j.sim.plan.FaultPlan;
 import io.hotshot4j.sim.plan.Role;
 import io.hotshot4j.sim.plan.Scenario;
 import io.hotshot4j.sim.plan.SimConfig;
 import io.hotshot4j.sim.trace.TraceHash;
 import io.hotshot4j.transport.PeerId;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The state that the components of a simulation share. */
@@ -33,8 +45,13 @@ public final class World {
   public final FaultPlan plan;
   public final VirtualTime time;
   public final Genesis genesis;
+
+  /** The leader schedule of the first epoch. */
   public final LeaderSchedule leaders;
+
+  /** The rules of the first epoch. */
   public final Ruleset rules;
+
   public final FakeCrypto crypto;
   public final FakeVid vid = new FakeVid();
   public final Checkers checkers;
@@ -47,7 +64,15 @@ public final class World {
 
   private final Consumer<String> log;
   private final List<SimNode> honest;
-  private final DaCommittee daCommittee;
+
+  /** What the application names for the epoch after each one. */
+  private final List<NextEpoch> changes;
+
+  /** The epochs that any node knows of, and the nodes in their seats. */
+  private final List<Membership> memberships = new ArrayList<>();
+
+  private final List<List<SimNode>> members = new ArrayList<>();
+  private Consumer<Membership> onEpoch = membership -> {};
   private final Map<PeerId, Integer> indices = new HashMap<>();
 
   public World(
@@ -66,7 +91,7 @@ public final class World {
     this.time = time;
     this.genesis = genesis;
     this.leaders = LeaderSchedule.of(genesis);
-    this.daCommittee = genesis.daCommittee();
+    this.changes = scenario.changes(nodes.stream().map(node -> node.key).toList());
     this.rules = config.mutant().rules(genesis.committee());
     this.crypto = crypto;
     this.byzantine = byzantine;
@@ -76,6 +101,91 @@ public final class World {
     this.checkers = new Checkers(genesis, crypto, nodes.size(), byzantine, vid);
     this.trace = new TraceHash();
     nodes.forEach(node -> indices.put(node.peer, node.index));
+    memberships.add(Membership.of(genesis));
+    members.add(nodes(genesis.committee()));
+  }
+
+  /** Sets what is called when the first node learns of an epoch. */
+  public void onEpoch(Consumer<Membership> listener) {
+    onEpoch = listener;
+  }
+
+  /** Checks an end that a node has accepted, and begins the next epoch if it is the first. */
+  void onEnd(SimNode node, EpochEnd end) {
+    if (!byzantine.get(node.index)) {
+      checkers.onEnd(node.index, end);
+    }
+    Membership ended = latest();
+    if (!end.epoch().equals(ended.epoch())) {
+      return;
+    }
+    Violation.unless(
+        due(ended, end.block().height()).equals(Optional.of(end.next())),
+        "I-2 validity",
+        () -> "the application has not named the committee of the " + end);
+    Membership next = ended.next(end.block());
+    memberships.add(next);
+    members.add(nodes(next.committee()));
+    checkers.onEpoch(next, members(next).stream().map(member -> member.index).toList());
+    plan.count(FaultKind.EPOCH_END);
+    if (Collections.disjoint(members(ended), members(next))) {
+      plan.count(FaultKind.TOTAL_REPLACEMENT);
+    }
+    if (next.protocolVersion() > ended.protocolVersion()) {
+      plan.count(FaultKind.PROTOCOL_UPGRADE);
+    }
+    log(() -> next + " begins on " + end.block());
+    onEpoch.accept(next);
+  }
+
+  /** Returns the latest epoch that any node knows of. */
+  public Membership latest() {
+    return memberships.get(memberships.size() - 1);
+  }
+
+  /** Returns the changes that are to follow an epoch, in order. */
+  public List<NextEpoch> changesAfter(Membership membership) {
+    return changes.subList(position(membership), changes.size());
+  }
+
+  /** Returns the change that a block of this epoch and height may declare, if one is due. */
+  Optional<NextEpoch> due(Membership membership, BlockHeight height) {
+    long blocks = height.value() - membership.root().height().value() - 1;
+    return changesAfter(membership).stream()
+        .findFirst()
+        .filter(next -> blocks >= scenario.blocksUntilChange(membership.epoch()));
+  }
+
+  /** Returns the members of an epoch that has begun, in the order of its committee. */
+  public List<SimNode> members(Membership membership) {
+    return members.get(position(membership));
+  }
+
+  /** Returns the nodes of a committee, in its order. */
+  List<SimNode> nodes(Committee committee) {
+    return committee.members().stream()
+        .map(member -> nodes.get(index(member.key().toPeerId())))
+        .toList();
+  }
+
+  /** Returns a node's index in the committee of an epoch, or -1 if it is not a member. */
+  public int seat(Membership membership, SimNode node) {
+    return members(membership).indexOf(node);
+  }
+
+  /** Returns the leader of a view of an epoch. */
+  public SimNode leader(Membership membership, View view) {
+    return members(membership).get(membership.leader(view).index());
+  }
+
+  /** Returns a node's stake in an epoch, which is 0 if it is not a member. */
+  public long stake(Membership membership, SimNode node) {
+    int seat = seat(membership, node);
+    return seat < 0 ? 0 : membership.committee().member(seat).stake();
+  }
+
+  private static int position(Membership membership) {
+    return (int) (membership.epoch().value() - Epoch.FIRST.value());
   }
 
   public void log(Supplier<String> what) {
@@ -102,9 +212,9 @@ public final class World {
     return genesis.availability().isDispersed();
   }
 
-  /** Returns whether a node stores complete payloads. */
+  /** Returns whether a node stores complete payloads in the first epoch. */
   public boolean storesPayloads(int node) {
-    return daCommittee.contains(node);
+    return memberships.get(0).daCommittee().contains(node);
   }
 
   /** Returns the payload that any node obtains when it retrieves the block with this header. */
@@ -112,6 +222,10 @@ public final class World {
     return vid.restore(header.vidCommitment())
         .filter(payload -> SimApplication.matches(header, payload))
         .orElse(Payload.EMPTY);
+  }
+
+  Payload payloadOf(SimDisk.Stored stored) {
+    return dispersed() ? payloadOf(stored.block().header()) : stored.payload();
   }
 
   /** Returns the disks of all members and observers. */
@@ -131,10 +245,23 @@ public final class World {
 
   /** Returns the view of the most advanced honest node. */
   public long highestView() {
+    return highestView(running -> true);
+  }
+
+  /**
+   * Returns the view of the most advanced honest node in an epoch, or its root's if there is none.
+   */
+  public long highestView(Membership membership) {
+    return Math.max(
+        membership.root().view().value(),
+        highestView(running -> running.epoch().equals(membership.epoch())));
+  }
+
+  private long highestView(Predicate<Incarnation> counts) {
     long highest = 0;
     for (SimNode node : honest()) {
       Incarnation running = node.running();
-      if (running != null) {
+      if (running != null && counts.test(running)) {
         highest = Math.max(highest, running.status().view().value());
       }
     }

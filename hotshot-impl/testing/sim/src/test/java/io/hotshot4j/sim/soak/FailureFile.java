@@ -2,6 +2,7 @@ package io.hotshot4j.sim.soak;
 
 import io.hotshot4j.sim.SimReport;
 import io.hotshot4j.sim.mutant.Mutant;
+import io.hotshot4j.sim.plan.FaultKind;
 import io.hotshot4j.sim.plan.Restriction;
 import io.hotshot4j.sim.plan.SimConfig;
 import java.io.IOException;
@@ -29,6 +30,7 @@ public final class FailureFile {
                 + "-n"
                 + config.nodes()
                 + (config.dispersed() ? "-dispersed" : "")
+                + (config.restriction().kept().containsKey(FaultKind.EPOCH_END) ? "-changes" : "")
                 + (broken ? "-" + config.mutant() : "")
                 + ".txt");
     StringBuilder text = new StringBuilder();

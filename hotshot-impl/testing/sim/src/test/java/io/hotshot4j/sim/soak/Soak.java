@@ -11,10 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 
 /**
- * Simulates seed after seed until the time is over. Arguments: minutes, threads, first seed,
- * directory for failing seeds. Ends with 1 if anything was violated.
+ * Simulates seed after seed. Arguments: {@code minutes} or {@code changes}, the number of minutes
+ * or of seeds with changes of members, threads, first seed, directory for failing seeds. Ends with
+ * 1 if anything was violated.
  */
 public final class Soak {
   private static final long PROGRESS_SECONDS = 30;
@@ -23,25 +26,41 @@ public final class Soak {
 
   private final Tally tally = new Tally();
   private final AtomicLong next;
-  private final long deadline;
+  private final LongPredicate isWanted;
+  private final LongFunction<SimConfig> configs;
   private final Path failures;
 
-  private Soak(double minutes, long firstSeed, Path failures) {
+  private Soak(
+      long firstSeed, LongPredicate isWanted, LongFunction<SimConfig> configs, Path failures) {
     this.next = new AtomicLong(firstSeed);
-    this.deadline = System.nanoTime() + (long) (minutes * 60e9);
+    this.isWanted = isWanted;
+    this.configs = configs;
     this.failures = failures;
   }
 
   /** See the script. */
   public static void main(String[] arguments) throws InterruptedException {
-    double minutes = Double.parseDouble(arguments[0]);
-    int threads = Integer.parseInt(arguments[1]);
-    long firstSeed = Long.parseLong(arguments[2]);
-    Soak soak = new Soak(minutes, firstSeed, Path.of(arguments[3]));
-    System.out.printf(
-        "soaking for %.1f minutes in %d threads, starting at seed %d%n",
-        minutes, threads, firstSeed);
+    int threads = Integer.parseInt(arguments[2]);
+    long first = Long.parseLong(arguments[3]);
+    Path failures = Path.of(arguments[4]);
+    Soak soak;
+    if (arguments[0].equals("changes")) {
+      long seeds = Long.parseLong(arguments[1]);
+      soak = new Soak(first, seed -> seed - first < seeds, SimConfig::swarmWithChanges, failures);
+      System.out.printf("changing members in seeds %d to %d%n", first, first + seeds - 1);
+    } else {
+      double minutes = Double.parseDouble(arguments[1]);
+      long deadline = System.nanoTime() + (long) (minutes * 60e9);
+      soak = new Soak(first, seed -> System.nanoTime() < deadline, Soak::mixed, failures);
+      System.out.printf(
+          "soaking for %.1f minutes in %d threads, starting at seed %d%n", minutes, threads, first);
+    }
     System.exit(soak.run(threads) == 0 ? 0 : 1);
+  }
+
+  /** Returns a seed's configuration. Members change in every third seed. */
+  public static SimConfig mixed(long seed) {
+    return seed % 3 == 1 ? SimConfig.swarmWithChanges(seed) : SimConfig.swarm(seed);
   }
 
   private long run(int threads) throws InterruptedException {
@@ -68,8 +87,8 @@ public final class Soak {
   }
 
   private void work() {
-    while (System.nanoTime() < deadline) {
-      SimReport report = Simulation.run(SimConfig.swarm(next.getAndIncrement()));
+    for (long seed = next.getAndIncrement(); isWanted.test(seed); seed = next.getAndIncrement()) {
+      SimReport report = Simulation.run(configs.apply(seed));
       tally.add(report);
       if (report.violation().isPresent()) {
         tell(report);

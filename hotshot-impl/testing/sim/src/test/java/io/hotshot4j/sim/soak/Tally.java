@@ -46,7 +46,7 @@ public final class Tally {
     double minutes = (System.nanoTime() - begin) / 60e9;
     return String.format(
         "%.1f min: seeds=%d (%.0f/min) virtualHours=%.1f views=%d (%.0f/s) events=%d decided=%d"
-            + " transactions=%d faults=%d findings=%d",
+            + " transactions=%d epochsEnded=%d faults=%d findings=%d",
         minutes,
         seeds,
         seeds / minutes,
@@ -56,6 +56,7 @@ public final class Tally {
         events,
         blocks,
         transactions,
+        faults.getOrDefault(FaultKind.EPOCH_END, 0L),
         faults.values().stream().mapToLong(Long::longValue).sum(),
         findings);
   }
