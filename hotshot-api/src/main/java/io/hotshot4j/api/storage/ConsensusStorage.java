@@ -105,7 +105,7 @@ public interface ConsensusStorage extends AutoCloseable {
   /**
    * Returns whether {@link #keepEnd} stores anything; false by default. Without it, the node reads
    * the ends of past epochs from the decided blocks. It then prunes nothing above the first end,
-   * and uses no snapshot from a later epoch than its own.
+   * and uses no snapshot taken after that end.
    */
   default boolean keepsEnds() {
     return false;

@@ -128,7 +128,7 @@ public final class Committee {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Committee that && members.equals(that.members);
+    return this == other || other instanceof Committee that && members.equals(that.members);
   }
 
   @Override

@@ -5,16 +5,21 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.runtime.internal.NodeComponents;
 import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +33,11 @@ public final class NodeBuilder {
   /** The default and minimum value for {@link #voteBroadcastLimit}. */
   public static final int DEFAULT_VOTE_BROADCAST_LIMIT = Limits.VOTE_TO_EVERYONE_MEMBERS;
 
+  /** The default for {@link #changePatience}: 10 minutes. */
+  public static final Duration DEFAULT_CHANGE_PATIENCE = EpochSettings.PATIENCE;
+
+  private static final Duration LONGEST_CHANGE_PATIENCE = Duration.ofDays(365);
+
   private final Genesis genesis;
   private @Nullable CryptoSuite crypto;
   private @Nullable Transport transport;
@@ -37,6 +47,9 @@ public final class NodeBuilder {
   private Duration spinWait = Duration.ZERO;
   private int voteBroadcastLimit = DEFAULT_VOTE_BROADCAST_LIMIT;
   private boolean forceRejoin;
+  private int protocolVersion = SigningDomain.PROTOCOL_VERSION;
+  private Duration changePatience = DEFAULT_CHANGE_PATIENCE;
+  private Optional<EpochSettings.Checkpoint> checkpoint = Optional.empty();
   private boolean started;
 
   NodeBuilder(Genesis genesis) {
@@ -128,6 +141,56 @@ public final class NodeBuilder {
   }
 
   /**
+   * Allows the network to move to a protocol version up to this one. By default the node allows
+   * only the version in force. The version rises once all members allow it, or a quorum does and
+   * {@link #changePatience} has passed. It never falls, and the node follows the network to any
+   * version that this release implements, whatever is set here.
+   *
+   * @param version from 1 to {@link SigningDomain#highestVersion}
+   */
+  public NodeBuilder protocolVersion(int version) {
+    if (version < 1 || version > SigningDomain.highestVersion()) {
+      throw new IllegalArgumentException(
+          "protocol version is "
+              + version
+              + ", but this release supports 1 to "
+              + SigningDomain.highestVersion());
+    }
+    protocolVersion = version;
+    return this;
+  }
+
+  /**
+   * Sets how long a change waits for all members of the next committee to be ready. After that, a
+   * quorum of them is enough. Use the same value on all members. A restart starts the wait again.
+   *
+   * @param patience from zero to one year
+   */
+  public NodeBuilder changePatience(Duration patience) {
+    if (patience.isNegative() || patience.compareTo(LONGEST_CHANGE_PATIENCE) > 0) {
+      throw new IllegalArgumentException(
+          "change patience is " + patience + ", but must be 0 to 365 days");
+    }
+    changePatience = patience;
+    return this;
+  }
+
+  /**
+   * Makes the node refuse any chain without this decided block. That protects a new node from a
+   * chain that former members sign with their old keys. The node is not ready below the checkpoint,
+   * and stops if its chain has another block there. Use the {@linkplain
+   * io.hotshot4j.api.types.Membership#root root} of a recent epoch: with any other block, the node
+   * cannot start from a later snapshot.
+   */
+  public NodeBuilder checkpoint(BlockHeight height, Hash leaf) {
+    checkpoint =
+        Optional.of(
+            new EpochSettings.Checkpoint(
+                Objects.requireNonNull(height, "height"), Objects.requireNonNull(leaf, "leaf")));
+    return this;
+  }
+
+  /**
    * Starts the node. Returns once the node has recovered, the application has caught up with the
    * stored blocks and the transport is listening. If startup fails, the transport and storage are
    * closed and no thread remains.
@@ -155,7 +218,10 @@ public final class NodeBuilder {
     return NodeRuntime.start(
         new NodeComponents(genesis, suite, frames, memory, stateMachine, options)
             .withVoteBroadcastLimit(voteBroadcastLimit)
-            .withForcedRejoin(forceRejoin),
+            .withForcedRejoin(forceRejoin)
+            .withEpochSettings(
+                new EpochSettings(
+                    SigningDomain.highestVersion(), protocolVersion, changePatience, checkpoint)),
         new SystemScheduling(name, spinWait));
   }
 

@@ -147,10 +147,8 @@ class ServingTest {
     return new Serving(
         new Answers(
             new BlockLog(storage, history.block(LENGTH)),
-            Custody.of(genesis, keys.get(0).publicKey()),
-            MEMBERS,
+            epoch -> Custody.of(genesis, keys.get(0).publicKey()),
             snapshots),
-        MEMBERS,
         outbound,
         strangers,
         scheduling,

@@ -145,10 +145,11 @@ final class SnapshotLinks {
             CODEC,
             (to, request) -> at(time.nanoTime() + oneWayNanos, () -> serve(fetch[0], to, request)),
             new CommitProofVerifier(
-                new CertificateVerifier(
-                    NETWORK.genesis,
-                    Thresholds.of(NETWORK.genesis.committee()),
-                    Ed25519.quorumScheme())),
+                    new CertificateVerifier(
+                        NETWORK.genesis,
+                        Thresholds.of(NETWORK.genesis.committee()),
+                        Ed25519.quorumScheme()))
+                ::isValid,
             NodeOptions.defaults().maxSnapshotBytes(),
             time,
             log::add);

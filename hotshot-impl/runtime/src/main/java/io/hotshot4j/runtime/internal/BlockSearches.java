@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,16 +39,20 @@ final class BlockSearches {
   private static final long SNAPSHOT_AGAIN_NANOS = 10_000_000_000L;
   private static final long LIMIT_NANOS = 60_000_000_000L;
 
-  private final Sources sources;
-  private final List<PeerId> others;
+  private final Supplier<Sources> latest;
   private final Predicate<PeerId> isPresent;
   private final BiConsumer<PeerId, RangeRequest> outbound;
+  private Sources sources;
+  private List<PeerId> others;
   private int turn;
   private @Nullable PeerId quickest;
 
   BlockSearches(
-      Sources sources, Predicate<PeerId> isPresent, BiConsumer<PeerId, RangeRequest> outbound) {
-    this.sources = sources;
+      Supplier<Sources> latest,
+      Predicate<PeerId> isPresent,
+      BiConsumer<PeerId, RangeRequest> outbound) {
+    this.latest = latest;
+    this.sources = latest.get();
     this.others = List.copyOf(sources.members());
     this.isPresent = isPresent;
     this.outbound = outbound;
@@ -55,7 +60,7 @@ final class BlockSearches {
 
   static BlockSearches of(NodeContext node) {
     return new BlockSearches(
-        node.components.sources(),
+        node::sources,
         node.peers::isPresent,
         (peer, request) -> node.outbound.send(Recipients.only(peer), request));
   }
@@ -100,6 +105,8 @@ final class BlockSearches {
 
     /** Asks the next members, and returns when the next round is due. */
     long round(long now) {
+      sources = latest.get();
+      others = List.copyOf(sources.members());
       int left = width;
       if (quickest != null && askedNanos.isEmpty()) {
         ask(quickest, now);
@@ -117,7 +124,7 @@ final class BlockSearches {
     private int askInTurn(int most, long now, Predicate<PeerId> eligible) {
       int left = most;
       for (int i = 0; i < others.size() && left > 0; i++) {
-        PeerId member = others.get(turn);
+        PeerId member = others.get(turn % others.size());
         turn = (turn + 1) % others.size();
         Long asked = askedNanos.get(member);
         if (eligible.test(member) && (asked == null || now - asked >= REPEAT_NANOS)) {
@@ -151,7 +158,7 @@ final class BlockSearches {
 
     private boolean seemsPruned(long now) {
       long elapsed = now - sinceNanos;
-      return lacking.size() == others.size()
+      return lacking.containsAll(others)
           || elapsed >= LACKING_NANOS && sources.includeHonest(lacking)
           || elapsed >= LIMIT_NANOS / 2;
     }

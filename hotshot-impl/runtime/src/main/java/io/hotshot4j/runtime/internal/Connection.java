@@ -2,40 +2,52 @@ package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.runtime.internal.event.EventStream;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Whether the members within reach weigh a quorum, as far as the transport knows, and what it says
  * about why not. Changes go to the log and to subscribers. Any thread.
  */
 final class Connection {
-  private final Map<PeerId, Long> stakes = new HashMap<>();
-  private final long quorum;
+  private final PeerId self;
   private final EventStream events;
   private final Reports reports;
 
   // Guarded by this.
+  private final Map<PeerId, Long> stakes = new HashMap<>();
+  private long quorum;
   private long weight;
   private boolean connected;
   private Optional<String> problem = Optional.empty();
 
   /** Of a node that reaches nobody yet. */
   Connection(Committee committee, PublicKey self, EventStream events, Reports reports) {
-    for (Member member : committee.members()) {
-      stakes.put(member.key().toPeerId(), member.stake());
-    }
-    this.quorum = committee.quorum();
+    this.self = self.toPeerId();
     this.events = events;
     this.reports = reports;
-    this.weight = stakes.getOrDefault(self.toPeerId(), 0L);
+    count(committee, Set.of());
     this.connected = weight >= quorum;
-    stakes.remove(self.toPeerId());
+  }
+
+  /** The network has another committee, and these peers are present. */
+  synchronized void setCommittee(Committee committee, Set<PeerId> present) {
+    count(committee, present);
+    update(problem);
+  }
+
+  private void count(Committee committee, Set<PeerId> present) {
+    stakes.clear();
+    committee.members().forEach(member -> stakes.put(member.key().toPeerId(), member.stake()));
+    quorum = committee.quorum();
+    weight = stakes.getOrDefault(self, 0L);
+    stakes.remove(self);
+    weight += present.stream().mapToLong(peer -> stakes.getOrDefault(peer, 0L)).sum();
   }
 
   /** A peer came that was absent, or went that was present. */

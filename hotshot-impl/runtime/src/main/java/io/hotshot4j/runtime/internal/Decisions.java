@@ -8,6 +8,7 @@ import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Effect;
@@ -15,7 +16,6 @@ import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
 import io.hotshot4j.runtime.internal.apply.BlockRepair;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
-import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.lane.InOrder;
 import io.hotshot4j.runtime.internal.lane.Stages;
@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,6 @@ final class Decisions {
   private final ConsensusStorage storage;
   private final BlockLog log;
   private final PayloadMemory memory;
-  private final Custody custody;
   private final ApplicationLane application;
   private final ApplyCursor cursor;
   private final BlockRepair repair;
@@ -72,6 +72,7 @@ final class Decisions {
 
   private @Nullable UncheckedIOException misread;
 
+  private BiConsumer<Block, CommitProof> watcher = (block, proof) -> {};
   private long nextPrune;
   private long bytesSincePrune;
 
@@ -89,13 +90,17 @@ final class Decisions {
     this.storage = node.components.storage();
     this.log = log;
     this.memory = memory;
-    this.custody = memory.custody();
     this.application = application;
     this.cursor = cursor;
     this.repair = repair;
     this.replicaThread = replicaThread;
     this.keptFrom = keptFrom;
     this.chainWrites = new InOrder(replicaThread, node.onFailure);
+  }
+
+  /** Has a watcher told of the last block whenever the durable chain has grown. */
+  void watch(BiConsumer<Block, CommitProof> newWatcher) {
+    watcher = newWatcher;
   }
 
   /** Hands a block to the log, with what this node keeps of its payload if that is held. */
@@ -106,7 +111,7 @@ final class Decisions {
     // It may have been stored without before, because it was certified.
     append(
         record(effect),
-        custody.isDispersed() && effect.complete(),
+        memory.custody().isDispersed() && effect.complete(),
         () -> held.ifPresent(payload -> unwritten.remove(leaf)));
   }
 
@@ -180,7 +185,7 @@ final class Decisions {
       List<FinalBlock> blocks = new ArrayList<>();
       for (Effect.Decided decided : waiting.element().blocks()) {
         FinalBlock block = read(decided);
-        if (block.payload().isEmpty() && !custody.isDispersed()) {
+        if (block.payload().isEmpty() && !memory.custody().isDispersed()) {
           awaitRepair(decided);
           return;
         }
@@ -247,6 +252,7 @@ final class Decisions {
           cursor.onDurable(blocks);
           blocks.forEach(block -> node.reports.decided(block.block()));
           prune(last, length);
+          watcher.accept(last, blocks.get(blocks.size() - 1).proof());
         });
   }
 
@@ -267,6 +273,7 @@ final class Decisions {
         storage.beginAnew(first),
         () -> {
           log.onDurable(block);
+          watcher.accept(block, record.proof());
           then.run();
           if (othersWait) {
             decideWaiting();
@@ -293,6 +300,11 @@ final class Decisions {
         waiting.addFirst(new Effect.Decide(above));
       }
     }
+  }
+
+  /** Whether a decision is not in the log, because a payload is missing. */
+  boolean isWaiting() {
+    return !waiting.isEmpty();
   }
 
   /** Whether a decision at or below this height is not in the log, because a payload is missing. */
@@ -327,7 +339,7 @@ final class Decisions {
   /** The payload of a block, from memory or else from the log of those who keep payloads. */
   Optional<Payload> payload(Block block) {
     Optional<Payload> inMemory = inMemory(block);
-    return inMemory.isPresent() || !custody.storesPayloads()
+    return inMemory.isPresent() || !memory.custody().storesPayloads()
         ? inMemory
         : ifReadable(() -> log.payload(block));
   }

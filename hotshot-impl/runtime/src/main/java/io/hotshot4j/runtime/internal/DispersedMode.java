@@ -16,6 +16,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +37,7 @@ final class DispersedMode {
   }
 
   private final NodeContext node;
-  private final Custody custody;
-  private final List<PeerId> members;
+
   private final DispersedApplication application;
   private final BlockLog log;
   private final Lane applicationLane;
@@ -45,8 +45,7 @@ final class DispersedMode {
 
   DispersedMode(NodeContext node, BlockLog log, Lane applicationLane, LatePayloads late) {
     this.node = node;
-    this.custody = node.components.custody();
-    this.members = node.components.memberPeers();
+
     this.application = (DispersedApplication) node.components.application();
     this.log = log;
     this.applicationLane = applicationLane;
@@ -57,7 +56,11 @@ final class DispersedMode {
   AvailabilityMode assemble() {
     // Copying the shares of a large block takes longer than the replica should wait.
     Lane lane = node.lane("disperse");
-    BiConsumer<View, Payload> sender = (view, payload) -> lane.execute(() -> send(view, payload));
+    BiConsumer<View, Payload> sender =
+        (view, payload) -> {
+          EpochParts current = node.epochs.current();
+          lane.execute(() -> send(current, view, payload));
+        };
     if (!node.components.options().retrieval()) {
       Execution headers =
           new HeadersFirst(application, none -> {}, late::onRetrieved, applicationLane);
@@ -65,12 +68,11 @@ final class DispersedMode {
     }
     Retrieval retrieval =
         new Retrieval(
-            custody,
+            node.epochs,
             log,
             node.outbound,
-            members,
             node.peers::isPresent,
-            CommitmentCheck.of(application, node.components.genesis(), custody),
+            custody -> CommitmentCheck.of(application, node.components.genesis(), custody),
             node.scheduling,
             this::onRestored,
             this::askForMissing,
@@ -85,7 +87,9 @@ final class DispersedMode {
     return new AvailabilityMode(execution, sender, retrieval, retrieval::start);
   }
 
-  private void send(View view, Payload payload) {
+  private void send(EpochParts epoch, View view, Payload payload) {
+    Custody custody = epoch.custody();
+    List<PeerId> members = epoch.peers();
     node.outbound.sendToKeepers(new DaProposal(view, payload.encoded()));
     for (int member : custody.shareHolders()) {
       node.outbound.send(

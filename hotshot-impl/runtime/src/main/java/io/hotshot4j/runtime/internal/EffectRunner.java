@@ -13,10 +13,10 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.safety.Unsigned;
-import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.attest.AttestLane;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
 import io.hotshot4j.runtime.internal.verify.Arrival;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
 import java.util.Objects;
@@ -38,7 +38,6 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
   private final ApplicationLane application;
   private final Decisions decisions;
   private final Forwarder forwarder;
-  private final CertificateVerifier certificates;
   private final BiConsumer<View, Payload> disseminator;
   private Consumer<BlockHeight> seeker = decided -> {};
   private @Nullable AttestLane attestLane;
@@ -57,7 +56,6 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
       ApplicationLane application,
       Decisions decisions,
       Forwarder forwarder,
-      CertificateVerifier certificates,
       BiConsumer<View, Payload> disseminator) {
     this.node = node;
     this.loop = loop;
@@ -65,13 +63,17 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
     this.application = application;
     this.decisions = decisions;
     this.forwarder = forwarder;
-    this.certificates = certificates;
     this.disseminator = disseminator;
   }
 
-  /** Where attest effects go; a node that may not sign has none. */
-  void attestWith(AttestLane lane) {
+  /** An epoch begins, whose statements go to this lane. What the previous one began is dropped. */
+  void begin(AttestLane lane, View root) {
+    if (attestLane != null) {
+      attestLane.close();
+    }
     attestLane = lane;
+    currentView = root;
+    abandonBuild();
   }
 
   /** Who looks for a snapshot of a block above a height. */
@@ -94,8 +96,8 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
     attestLane().comeBack(effect);
   }
 
-  private AttestLane attestLane() {
-    return Objects.requireNonNull(attestLane, "An observer was asked to sign");
+  AttestLane attestLane() {
+    return Objects.requireNonNull(attestLane, "No epoch has begun");
   }
 
   @Override
@@ -117,12 +119,13 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
       return; // Whoever wants it asks again, and by then it says something else.
     }
     // Nothing else may be signed in its place, and without it the others may wait for ever.
+    AttestLane lane = attestLane();
     loop.timers()
         .set(
             node.scheduling.nanoTime() + SIGN_AGAIN_NANOS,
             () -> {
               if (!currentView.isAfter(view)) {
-                attestLane().signAgain(effect);
+                lane.signAgain(effect);
               }
             });
   }
@@ -236,6 +239,10 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
 
   @Override
   public void onDecide(Effect.Decide effect) {
+    Checkpoint checkpoint = node.components.epochSettings().checkpoint().orElse(null);
+    if (checkpoint != null) {
+      effect.blocks().forEach(each -> checkpoint.require(each.block()));
+    }
     decisions.decide(effect);
   }
 
@@ -272,18 +279,19 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
 
   @Override
   public void onNextProposer(Effect.NextProposer effect) {
-    PublicKey leader = node.components.genesis().committee().member(effect.member()).key();
+    PublicKey leader = node.epochs.current().membership().committee().member(effect.member()).key();
     forwarder.onNextProposer(effect.view(), leader.toPeerId());
   }
 
   @Override
   public void onTrustQc(InternalEffect.TrustQc effect) {
-    certificates.trust(effect.qc());
+    node.epochs.current().certificates().trust(effect.qc());
   }
 
   @Override
   public void onEnterView(InternalEffect.EnterView effect) {
-    if (!effect.byQc()) {
+    boolean opensEpoch = effect.view().follows(node.epochs.current().membership().root().view());
+    if (!effect.byQc() && !opensEpoch) {
       forwarder.onViewsFailed(currentView, effect.view());
     }
     currentView = effect.view();
@@ -301,7 +309,6 @@ final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, Atte
 
   @Override
   public void onEndEpoch(InternalEffect.EndEpoch effect) {
-    node.onFailure.accept(
-        new IllegalStateException("cannot run the epoch after the " + effect.end()));
+    node.epochs.addDecided(effect.end());
   }
 }

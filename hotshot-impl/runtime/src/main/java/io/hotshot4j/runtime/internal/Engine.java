@@ -4,15 +4,10 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.core.Replica;
-import io.hotshot4j.core.ReplicaConfig;
-import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyGuard;
-import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.runtime.internal.apply.ApplicationContext;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
@@ -21,6 +16,9 @@ import io.hotshot4j.runtime.internal.apply.States;
 import io.hotshot4j.runtime.internal.apply.WholeBlocks;
 import io.hotshot4j.runtime.internal.attest.AttestLane;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.epoch.EndingBlocks;
+import io.hotshot4j.runtime.internal.epoch.NamedCommittee;
+import io.hotshot4j.runtime.internal.epoch.ReadyBook;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.lane.Lane;
@@ -34,15 +32,15 @@ import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.verify.Arrivals;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.runtime.internal.verify.FrameReader;
 import io.hotshot4j.runtime.internal.verify.InlineArrivals;
 import io.hotshot4j.runtime.internal.verify.LaneArrivals;
-import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 
 /** The composition root: recovers, puts the parts of a node together, starts and ends them. */
 final class Engine implements DispersedMode.LatePayloads {
@@ -50,7 +48,8 @@ final class Engine implements DispersedMode.LatePayloads {
   final TransactionPool pool;
   final Receipts receipts = new Receipts();
   final BlockLog log;
-  final ProposerSchedule proposers;
+  final DueChange change;
+  final EpochSwitch epochSwitch;
   final ReplicaLoop loop;
   final ReadinessTracker readiness;
 
@@ -70,6 +69,8 @@ final class Engine implements DispersedMode.LatePayloads {
   private final SnapshotSync snapshotSync;
   private final PeerPositions positions;
   private final Arrivals arrivals;
+  private final PayloadMemory memory;
+  private final SafetyGuard guard;
 
   private final CompletableFuture<Void> replayed = new CompletableFuture<>();
   private final BlockHeight replayTo;
@@ -81,25 +82,30 @@ final class Engine implements DispersedMode.LatePayloads {
     this.lifecycle = lifecycle;
     node = new NodeContext(components, scheduling, closers, this::fail);
     closers.add(receipts::close);
-    Genesis genesis = components.genesis();
+
     Application app = components.application();
-    proposers = ProposerSchedule.of(genesis);
-    app.setProposerSchedule(proposers);
+    app.setProposerSchedule(node.epochs.history());
+    app.setEpochHistory(node.epochs.history());
     Lane io = node.lane("io");
     lane = node.lane("app");
 
     // What is stored, and the replica that resumes from it.
-    Ruleset rules = Ruleset.of(genesis.committee());
-    var certificates =
-        new CertificateVerifier(genesis, rules.thresholds(), components.crypto().quorums());
-    startup = new Startup(node, certificates, lane);
+    startup = new Startup(node, lane);
     Recovery.Resume resume = new Recovery(node, startup).resume();
-    certificates.trust(resume.replica().record().highQc());
+    EpochParts epoch = node.epochs.current();
+    guard = resume.guard();
     log = resume.log();
     replayTo = log.lastDecided();
-    loop = new ReplicaLoop(scheduling, newReplica(resume, rules), node.peers, this::fail);
-    var memory = new PayloadMemory(app, components.custody(), node.codec.limits().payloadBytes());
-    pool = components.newPool();
+    loop =
+        new ReplicaLoop(
+            scheduling,
+            EpochSwitch.newReplica(node, guard, resume.stored()),
+            node.peers,
+            this::fail);
+    memory = new PayloadMemory(app, epoch.custody(), node.codec.limits().payloadBytes());
+    pool = components.newPool(epoch);
+    pool.onEpoch(epoch.membership(), epoch.custody().storesPayloads());
+    node.members.follow(pool::setMembers);
     decidedBefore = new DecidedBefore(pool, ApplicationLane.effective(app));
     decidedBefore.read(log, node.reports);
 
@@ -115,14 +121,32 @@ final class Engine implements DispersedMode.LatePayloads {
                 node.outbound, new WholeBlocks(app, snapshots, states, lane));
     var setting = new StartupCheck(node, log).run(applied, lane);
     var execution = new DivergenceCheck(mode.execution(), states, lane, setting);
-    positions = new PeerPositions(genesis.committee(), components.self());
+    positions = new PeerPositions(epoch.membership().committee(), components.self());
     readiness =
         new ReadinessTracker(positions, this::applied, execution::doubt, scheduling::nanoTime);
+    components.epochSettings().checkpoint().ifPresent(each -> readiness.require(each.height()));
+    onLatestEpoch();
+    node.epochs.onEnd(end -> onLatestEpoch());
+    var named = new NamedCommittee(app, components.crypto().verifier(), node.reports::trouble);
+    var endings =
+        new EndingBlocks(
+            node.epochs.history(),
+            named,
+            this::book,
+            message -> node.outbound.send(Recipients.EVERYONE, message));
     var context =
         new ApplicationContext(
             app, lane, pool, receipts, node.reports::trouble, this::onPoolChanged);
     application =
-        new ApplicationLane(context, execution, genesis, scheduling, memory, states, loop::post);
+        new ApplicationLane(
+            context,
+            execution,
+            epoch.membership(),
+            endings,
+            scheduling,
+            memory,
+            states,
+            loop::post);
     repair = new PeerRepair(node, loop);
     cursor =
         new ApplyCursor(
@@ -133,43 +157,62 @@ final class Engine implements DispersedMode.LatePayloads {
     decisions = new Decisions(node, log, memory, application, cursor, repair, loop, this::keptFrom);
     effects =
         new EffectRunner(
-            node,
-            loop,
-            memory,
-            application,
-            decisions,
-            forwarder,
-            certificates,
-            mode.disseminator());
+            node, loop, memory, application, decisions, forwarder, mode.disseminator());
+    effects.begin(newAttestLane(epoch), epoch.membership().root().view());
+    change = new DueChange(node, loop, forwarder, guard, effects::attestLane, named);
+    epochSwitch = new EpochSwitch(node, loop, guard, change, this::onEpoch);
+    cursor.watch(change::onApplied);
+    decisions.watch(epochSwitch::onDurable);
     snapshotSync =
         new SnapshotSync(
-            node, startup, snapshots, application, effects::validateAgain, cursor, decisions, loop);
+            node,
+            startup,
+            snapshots,
+            application,
+            effects::validateAgain,
+            cursor,
+            decisions,
+            loop,
+            epochSwitch::jumpTo);
     closers.add(snapshotSync::close);
     effects.seekWith(snapshotSync::seek);
     repair.use(snapshotSync, decisions::rewrite);
-    if (components.isMember()) {
-      effects.attestWith(newAttestLane(resume));
-    }
+    loop.holdWhile(this::isSwitching);
+    loop.watchPeers(peer -> epochSwitch.onPeer(peer.peer(), peer.present()));
     loop.divert(repair::takes);
-    arrivals = newArrivals(certificates, memory);
+    arrivals = newArrivals();
   }
 
-  private Replica newReplica(Recovery.Resume resume, Ruleset rules) {
-    return new Replica(
-        new ReplicaConfig(
-            components.genesis(),
-            components.self(),
-            resume.votes(),
-            components.options().timing(),
-            rules,
-            components.crypto().quorums()),
-        resume.replica(),
-        components.voteBroadcastLimit());
+  /** Moves the parts into the epoch of a replica that is about to start. */
+  private void onEpoch(EpochParts next) {
+    node.reports.setCommittee(next.membership().committee());
+    memory.begin(next.custody());
+    application.begin(next.membership(), next.custody().self());
+    forwarder.onEpoch(next);
+    effects.begin(newAttestLane(next), next.membership().root().view());
+    startup.subscribe();
+  }
+
+  private void onLatestEpoch() {
+    Membership latest = node.epochs.history().latest();
+    positions.setCommittee(latest.committee());
+    readiness.onDecidedElsewhere(latest.root().height());
+  }
+
+  /** Messages wait for the next replica, unless this one needs them to repair its last blocks. */
+  private boolean isSwitching() {
+    boolean switching = epochSwitch.isSwitching() && !decisions.isWaiting();
+    node.epochs.setSwitching(switching);
+    return switching;
+  }
+
+  private ReadyBook book() {
+    return change.book();
   }
 
   private Forwarder newForwarder() {
     return new Forwarder(
-        components.genesis(),
+        node.epochs.current().membership(),
         pool,
         (to, forward) -> node.outbound.send(Recipients.only(to), forward),
         components.self().toPeerId(),
@@ -179,13 +222,9 @@ final class Engine implements DispersedMode.LatePayloads {
   }
 
   /** The only part that signs. */
-  private AttestLane newAttestLane(Recovery.Resume resume) {
-    SafetyGuard guard =
-        resume.votes()
-            ? new SafetyGuard(resume.durable())
-            : SafetyGuard.withoutRecord(resume.durable());
+  private AttestLane newAttestLane(EpochParts epoch) {
     return new AttestLane(
-        components.genesis(),
+        epoch.membership(),
         guard,
         components.storage(),
         components.crypto().signer(),
@@ -193,39 +232,43 @@ final class Engine implements DispersedMode.LatePayloads {
         effects);
   }
 
-  private Arrivals newArrivals(CertificateVerifier certificates, PayloadMemory memory) {
-    List<PeerId> members = components.memberPeers();
+  private Arrivals newArrivals() {
     FrameReader.Shared shared =
         new FrameReader.Shared(
-            components.genesis(),
+            node.epochs,
             node.codec,
             components.application(),
             components.crypto().verifier(),
-            certificates,
             memory,
             mode.wanted(),
             node.pendingRequests,
             node.rejections,
             loop::progress,
-            newRequests(members.size()));
-    InboxLimits limits = InboxLimits.of(members.size() + 1, node.codec.limits().frameBytes());
-    Supplier<MessageInbox> inboxes =
-        () -> new MessageInbox(members, limits, node.strangers::account);
-
+            newRequests(),
+            epochSwitch);
     int threads = components.options().verifyThreads();
     if (threads == 0) {
-      return new InlineArrivals(inboxes.get(), shared, loop::wake);
+      return new InlineArrivals(newInbox(), shared, loop::wake);
     }
-    var lanes = new LaneArrivals(node.scheduling, threads, inboxes, shared, loop::wake, this::fail);
+    var lanes =
+        new LaneArrivals(node.scheduling, threads, this::newInbox, shared, loop::wake, this::fail);
     node.closers.add(lanes::close);
     return lanes;
   }
 
+  private MessageInbox newInbox() {
+    IntFunction<InboxLimits> limits =
+        members -> InboxLimits.of(members + 1, node.codec.limits().frameBytes());
+    MessageInbox inbox = new MessageInbox(List.of(), limits.apply(0), node.strangers::account);
+    node.members.follow(peers -> inbox.setMembers(peers, limits.apply(peers.size())));
+    return inbox;
+  }
+
   /** What peers want that the replica need not know of. */
-  private Network.Requests newRequests(int members) {
-    Answers answers = new Answers(log, components.custody(), members, snapshots);
+  private Network.Requests newRequests() {
+    Answers answers = new Answers(log, epoch -> node.epochs.parts(epoch).custody(), snapshots);
     Serving serving =
-        new Serving(answers, members, node.outbound, node.strangers, node.scheduling, this::fail);
+        new Serving(answers, node.outbound, node.strangers, node.scheduling, this::fail);
     node.closers.add(serving::close);
     Handovers handovers =
         new Handovers(node.strangers, () -> loop.progress().view(), node.scheduling::nanoTime);
@@ -241,13 +284,14 @@ final class Engine implements DispersedMode.LatePayloads {
       lane.execute(() -> cursor.resume(replayTo));
       awaitReplay(CompletableFuture.anyOf(replayed, repair.needed()));
     } else {
+      cursor.onStateAfter(log.last());
       replayed.complete(null);
     }
     startup.listen(new Network(node, snapshotSync, arrivals, loop, readiness));
     node.closers.add(loop::close);
     node.closers.add(node.outbound::close);
     Backpressure backpressure = new Backpressure(this::tooMuchWork, node.reports::trouble);
-    loop.start(arrivals, effects, backpressure, this::afterTurn);
+    loop.start(epochSwitch::start, arrivals, effects, backpressure, this::afterTurn);
     awaitReplay(replayed);
     decidedBefore.fetchUnreadable(repair);
     mode.start().run();
@@ -269,6 +313,7 @@ final class Engine implements DispersedMode.LatePayloads {
   }
 
   private void afterTurn() {
+    forwarder.onDecided(loop.status().decided().height());
     forwarder.flush(loop::step, loop.timers());
     readiness.onReplica(loop.status(), loop.knowsCertifiedBlock());
   }
@@ -283,7 +328,8 @@ final class Engine implements DispersedMode.LatePayloads {
   /** The lowest height that the log keeps: what is retained, and what others still need. */
   private long keptFrom() {
     long retained = applied.value() - components.options().retainedBlocks();
-    return Math.min(Math.max(0, retained), snapshots.neededFrom());
+    return Math.min(
+        Math.max(0, retained), Math.min(snapshots.neededFrom(), node.epochs.neededFrom()));
   }
 
   @Override

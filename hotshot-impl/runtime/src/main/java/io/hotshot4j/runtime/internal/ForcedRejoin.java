@@ -5,7 +5,9 @@ import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Recovered;
@@ -24,16 +26,18 @@ final class ForcedRejoin {
   private static final long JUMP_WITHOUT_CLOCK = 1_000_000_000L;
 
   private final NodeComponents components;
+  private final Membership membership;
 
   /**
    * Checks that this node may be forced, before its record is discarded.
    *
    * @throws HotShotException if it may not
    */
-  ForcedRejoin(NodeComponents components) {
+  ForcedRejoin(NodeComponents components, Membership membership) {
     this.components = components;
-    Committee committee = components.genesis().committee();
-    if (!components.isMember()) {
+    this.membership = membership;
+    Committee committee = membership.committee();
+    if (committee.indexOf(components.self()).isEmpty()) {
       throw new HotShotException(
           "Cannot force a rejoin: the key "
               + components.self()
@@ -53,8 +57,8 @@ final class ForcedRejoin {
   /**
    * Returns the new record.
    *
-   * @param proof the proof of the last decided block
-   * @param certificates all stored certificates
+   * @param proof the proof of the last decided block, unless that ended the previous epoch
+   * @param certificates all stored certificates of the member's epoch
    * @throws HotShotException if the member could not continue the stored chain
    */
   SafetyRecord record(
@@ -63,12 +67,14 @@ final class ForcedRejoin {
       List<Recovered.Undecided> undecided,
       List<QuorumCertificate> certificates,
       long wallMillis) {
-    SafetyRecord record = SafetyRecord.initial(components.genesis().quorumCertificate());
+    SafetyRecord record = SafetyRecord.initial(membership.rootCertificate());
     for (QuorumCertificate certificate : certificates) {
       record = record.learning(certificate);
     }
     View floor = floor(record.highQc().view(), wallMillis);
-    if (decidesAlone(components) && !proof.map(last -> hasChild(undecided, last)).orElse(false)) {
+    boolean atBoundary = proof.isEmpty() && !membership.epoch().equals(Epoch.FIRST);
+    if (decidesAlone(components, membership)
+        && !proof.map(last -> hasChild(undecided, last)).orElse(atBoundary)) {
       record =
           SafetyRecord.initial(
               proof.flatMap(last -> subjectQc(log, last)).orElseThrow(() -> lacks(proof)));
@@ -91,14 +97,15 @@ final class ForcedRejoin {
    * nothing has been certified since. The replica must not learn the proof's certificate then: it
    * would wait forever for that block.
    */
-  static boolean abandonsChild(NodeComponents components, SafetyRecord record, CommitProof proof) {
-    return decidesAlone(components)
+  static boolean abandonsChild(
+      NodeComponents components, Membership membership, SafetyRecord record, CommitProof proof) {
+    return decidesAlone(components, membership)
         && record.floor().isAfter(proof.childQc().view())
         && proof.isAbout(record.highQc().leaf());
   }
 
-  private static boolean decidesAlone(NodeComponents components) {
-    Committee committee = components.genesis().committee();
+  private static boolean decidesAlone(NodeComponents components, Membership membership) {
+    Committee committee = membership.committee();
     return committee.indexOf(components.self()).stream()
         .anyMatch(self -> committee.member(self).stake() >= committee.quorum());
   }
@@ -120,7 +127,7 @@ final class ForcedRejoin {
     }
     return log.readable(new BlockHeight(height - 1))
         .map(parent -> parent.proof().childQc())
-        .filter(qc -> proof.isAbout(qc.leaf()));
+        .filter(qc -> proof.isAbout(qc.leaf()) && qc.epoch().equals(proof.childQc().epoch()));
   }
 
   private static HotShotException lacks(Optional<CommitProof> proof) {

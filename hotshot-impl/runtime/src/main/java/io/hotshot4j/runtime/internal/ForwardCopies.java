@@ -1,11 +1,10 @@
 package io.hotshot4j.runtime.internal;
 
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.TransactionForward;
-import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.transport.PeerId;
@@ -38,8 +37,6 @@ final class ForwardCopies {
 
   private static final int LATER_VIEWS = 2;
 
-  private final Genesis genesis;
-  private final LeaderSchedule leaders;
   private final PeerId self;
   private final TransactionPool pool;
   private final BiConsumer<PeerId, TransactionForward> network;
@@ -49,6 +46,7 @@ final class ForwardCopies {
   private final List<Transaction> batch = new ArrayList<>();
 
   private int batchBytes;
+  private Membership membership;
 
   /** The member that the whole batch was forwarded to, if it was only one. */
   private @Nullable PeerId holder;
@@ -59,13 +57,12 @@ final class ForwardCopies {
   private boolean timerSet;
 
   ForwardCopies(
-      Genesis genesis,
+      Membership membership,
       PeerId self,
       TransactionPool pool,
       BiConsumer<PeerId, TransactionForward> network,
       LongSupplier nanoTime) {
-    this.genesis = genesis;
-    this.leaders = LeaderSchedule.of(genesis);
+    this.membership = membership;
     this.self = self;
     this.pool = pool;
     this.network = network;
@@ -73,9 +70,13 @@ final class ForwardCopies {
     this.emptyAtNanos = nanoTime.getAsLong() - BURST_BYTES * NANOS_PER_BYTE;
   }
 
+  void onEpoch(Membership next) {
+    membership = next;
+  }
+
   /** Adds forwarded transactions to the next batch, as far as they fit. */
   void add(PeerId sentTo, List<Transaction> forwarded) {
-    if (genesis.availability().isDispersed()) {
+    if (membership.genesis().availability().isDispersed()) {
       return; // A leader that has not seen the previous payloads would propose them again.
     }
     holder = batch.isEmpty() || Objects.equals(sentTo, holder) ? sentTo : null;
@@ -123,7 +124,7 @@ final class ForwardCopies {
   private List<PeerId> recipients(View open) {
     List<PeerId> recipients = new ArrayList<>();
     for (int later = 0; later <= LATER_VIEWS; later++) {
-      PeerId leader = genesis.committee().member(leaders.leader(open.plus(later))).key().toPeerId();
+      PeerId leader = membership.leader(open.plus(later)).key().toPeerId();
       if (leader.equals(self)) {
         break;
       }

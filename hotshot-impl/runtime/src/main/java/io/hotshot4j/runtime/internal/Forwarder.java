@@ -1,12 +1,14 @@
 package io.hotshot4j.runtime.internal;
 
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -39,6 +41,11 @@ final class Forwarder {
   private volatile boolean gathering;
   private volatile int announced;
 
+  /** Blocks are wanted until this height is decided, as if transactions were waiting. */
+  private long requestedHeight;
+
+  private volatile boolean requesting;
+
   /**
    * Begins with nothing on its way.
    *
@@ -47,7 +54,7 @@ final class Forwarder {
    * @param repeated told, once a second at most, that what a proposer has had goes out again
    */
   Forwarder(
-      Genesis genesis,
+      Membership membership,
       TransactionPool pool,
       BiConsumer<PeerId, TransactionForward> network,
       PeerId self,
@@ -56,7 +63,7 @@ final class Forwarder {
       Runnable repeated) {
     this.pool = pool;
     this.network = network;
-    this.copies = new ForwardCopies(genesis, self, pool, network, nanoTime);
+    this.copies = new ForwardCopies(membership, self, pool, network, nanoTime);
     this.self = self;
     this.minTransactions = minTransactions;
     this.nanoTime = nanoTime;
@@ -78,6 +85,26 @@ final class Forwarder {
     pool.onViewFailed(new View(next.value() - 1)); // Those between are known to nobody here.
   }
 
+  /** The replica of another epoch takes over, and knows nothing of the pool. On its thread. */
+  void onEpoch(EpochParts next) {
+    copies.onEpoch(next.membership());
+    pool.onEpoch(next.membership(), next.custody().storesPayloads());
+    announced = 0;
+    proposer = self;
+  }
+
+  /** Asks for blocks up to a height, even if there are no transactions. On the replica thread. */
+  void requestUpTo(long height) {
+    requestedHeight = Math.max(requestedHeight, height);
+  }
+
+  /** Records the decided height, which ends a request. On the replica thread. */
+  void onDecided(BlockHeight height) {
+    if (requesting != (height.value() < requestedHeight)) {
+      requesting = !requesting;
+    }
+  }
+
   /** A block without transactions is known. On the replica thread. */
   void onEmptyBlock(View view) {
     pool.onEmptyBlock(view);
@@ -90,7 +117,7 @@ final class Forwarder {
 
   /** More than enough is enough: the replica only compares with the minimum. */
   private int enough() {
-    return Math.min(pool.proposable(), minTransactions);
+    return requesting ? minTransactions : Math.min(pool.proposable(), minTransactions);
   }
 
   /** Does what is due. On the replica thread, outside of a step. */

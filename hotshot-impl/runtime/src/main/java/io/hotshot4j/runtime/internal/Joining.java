@@ -8,7 +8,7 @@ import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.core.verify.CommitProofVerifier;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
@@ -16,6 +16,7 @@ import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Lets a node without a chain begin where a snapshot was taken, or one that has ended on the way
@@ -48,7 +49,7 @@ final class Joining {
    * @throws HotShotException if the storage cannot be written
    */
   Optional<BlockHeight> begin(
-      SnapshotFetch fetch, Restorer restorer, Snapshots snapshots, CommitProofVerifier proofs) {
+      SnapshotFetch fetch, Restorer restorer, Snapshots snapshots, Predicate<CommitProof> proofs) {
     Optional<BlockHeight> stored = snapshots.load().map(record -> record.block().height());
     boolean storesFirst =
         !isGenesis() && !snapshots.isUnreadable() && !stored.orElse(height).isAfter(height);
@@ -67,7 +68,7 @@ final class Joining {
             .load()
             .filter(record -> record.block().height().isAfter(height))
             .filter(record -> record.proof().isAbout(record.block().commitment()))
-            .filter(record -> proofs.isValid(record.proof()));
+            .filter(record -> proofs.test(record.proof()));
     own.ifPresent(this::requireNoFork);
     own = own.filter(restorer::restore);
     if (own.isEmpty()) {

@@ -46,7 +46,7 @@ final class LastBlockRepair {
     this.node = node;
     this.log = log;
     this.verifier = verifier;
-    this.members = node.components.sources().members();
+    this.members = node.sources().members();
     this.search = BlockSearches.of(node).begin(height, node.scheduling.nanoTime());
     this.loop = node.scheduling.loop("repair", this::turn, ended::completeExceptionally);
   }

@@ -18,7 +18,6 @@ import java.nio.ByteBuffer;
 /** Admits or refuses incoming frames, on transport threads. */
 final class Network implements InboundHandler {
   private final NodeContext node;
-  private final int maxFrameBytes;
   private final SnapshotSync snapshotSync;
   private final Arrivals arrivals;
   private final ReplicaLoop loop;
@@ -31,7 +30,6 @@ final class Network implements InboundHandler {
       ReplicaLoop loop,
       ReadinessTracker readiness) {
     this.node = node;
-    this.maxFrameBytes = node.codec.limits().frameBytes();
     this.snapshotSync = snapshotSync;
     this.arrivals = arrivals;
     this.loop = loop;
@@ -40,6 +38,7 @@ final class Network implements InboundHandler {
 
   @Override
   public Admission onFrame(PeerId from, ByteBuffer frame) {
+    int maxFrameBytes = node.codec.limits().frameBytes();
     if (frame.remaining() > maxFrameBytes) {
       node.rejections.add(
           from, "frame of " + frame.remaining() + " bytes, at most " + maxFrameBytes + " allowed");

@@ -8,20 +8,17 @@ import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.Limits;
-import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
-import io.hotshot4j.runtime.internal.snapshot.Sources;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
-import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 /**
  * Everything a node is made of.
@@ -32,9 +29,10 @@ import java.util.Map;
  * @param storage remembers; the node's from now on
  * @param application the replicated state machine
  * @param options the node's own settings
- * @param custody what it keeps of payloads
+ * @param custody what it keeps of payloads in the first epoch
  * @param voteBroadcastLimit the largest committee in which it sends its votes to every member
  * @param forcesRejoin whether it rejoins without reports
+ * @param epochSettings how it takes part in changes of members and protocol version
  */
 public record NodeComponents(
     Genesis genesis,
@@ -45,7 +43,8 @@ public record NodeComponents(
     NodeOptions options,
     Custody custody,
     int voteBroadcastLimit,
-    boolean forcesRejoin) {
+    boolean forcesRejoin,
+    EpochSettings epochSettings) {
   /** With the default limit for broadcasting votes. */
   public NodeComponents(
       Genesis genesis,
@@ -64,7 +63,8 @@ public record NodeComponents(
         options,
         custody,
         Limits.VOTE_TO_EVERYONE_MEMBERS,
-        false);
+        false,
+        EpochSettings.defaults());
   }
 
   /** With the custody that the genesis asks for. */
@@ -88,7 +88,16 @@ public record NodeComponents(
   /** Returns a copy with this limit for broadcasting votes. */
   public NodeComponents withVoteBroadcastLimit(int members) {
     return new NodeComponents(
-        genesis, crypto, transport, storage, application, options, custody, members, forcesRejoin);
+        genesis,
+        crypto,
+        transport,
+        storage,
+        application,
+        options,
+        custody,
+        members,
+        forcesRejoin,
+        epochSettings);
   }
 
   /** Returns a copy that does or does not rejoin without reports. */
@@ -102,45 +111,48 @@ public record NodeComponents(
         options,
         custody,
         voteBroadcastLimit,
-        forced);
+        forced,
+        epochSettings);
+  }
+
+  /** Returns a copy with these settings for epochs. */
+  public NodeComponents withEpochSettings(EpochSettings settings) {
+    return new NodeComponents(
+        genesis,
+        crypto,
+        transport,
+        storage,
+        application,
+        options,
+        custody,
+        voteBroadcastLimit,
+        forcesRejoin,
+        settings);
   }
 
   PublicKey self() {
     return crypto.signer().publicKey();
   }
 
-  boolean isMember() {
-    return genesis.committee().indexOf(self()).isPresent();
-  }
-
-  List<PeerId> memberPeers() {
-    return genesis.committee().members().stream().map(member -> member.key().toPeerId()).toList();
-  }
-
-  List<PeerId> otherMembers() {
-    return memberPeers().stream().filter(peer -> !peer.equals(self().toPeerId())).toList();
-  }
-
-  Sources sources() {
-    Map<PeerId, Long> stakes = new LinkedHashMap<>();
-    genesis.committee().members().forEach(each -> stakes.put(each.key().toPeerId(), each.stake()));
-    stakes.remove(self().toPeerId());
-    return new Sources(stakes, Thresholds.of(genesis.committee()).oneHonest());
-  }
-
   WireLimits wireLimits() {
     return WireLimits.of(genesis, crypto.quorums());
   }
 
+  /** The limits once an epoch may end with this committee. */
+  WireLimits wireLimits(Committee next) {
+    return WireLimits.of(
+        genesis, crypto.quorums(), Math.max(next.size(), genesis.committee().size()));
+  }
+
   /** An empty pool. */
-  TransactionPool newPool() {
+  TransactionPool newPool(EpochParts current) {
     return new TransactionPool(
         options.pool(),
         genesis,
-        memberPeers(),
+        current.peers(),
         application::quotaKey,
         application::objectionTo,
-        custody.storesPayloads(),
+        current.custody().storesPayloads(),
         options.retrieval());
   }
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal;
 
+import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
@@ -14,6 +15,8 @@ import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.PublicKey;
@@ -23,13 +26,16 @@ import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.transport.ReportingTransport;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /** A node as its host sees it. Any thread. */
@@ -37,6 +43,7 @@ public final class NodeRuntime implements HotShotNode {
   private final NodeContext node;
   private final Lifecycle lifecycle;
   private final Engine engine;
+  private final AtomicBoolean requesting = new AtomicBoolean();
 
   private NodeRuntime(Lifecycle lifecycle, Engine engine) {
     this.node = engine.node;
@@ -111,12 +118,14 @@ public final class NodeRuntime implements HotShotNode {
   @Override
   public NodeStatus status() {
     ReplicaStatus replica = engine.loop.status();
+    Committee committee =
+        node.epochs.history().membership(replica.record().epoch()).orElseThrow().committee();
     Block decided = engine.log.last();
     return new NodeStatus(
         lifecycle.state(),
         replica.signs() ? Role.MEMBER : Role.OBSERVER,
         replica.view(),
-        key(replica.leader()),
+        committee.member(replica.leader()).key(),
         replica.record().highQc().view(),
         decided.view(),
         decided.height(),
@@ -129,7 +138,7 @@ public final class NodeRuntime implements HotShotNode {
         node.reports.viewsTimedOut(),
         node.rejections.count(),
         node.rejections.last(),
-        replica.homecoming().map(this::rejoining),
+        replica.homecoming().map(progress -> rejoining(progress, committee)),
         node.connection.isConnected(),
         node.connection.problem(),
         replica.certifiedHeight(),
@@ -139,24 +148,27 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public NodeReadiness readiness() {
+    EpochParts epoch = node.epochs.current();
+    if (lifecycle.isRunning() && !epoch.isSupported()) {
+      return NodeReadiness.of(
+          NodeReadiness.Reason.VERSION_UNKNOWN,
+          "epoch %s uses protocol version %d; upgrade this node"
+              .formatted(epoch.epoch(), epoch.membership().protocolVersion()));
+    }
     return engine.readiness.readiness(status());
   }
 
-  private Rejoining rejoining(Homecoming progress) {
+  private static Rejoining rejoining(Homecoming progress, Committee committee) {
     return new Rejoining(
-        keys(progress.reported()),
+        keys(progress.reported(), committee),
         progress.weight(),
         progress.quorum(),
         progress.floor(),
-        keys(progress.unaware()));
+        keys(progress.unaware(), committee));
   }
 
-  private List<PublicKey> keys(List<Integer> members) {
-    return members.stream().map(this::key).toList();
-  }
-
-  private PublicKey key(int member) {
-    return node.components.genesis().committee().member(member).key();
+  private static List<PublicKey> keys(List<Integer> members, Committee committee) {
+    return members.stream().map(member -> committee.member(member).key()).toList();
   }
 
   @Override
@@ -169,7 +181,7 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public Proposer proposer(Block block) {
-    return engine.proposers.proposer(Objects.requireNonNull(block, "block"));
+    return node.epochs.history().proposer(Objects.requireNonNull(block, "block"));
   }
 
   @Override
@@ -181,7 +193,35 @@ public final class NodeRuntime implements HotShotNode {
             .log
             .decided(height)
             .map(BlockLog.Decided::record)
-            .flatMap(node.components.custody()::ownShare);
+            .flatMap(
+                stored ->
+                    node.epochs.parts(stored.block().leaf().epoch()).custody().ownShare(stored));
+  }
+
+  @Override
+  public EpochStatus epochStatus() {
+    return engine.epochSwitch.status();
+  }
+
+  @Override
+  public EpochHistory epochs() {
+    return node.epochs.history();
+  }
+
+  @Override
+  public Set<PublicKey> pollEpochSupport() {
+    return engine.epochSwitch.pollSupport();
+  }
+
+  @Override
+  public void requestBlock() {
+    if (lifecycle.isRunning() && requesting.compareAndSet(false, true)) {
+      engine.loop.execute(
+          () -> {
+            requesting.set(false);
+            engine.change.requestBlocks(1);
+          });
+    }
   }
 
   @Override

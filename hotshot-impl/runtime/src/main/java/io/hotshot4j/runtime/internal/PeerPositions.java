@@ -2,7 +2,6 @@ package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Certificates;
@@ -21,19 +20,27 @@ import java.util.concurrent.ConcurrentHashMap;
  * exaggerates merely withholds its stake. Any thread.
  */
 final class PeerPositions {
-  private final Map<PeerId, Long> stakes = new HashMap<>();
+  private final PublicKey self;
   private final Map<PeerId, Position> positions = new ConcurrentHashMap<>();
-  private final long needed;
+  private volatile Map<PeerId, Long> stakes = Map.of();
+  private volatile long needed;
 
   /** The member has left every view below this one, and has decided this height. */
   private record Position(long view, long height) {}
 
   PeerPositions(Committee committee, PublicKey self) {
-    for (Member member : committee.members()) {
-      stakes.put(member.key().toPeerId(), member.stake());
-    }
-    Long own = stakes.remove(self.toPeerId());
+    this.self = self;
+    setCommittee(committee);
+  }
+
+  /** Counts the members of this committee from now on. */
+  void setCommittee(Committee committee) {
+    Map<PeerId, Long> others = new HashMap<>();
+    committee.members().forEach(member -> others.put(member.key().toPeerId(), member.stake()));
+    Long own = others.remove(self.toPeerId());
     needed = Math.min(committee.oneHonest(), committee.quorum() - (own == null ? 0 : own));
+    stakes = others;
+    positions.keySet().retainAll(others.keySet());
   }
 
   void onMessage(PeerId from, Message message) {

@@ -1,10 +1,11 @@
 package io.hotshot4j.runtime.internal;
 
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +17,7 @@ final class PeerTable {
   private final Connection connection;
 
   // Guarded by this.
-  private final Set<PeerId> present = new HashSet<>();
+  private final Set<PeerId> present = new LinkedHashSet<>();
   private final Map<PeerId, Boolean> changes = new LinkedHashMap<>();
   private volatile boolean changed;
 
@@ -56,6 +57,15 @@ final class PeerTable {
 
   synchronized boolean isPresent(PeerId peer) {
     return present.contains(peer);
+  }
+
+  synchronized Set<PeerId> present() {
+    return new LinkedHashSet<>(present);
+  }
+
+  /** The connection is to this committee from now on. */
+  synchronized void setCommittee(Committee committee) {
+    connection.setCommittee(committee, present);
   }
 
   synchronized int count() {

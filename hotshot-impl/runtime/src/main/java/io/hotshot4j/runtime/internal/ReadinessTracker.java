@@ -28,6 +28,8 @@ final class ReadinessTracker {
   // Guarded by this.
   private @Nullable ReplicaStatus replica;
   private boolean knowsCertifiedBlock;
+  private long leastHeight;
+  private long requiredHeight;
 
   /** Null until the node has learned how far the network is. */
   private @Nullable Lag lag;
@@ -50,6 +52,16 @@ final class ReadinessTracker {
     update();
   }
 
+  /** Records a height that the network has decided, according to the end of an epoch. */
+  synchronized void onDecidedElsewhere(BlockHeight height) {
+    leastHeight = Math.max(leastHeight, height.value());
+  }
+
+  /** The node is not ready before it has confirmed its checkpoint at this height. */
+  synchronized void require(BlockHeight checkpoint) {
+    requiredHeight = checkpoint.value();
+  }
+
   /** Records that a peer is gone. Without a quorum in reach, the network may advance unseen. */
   synchronized void onAbsent(PeerId peer, boolean stillConnected) {
     positions.forget(peer);
@@ -69,6 +81,14 @@ final class ReadinessTracker {
     if (!answer.isReady()) {
       return answer;
     }
+    if (status.decidedHeight().value() < requiredHeight) {
+      return NodeReadiness.of(
+          Reason.CATCHING_UP,
+          "catching up: at height "
+              + status.appliedHeight()
+              + ", below the checkpoint at "
+              + requiredHeight);
+    }
     update();
     long trailing = status.decidedHeight().value() - status.appliedHeight().value();
     if (lag == null && trailing <= Lag.BEHIND_BLOCKS) {
@@ -80,7 +100,10 @@ final class ReadinessTracker {
     if (lag == null || lag.isBehind()) {
       return NodeReadiness.of(
           Reason.CATCHING_UP,
-          "catching up: at height " + status.appliedHeight() + " of " + status.certifiedHeight());
+          "catching up: at height "
+              + status.appliedHeight()
+              + " of "
+              + Math.max(leastHeight, status.certifiedHeight().value()));
     }
     return doubt.get().map(why -> NodeReadiness.of(Reason.STATE_UNCONFIRMED, why)).orElse(answer);
   }
@@ -102,7 +125,7 @@ final class ReadinessTracker {
       return;
     }
     long now = nanoClock.getAsLong();
-    long network = decidedByNetwork(status);
+    long network = Math.max(leastHeight, decidedByNetwork(status));
     if (lag == null
         && knowsCertifiedBlock
         && positions.areCoveredBy(status.view(), status.certifiedHeight())) {

@@ -11,10 +11,14 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.Recovered;
+import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
@@ -35,12 +39,11 @@ final class Recovery {
   /**
    * Where a node resumes.
    *
-   * @param votes whether it may sign from the beginning
-   * @param durable the safety record as stored, what the guard begins with
-   * @param replica what the replica begins with
+   * @param guard has the safety record, and has entered the epoch of the decided chain
+   * @param stored the stored chain, of which the replica takes what belongs to that epoch
    * @param log the decided chain
    */
-  record Resume(boolean votes, SafetyRecord durable, Recovered replica, BlockLog log) {}
+  record Resume(SafetyGuard guard, Recovered stored, BlockLog log) {}
 
   /** For one start. */
   Recovery(NodeContext node, Startup startup) {
@@ -57,14 +60,24 @@ final class Recovery {
    * @throws HotShotException if the node must not start on it
    */
   Resume resume() {
-    Optional<ForcedRejoin> forced =
-        components.forcesRejoin() ? Optional.of(new ForcedRejoin(components)) : Optional.empty();
     try {
       if (discardsRecord()) {
         storage.discardSafetyRecord();
       }
       RecoveredState state = storage.recover();
       state.notes().forEach(node.reports::warn);
+      node.epochs.load();
+      BlockHeight last = state.lastDecided().orElse(BlockHeight.GENESIS);
+      if (components.forcesRejoin()) {
+        BlockLog log = new BlockLog(storage, genesis.block());
+        log.readable(last)
+            .ifPresent(stored -> new StoredEnds(node.epochs, log).addUpTo(stored.record().block()));
+      }
+      enter(node.epochs.history().at(last.next()).epoch());
+      Optional<ForcedRejoin> forced =
+          components.forcesRejoin()
+              ? Optional.of(new ForcedRejoin(components, node.epochs.current().membership()))
+              : Optional.empty();
       StoredSafety safety = safety(state);
       return resume(begun(state, safety), safety, forced);
     } catch (IOException e) {
@@ -95,7 +108,7 @@ final class Recovery {
   }
 
   private Resume resume(RecoveredState state, StoredSafety found, Optional<ForcedRejoin> forced) {
-    List<QuorumCertificate> certificates = new ArrayList<>();
+
     Block decided = genesis.block();
     Optional<CommitProof> proof = Optional.empty();
     Optional<BlockHeight> height = state.lastDecided();
@@ -111,11 +124,19 @@ final class Recovery {
       }
       decided = last.record().block();
       proof = Optional.of(last.proof());
-      certificates.add(last.proof().childQc());
     }
+    new StoredEnds(node.epochs, log).addUpTo(decided);
+    enter(EpochTable.after(decided));
+    requireCheckpoint(log);
+    Membership membership = node.epochs.current().membership();
+    List<QuorumCertificate> certificates = new ArrayList<>();
+    proof.ifPresent(last -> certificates.add(last.childQc()));
+    proof = proof.filter(last -> last.childQc().epoch().equals(membership.epoch()));
     List<Recovered.Undecided> undecided = new ArrayList<>();
     for (BlockRecord stored : readable(state.undecided())) {
-      if (stored.justify().isPresent() && stored.block().view().isAfter(decided.view())) {
+      if (stored.justify().isPresent()
+          && stored.block().view().isAfter(decided.view())
+          && stored.block().leaf().epoch().equals(membership.epoch())) {
         boolean complete = stored.hasPayload() || stored.share().isPresent();
         undecided.add(new Recovered.Undecided(stored.block(), stored.justify().get(), complete));
         certificates.add(stored.justify().get());
@@ -124,32 +145,76 @@ final class Recovery {
     StoredSafety safety = found;
     if (forced.isPresent()) {
       long now = node.scheduling.wallMillis();
-      safety = begin(Optional.of(forced.get().record(log, proof, undecided, certificates, now)));
+      List<QuorumCertificate> ofEpoch =
+          certificates.stream().filter(qc -> qc.epoch().equals(membership.epoch())).toList();
+      safety = begin(Optional.of(forced.get().record(log, proof, undecided, ofEpoch, now)));
       node.reports.warn(
           "was forced to rejoin and moves the network past view "
               + safety.record().orElseThrow().floor()
               + ". Do not force the next start");
     }
-    QuorumCertificate first = genesis.quorumCertificate();
-    SafetyRecord durable =
-        safety
-            .record()
-            .orElse(safety.lost() ? SafetyRecord.lost(first) : SafetyRecord.initial(first));
-    if (safety.record().isPresent() && components.isMember()) {
-      int self = genesis.committee().indexOf(components.self()).getAsInt();
-      certificates.forEach(new Rollback(durable, self)::check);
-    }
-    boolean recordLost = components.isMember() && safety.record().isEmpty();
+    SafetyGuard guard = guard(safety);
+    checkRollback(guard, certificates);
+    guard.enter(membership, node.epochs::endView);
+    checkRollback(guard, certificates);
+    SafetyRecord record = guard.record();
     return new Resume(
-        components.isMember() && !recordLost,
-        durable,
+        guard,
         new Recovered(
-            durable,
+            record,
             decided,
-            proof.filter(last -> !ForcedRejoin.abandonsChild(components, durable, last)),
+            proof.filter(last -> !ForcedRejoin.abandonsChild(components, membership, record, last)),
             undecided,
-            recordLost ? Optional.of(node.scheduling.nonce()) : Optional.empty()),
+            Optional.empty()),
         log);
+  }
+
+  private void enter(Epoch epoch) {
+    node.epochs.enter(epoch);
+    node.members.update();
+    node.reports.setCommittee(node.epochs.current().membership().committee());
+  }
+
+  private void requireCheckpoint(BlockLog log) {
+    components
+        .epochSettings()
+        .checkpoint()
+        .ifPresent(
+            checkpoint -> {
+              checkpoint.require(genesis.block());
+              log.readable(checkpoint.height())
+                  .ifPresent(stored -> checkpoint.require(stored.record().block()));
+            });
+  }
+
+  /**
+   * A node that is not in the genesis stores no record before it needs one, so that it can still
+   * start from a snapshot. If its host says that it has never signed, the initial record is true.
+   */
+  private SafetyGuard guard(StoredSafety safety) {
+    QuorumCertificate first = genesis.quorumCertificate();
+    if (safety.lost()) {
+      return SafetyGuard.withoutRecord(SafetyRecord.lost(first));
+    }
+    boolean neverSigned = !isFounder() && components.options().startMode() == StartMode.FOUNDING;
+    SafetyRecord record = safety.record().orElse(SafetyRecord.initial(first));
+    return safety.record().isPresent() || neverSigned
+        ? new SafetyGuard(record)
+        : SafetyGuard.withoutRecord(record);
+  }
+
+  private boolean isFounder() {
+    return genesis.committee().indexOf(components.self()).isPresent();
+  }
+
+  /** Compares the guard's record with the stored certificates of the same epoch. */
+  private void checkRollback(SafetyGuard guard, List<QuorumCertificate> certificates) {
+    for (QuorumCertificate qc : certificates) {
+      int self = guard.maySignIn(qc.epoch()) ? node.epochs.parts(qc.epoch()).custody().self() : -1;
+      if (self >= 0) {
+        new Rollback(guard.record(), self).check(qc);
+      }
+    }
   }
 
   private BlockLog.Decided read(BlockLog log, BlockHeight last) {
@@ -176,7 +241,7 @@ final class Recovery {
   }
 
   private boolean discardsRecord() {
-    return components.isMember() && components.options().startMode() == StartMode.REJOINING;
+    return components.options().startMode() == StartMode.REJOINING;
   }
 
   private StoredSafety safety(RecoveredState state) throws DecodeException {
@@ -195,7 +260,7 @@ final class Recovery {
       if (discards && !stored.lost()) {
         return begin(Optional.empty());
       }
-      if (stored.record().isEmpty() && components.isMember()) {
+      if (stored.record().isEmpty() && node.isMember()) {
         comesBack("has no safety record");
       }
       return stored;
@@ -208,8 +273,7 @@ final class Recovery {
               + " keeps the blocks and resumes signing once a quorum of the other members has"
               + " reported their latest views. Rejoin only one member at a time");
     }
-    boolean founds =
-        components.isMember() && components.options().startMode() == StartMode.FOUNDING;
+    boolean founds = isFounder() && components.options().startMode() == StartMode.FOUNDING;
     return begin(
         founds ? Optional.of(SafetyRecord.initial(genesis.quorumCertificate())) : Optional.empty());
   }
@@ -235,7 +299,7 @@ final class Recovery {
 
   /** What is durable from now on decides about every later start. */
   private StoredSafety begin(Optional<SafetyRecord> record) {
-    if (record.isEmpty() && components.isMember() && !components.forcesRejoin()) {
+    if (record.isEmpty() && node.isMember() && !components.forcesRejoin()) {
       comesBack(discardsRecord() ? "is discarding its safety record" : "has empty storage");
     }
     boolean lost = record.isEmpty() && discardsRecord();

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal;
 
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Replica;
@@ -12,9 +13,13 @@ import io.hotshot4j.runtime.internal.verify.Arrival;
 import io.hotshot4j.runtime.internal.verify.Arrivals;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +36,6 @@ final class ReplicaLoop implements Executor {
   private static final long CLOSED_NANOS = 10_000_000L;
 
   private final Scheduling scheduling;
-  private final Replica replica;
   private final Timers timers = new Timers();
   private final PeerTable peers;
   private final Loop loop;
@@ -42,6 +46,11 @@ final class ReplicaLoop implements Executor {
   private Runnable beforeIdle = () -> {};
   private Backpressure backpressure = new Backpressure(Optional::empty, why -> {});
   private Predicate<Input> elsewhere = input -> false;
+  private Replica replica;
+  private @Nullable Runnable first;
+  private BooleanSupplier held = () -> false;
+  private Consumer<Input.PeerChanged> peerWatcher = change -> {};
+  private boolean retired;
   private boolean stepping;
   private volatile boolean halted;
   private volatile ReplicaStatus status;
@@ -62,21 +71,52 @@ final class ReplicaLoop implements Executor {
     this.elsewhere = elsewhere;
   }
 
+  /** Messages wait in the inbox while this holds. */
+  void holdWhile(BooleanSupplier condition) {
+    held = condition;
+  }
+
+  /** Has a watcher told what the transport reports, after the replica. */
+  void watchPeers(Consumer<Input.PeerChanged> watcher) {
+    peerWatcher = watcher;
+  }
+
+  /** The current replica gets no more inputs. Not within a step. */
+  void retire() {
+    retired = true;
+    timers.cancelAllKinds();
+  }
+
+  /** Continues with another replica, and returns the previous one. Not within a step. */
+  Replica replace(Replica next) {
+    Replica previous = replica;
+    timers.cancelAllKinds();
+    replica = next;
+    retired = false;
+    publish();
+    return previous;
+  }
+
   /**
-   * Begins with the first input.
+   * Begins.
    *
+   * @param first runs before anything else, and starts the replica
    * @param arrivals messages from peers
    * @param effects carries out what the replica wants
    * @param backpressure whether messages are taken
    * @param beforeIdle run at the end of each turn
    */
   void start(
-      Arrivals arrivals, EffectRunner effects, Backpressure backpressure, Runnable beforeIdle) {
+      Runnable first,
+      Arrivals arrivals,
+      EffectRunner effects,
+      Backpressure backpressure,
+      Runnable beforeIdle) {
     this.backpressure = backpressure;
     this.arrivals = arrivals;
     this.effects = effects;
     this.beforeIdle = beforeIdle;
-    inputs.add(new Input.Started());
+    this.first = first;
     loop.start();
   }
 
@@ -130,20 +170,27 @@ final class ReplicaLoop implements Executor {
     if (halted || messages == null) {
       return Turn.IDLE;
     }
-    step();
+    Runnable starting = first;
+    if (starting != null) {
+      first = null;
+      starting.run();
+    }
     for (Runnable next = completions.poll(); next != null; next = completions.poll()) {
       next.run();
     }
-    peers.takeChanges().forEach(this::step);
+    for (Input.PeerChanged change : peers.takeChanges()) {
+      step(change);
+      peerWatcher.accept(change);
+    }
     fireTimers();
     int left = MESSAGES_PER_TURN;
-    boolean open = backpressure.isOpen();
+    boolean open = isOpen();
     while (open && messages.deliverNext(this::take)) {
       left--;
       if (left == 0 || !completions.isEmpty() || timers.untilNext(scheduling.nanoTime()) <= 0) {
         break;
       }
-      open = backpressure.isOpen();
+      open = isOpen();
     }
     beforeIdle.run();
     if (halted) {
@@ -155,6 +202,10 @@ final class ReplicaLoop implements Executor {
     }
     long untilNext = timers.untilNext(scheduling.nanoTime());
     return wait ? Math.min(untilNext, CLOSED_NANOS) : untilNext;
+  }
+
+  private boolean isOpen() {
+    return !held.getAsBoolean() && backpressure.isOpen();
   }
 
   private void fireTimers() {
@@ -183,7 +234,9 @@ final class ReplicaLoop implements Executor {
     if (stepping) {
       throw new IllegalStateException("payload memory must not change during a replica step");
     }
-    if (!elsewhere.test(arrival.input())) {
+    if (arrival.isTask()) {
+      arrival.keep().get();
+    } else if (!elsewhere.test(arrival.input()) && arrival.isFor(status.record().epoch())) {
       arrival.keep().get().forEach(this::step);
       step(arrival.input());
     }
@@ -196,11 +249,27 @@ final class ReplicaLoop implements Executor {
     }
     stepping = true;
     for (Input input = inputs.poll(); input != null && !halted; input = inputs.poll()) {
-      var wanted = (EffectList<Effect>) replica.step(scheduling.nanoTime(), input);
-      wanted.execute(effect -> effect.accept(visitor), visitor, () -> halted);
+      if (!retired) {
+        execute(replica.step(scheduling.nanoTime(), input), visitor);
+      }
     }
     stepping = false;
     publish();
+  }
+
+  /** Calls one of the replica's methods that work like a step. Not within a step. */
+  void call(BiFunction<Replica, Long, List<Effect>> method) {
+    if (!retired && !halted) {
+      stepping = true;
+      execute(method.apply(replica, scheduling.nanoTime()), Objects.requireNonNull(effects));
+      stepping = false;
+      step();
+      publish();
+    }
+  }
+
+  private void execute(List<Effect> wanted, EffectRunner visitor) {
+    ((EffectList<Effect>) wanted).execute(effect -> effect.accept(visitor), visitor, () -> halted);
   }
 
   private void publish() {
@@ -208,6 +277,9 @@ final class ReplicaLoop implements Executor {
     status = now;
     progress =
         new ReplicaProgress(
-            now.view(), now.record().highQc().view(), now.decided().view(), now.decided().height());
+            View.max(now.view(), now.decided().view()),
+            now.record().highQc().view(),
+            now.decided().view(),
+            now.decided().height());
   }
 }

@@ -3,7 +3,11 @@ package io.hotshot4j.runtime.internal;
 import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Homecoming;
 import io.hotshot4j.core.TraceEvent;
@@ -12,9 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +32,7 @@ final class Reports {
   private static final View FIRST = View.GENESIS.next();
 
   private final String node;
-  private final Committee committee;
+  private volatile Committee committee;
   private final EventStream events;
   private final AtomicLong viewsTimedOut = new AtomicLong();
 
@@ -101,14 +107,13 @@ final class Reports {
   }
 
   private String names(List<Integer> members) {
+    return names(members.stream().map(member -> committee.member(member).key()), members.size());
+  }
+
+  private static String names(Stream<PublicKey> keys, int count) {
     String named =
-        members.stream()
-            .limit(MISSING_NAMED)
-            .map(member -> committee.member(member).key().toString())
-            .collect(Collectors.joining(", "));
-    return members.isEmpty()
-        ? "none"
-        : members.size() > MISSING_NAMED ? named + " and others" : named;
+        keys.limit(MISSING_NAMED).map(PublicKey::toString).collect(Collectors.joining(", "));
+    return count == 0 ? "none" : count > MISSING_NAMED ? named + " and others" : named;
   }
 
   private void reportEquivocation(TraceEvent.Equivocation equivocation) {
@@ -132,6 +137,52 @@ final class Reports {
                 block.view(),
                 block.commitment(),
                 block.header().transactionCount()));
+  }
+
+  /** Member indices refer to this committee from now on. */
+  void setCommittee(Committee next) {
+    committee = next;
+    warned.clear();
+  }
+
+  void epochBegun(Membership membership, boolean isMember) {
+    BlockHeight first = membership.root().height().next();
+    info(
+        "%s begins at height %s; this node is %s"
+            .formatted(membership, first, isMember ? "a member" : "an observer"));
+    events.publish(
+        number ->
+            new NodeEvent.EpochBegun(
+                number,
+                membership.epoch(),
+                first,
+                membership.committee(),
+                membership.protocolVersion()));
+  }
+
+  void versionUnknown(Membership membership) {
+    LOG.error(
+        "{} cannot follow epoch {}, which uses protocol version {}. Upgrade this node; until then it only serves the blocks that it has",
+        node,
+        membership.epoch(),
+        membership.protocolVersion());
+    events.publish(
+        number ->
+            new NodeEvent.VersionUnknown(number, membership.epoch(), membership.protocolVersion()));
+  }
+
+  void changeDue(NextEpoch next) {
+    info("a change is due: " + next);
+    events.publish(
+        number -> new NodeEvent.ChangeDue(number, next.committee(), next.protocolVersion()));
+  }
+
+  /** {@code obstacle} is why this node is not ready itself, if it is not. */
+  void changeWaits(List<PublicKey> missing, Optional<String> obstacle) {
+    info(
+        "the change is waiting; not ready: "
+            + names(missing.stream(), missing.size())
+            + obstacle.map(why -> "; this node is not ready because " + why).orElse(""));
   }
 
   /** An error the node can live with. */

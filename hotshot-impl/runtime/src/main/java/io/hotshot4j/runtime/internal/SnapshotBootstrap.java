@@ -23,9 +23,11 @@ final class SnapshotBootstrap implements InboundHandler {
 
   private final NodeContext node;
   private final BiConsumer<PeerId, Bytes> replies;
+  private final Runnable onPeer;
   private volatile @Nullable InboundHandler inside;
 
-  SnapshotBootstrap(NodeContext node, BiConsumer<PeerId, Bytes> replies) {
+  SnapshotBootstrap(NodeContext node, BiConsumer<PeerId, Bytes> replies, Runnable onPeer) {
+    this.onPeer = onPeer;
     this.node = node;
     this.replies = replies;
   }
@@ -69,6 +71,7 @@ final class SnapshotBootstrap implements InboundHandler {
       network.onPeer(peer, present);
     } else {
       node.peers.note(peer, present);
+      onPeer.run();
     }
   }
 }

@@ -44,6 +44,7 @@ final class SnapshotSync {
   private final ApplyCursor cursor;
   private final Decisions decisions;
   private final ReplicaLoop loop;
+  private final Consumer<Block> jumpTo;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile @Nullable SnapshotFetch fetch;
 
@@ -58,6 +59,7 @@ final class SnapshotSync {
    * Of one node.
    *
    * @param validateAgain has an undecided block validated; called on the replica thread
+   * @param jumpTo retires the replica, because the chain begins anew in a later epoch
    */
   SnapshotSync(
       NodeContext node,
@@ -67,7 +69,9 @@ final class SnapshotSync {
       Consumer<Block> validateAgain,
       ApplyCursor cursor,
       Decisions decisions,
-      ReplicaLoop loop) {
+      ReplicaLoop loop,
+      Consumer<Block> jumpTo) {
+    this.jumpTo = jumpTo;
     this.node = node;
     this.objection = objection(node.components);
     this.startup = startup;
@@ -243,6 +247,7 @@ final class SnapshotSync {
     await(begun(record));
     snapshots.onBegun(height);
     application.onRestored(block -> loop.execute(() -> validateAgain.accept(block)));
+    cursor.onStateAfter(record.block());
     cursor.goOn(height);
     application.resume();
     node.reports.info(
@@ -268,6 +273,9 @@ final class SnapshotSync {
           restoredHeight = height;
           if (height.isAfter(loop.status().decided().height())) {
             if (!isFork(record)) {
+              if (!record.block().leaf().epoch().equals(node.epochs.current().epoch())) {
+                jumpTo.accept(record.block());
+              }
               decisions.beginAnew(record, () -> begun.complete(null));
             }
             restored(record);

@@ -7,18 +7,17 @@ import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.core.verify.CertificateVerifier;
-import io.hotshot4j.core.verify.CommitProofVerifier;
 import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
@@ -36,22 +35,21 @@ import org.jspecify.annotations.Nullable;
 final class Startup {
   private final NodeContext node;
   private final NodeComponents components;
-  private final CertificateVerifier certificates;
-  private final CommitProofVerifier proofs;
+
   private final Lane applicationLane;
   private @Nullable SnapshotBootstrap bootstrap;
   private volatile @Nullable SnapshotFetch fetching;
   private volatile @Nullable LastBlockRepair repairing;
+  private volatile @Nullable EarlyEnds learning;
+  private Set<Topic> topics = Set.of();
 
   /** What the application has said, unless it was given another state since. */
   private Optional<BlockHeight> kept = Optional.empty();
 
-  Startup(NodeContext node, CertificateVerifier certificates, Lane applicationLane) {
+  Startup(NodeContext node, Lane applicationLane) {
     this.node = node;
     this.components = node.components;
     this.applicationLane = applicationLane;
-    this.certificates = certificates;
-    this.proofs = new CommitProofVerifier(certificates);
   }
 
   /** Snapshots of the application, kept and read on a lane. */
@@ -76,10 +74,27 @@ final class Startup {
   Optional<BlockHeight> begin(BlockHeight last, boolean optional) {
     Optional<Restorer> restorer = restorer();
     if (restorer.isEmpty()
-        || components.otherMembers().isEmpty()
+        || node.sources().members().isEmpty()
         || components.custody().isDispersed()) {
       return Optional.empty();
     }
+    EarlyEnds ends = new EarlyEnds(node);
+    node.closers.add(ends::close);
+    learning = ends;
+    listenEarly();
+    ends.start();
+    Optional<BlockHeight> begun;
+    Epoch known;
+    do { // The members of a later epoch may have a snapshot where those asked have none.
+      known = node.epochs.latest();
+      begun = join(last, optional, restorer.get());
+    } while (begun.isEmpty() && !ends.settle().equals(known));
+    learning = null;
+    ends.close();
+    return begun;
+  }
+
+  private Optional<BlockHeight> join(BlockHeight last, boolean optional, Restorer restorer) {
     Snapshots snapshots = snapshots(applicationLane);
     // One that is stored may be in the application already, which then does not go back.
     long stored = snapshots.load().map(record -> record.block().height().value()).orElse(0L);
@@ -88,11 +103,10 @@ final class Startup {
         fetch(new BlockHeight(Math.max(Math.max(stored, reached), last.value())), optional);
     node.closers.add(fetch::close);
     fetching = fetch;
-    listenEarly();
     fetch.start();
     Optional<BlockHeight> begun =
         new Joining(node, last, readableBlock(last))
-            .begin(fetch, restorer.get(), snapshots, proofs);
+            .begin(fetch, restorer, snapshots, node.epochs::mayBeginAt);
     fetching = null;
     fetch.close();
     if (begun.isPresent()) {
@@ -120,13 +134,11 @@ final class Startup {
   BlockLog.Decided repairLast(BlockLog log, BlockHeight last, Throwable why) {
     node.reports.trouble(
         "cannot read the block at height " + last + "; requesting it from peers: " + why);
+    EpochParts epoch = node.epochs.parts(node.epochs.history().at(last).epoch());
     MessageVerifier verifier =
-        new MessageVerifier(
-            components.genesis(),
+        epoch.verifier(
             components.crypto().verifier(),
-            certificates,
-            CommitmentCheck.of(
-                components.application(), components.genesis(), components.custody()));
+            CommitmentCheck.of(components.application(), components.genesis(), epoch.custody()));
     LastBlockRepair repair = new LastBlockRepair(node, log, last, verifier);
     node.closers.add(repair::close);
     repairing = repair;
@@ -167,13 +179,24 @@ final class Startup {
   /** Starts the transport before the node exists, unless that has been done. */
   private void listenEarly() {
     if (bootstrap == null) {
-      SnapshotBootstrap early = new SnapshotBootstrap(node, this::onEarlyFrame);
+      SnapshotBootstrap early = new SnapshotBootstrap(node, this::onEarlyFrame, this::onEarlyPeer);
       startTransport(early);
       bootstrap = early;
     }
   }
 
+  private void onEarlyPeer() {
+    EarlyEnds ends = learning;
+    if (ends != null) {
+      ends.onPeer();
+    }
+  }
+
   private void onEarlyFrame(PeerId from, Bytes frame) {
+    EarlyEnds ends = learning;
+    if (ends != null) {
+      ends.onFrame(from, frame);
+    }
     SnapshotFetch fetch = fetching;
     if (fetch != null) {
       fetch.onFrame(from, frame);
@@ -218,12 +241,12 @@ final class Startup {
    */
   SnapshotFetch fetch(BlockHeight above, boolean optional) {
     return new SnapshotFetch(
-        components.sources(),
+        node.sources(),
         optional,
         above,
         node.codec,
         (peer, request) -> node.outbound.send(Recipients.only(peer), request),
-        proofs,
+        node.epochs::mayBeginAt,
         SnapshotRecord.maxContentBytes(
             components.genesis().maxBlockBytes(), components.options().maxSnapshotBytes()),
         node.scheduling,
@@ -280,16 +303,22 @@ final class Startup {
     SnapshotBootstrap early = bootstrap;
     if (early != null) {
       early.open(network);
+      subscribe();
     } else {
       startTransport(network);
     }
   }
 
+  /** Changes the subscriptions if the replica's epoch needs others. */
+  void subscribe() {
+    if (!topics.equals(node.topics())) {
+      topics = node.topics();
+      components.transport().subscribe(topics);
+    }
+  }
+
   private void startTransport(InboundHandler handler) {
-    Set<Topic> topics =
-        components.custody().isDispersed() && components.custody().storesPayloads()
-            ? Set.of(Outbound.TOPIC, Outbound.KEEPERS)
-            : Set.of(Outbound.TOPIC);
+    topics = node.topics();
     node.await(components.transport().start(topics, handler), "The transport did not start");
   }
 }

@@ -45,7 +45,7 @@ final class StartupCheck {
     LateValidations validations = new LateValidations(node.scheduling, node.onFailure);
     node.closers.add(validations::close);
     return new DivergenceCheck.Setting(
-        components.isMember(),
+        node.isMember(),
         components.genesis().initialState(),
         resumption,
         this::block,

@@ -49,6 +49,12 @@ final class Timers {
     }
   }
 
+  /** Cancels the timers of the replica. */
+  void cancelAllKinds() {
+    byKind.values().forEach(this::cancel);
+    byKind.clear();
+  }
+
   /** Takes the next timer that is due. */
   @Nullable Timer pollDue(long nowNanos) {
     Timer next = queue.peek();

@@ -29,7 +29,7 @@ class BlockSearchesTest {
   private final Set<PeerId> absent = new HashSet<>();
   private final List<PeerId> asked = new ArrayList<>();
   private final BlockSearches searches =
-      new BlockSearches(sources(), peer -> !absent.contains(peer), (to, any) -> asked.add(to));
+      new BlockSearches(this::sources, peer -> !absent.contains(peer), (to, any) -> asked.add(to));
   private final BlockSearches.Search search = searches.begin(HEIGHT, 0);
 
   private Sources sources() {

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
@@ -18,7 +19,6 @@ import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.core.TraceEvent.EntryReason;
 import io.hotshot4j.core.internal.InternalEffect;
-import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -43,17 +43,16 @@ class EffectRunnerTest {
 
   private final List<Throwable> failures = new ArrayList<>();
   private final NodeContext node = Contexts.of(GENESIS, KEY, MemoryStorage.create(), failures::add);
-  private final TransactionPool pool = node.components.newPool();
-  private final CertificateVerifier certificates =
-      new CertificateVerifier(
-          GENESIS, Thresholds.of(GENESIS.committee()), node.components.crypto().quorums());
+  private final TransactionPool pool = node.components.newPool(node.epochs.current());
+  private final CertificateVerifier certificates = node.epochs.current().certificates();
   private final EffectRunner runner = runner();
 
   @SuppressWarnings("NullAway") // The parts that these effects must not touch.
   private EffectRunner runner() {
     var forwarder =
-        new Forwarder(GENESIS, pool, null, KEY.publicKey().toPeerId(), 1, () -> 0, null);
-    return new EffectRunner(node, null, null, null, null, forwarder, certificates, null);
+        new Forwarder(
+            Membership.of(GENESIS), pool, null, KEY.publicKey().toPeerId(), 1, () -> 0, null);
+    return new EffectRunner(node, null, null, null, null, forwarder, null);
   }
 
   @AfterEach

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
@@ -60,7 +61,9 @@ class ForwardCopiesTest {
       pool =
           new TransactionPool(
               PoolLimits.defaults(), genesis, PEERS, any -> 0, any -> Optional.empty(), true, true);
-      forwarder = new Forwarder(genesis, pool, this::send, PEERS.get(self), 1, () -> now, () -> {});
+      forwarder =
+          new Forwarder(
+              Membership.of(genesis), pool, this::send, PEERS.get(self), 1, () -> now, () -> {});
     }
 
     private void send(PeerId to, TransactionForward forward) {

@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
@@ -39,7 +40,8 @@ class ForwarderTest {
   private int repeats;
   private final Forwarder forwarder =
       new Forwarder(
-          GENESIS.withAvailability(Availability.committee(1)), // No copies: see ForwardCopiesTest.
+          // No copies: see ForwardCopiesTest.
+          Membership.of(GENESIS.withAvailability(Availability.committee(1))),
           pool,
           (to, forward) -> sent.add(to + " " + forward.transactions()),
           SELF,

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
@@ -21,6 +22,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.apply.ApplicationContext;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
+import io.hotshot4j.runtime.internal.apply.OneEpoch;
 import io.hotshot4j.runtime.internal.apply.States;
 import io.hotshot4j.runtime.internal.apply.WholeBlocks;
 import io.hotshot4j.runtime.internal.custody.Custody;
@@ -79,12 +81,13 @@ class WaitingDecisionsTest {
             new ApplicationContext(
                 none,
                 new Inline(),
-                node.components.newPool(),
+                node.components.newPool(node.epochs.current()),
                 new Receipts(),
                 trouble -> {},
                 () -> {}),
             new WholeBlocks(none, null, null, null),
-            GENESIS,
+            Membership.of(GENESIS),
+            new OneEpoch(GENESIS),
             node.scheduling,
             memory,
             new States(GENESIS.block(), BlockHeight.GENESIS),

@@ -6,7 +6,9 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
@@ -33,7 +35,8 @@ public final class ApplicationLane {
   private final UnaryOperator<Payload> effective;
   private final BlockBuilder builder;
   private final BlockValidator validator;
-  private final NetworkTime time;
+  private final EpochRules epochs;
+  private volatile NetworkTime time;
   private final PoolRecheck recheck;
 
   // On the lane only.
@@ -48,11 +51,14 @@ public final class ApplicationLane {
   public ApplicationLane(
       ApplicationContext context,
       Execution execution,
-      Genesis genesis,
+      Membership membership,
+      EpochRules epochs,
       Scheduling scheduling,
       PayloadMemory memory,
       States states,
       Consumer<Input> replica) {
+    Genesis genesis = membership.genesis();
+    this.epochs = epochs;
     this.context = context;
     this.lane = context.lane();
     this.scheduling = scheduling;
@@ -65,9 +71,10 @@ public final class ApplicationLane {
     this.effective = effective(context.application());
     this.recheck = new PoolRecheck(context);
     this.validator = new BlockValidator(genesis, memory.emptyCommitment());
-    this.time = new NetworkTime(genesis, memory.custody().self(), states.decidedView());
+    this.time = new NetworkTime(membership, memory.custody().self(), states.decidedView());
     this.builder =
-        new BlockBuilder(context, execution::validate, genesis, scheduling, memory, time, reads);
+        new BlockBuilder(
+            context, execution::validate, genesis, scheduling, memory, () -> time, epochs, reads);
   }
 
   /** What counts of a payload for an application: where it judges headers it has a say in that. */
@@ -148,6 +155,9 @@ public final class ApplicationLane {
       long parentMillis = parent.block().header().timestampMillis();
       long present = time.present(parentMillis, scheduling.wallMillis());
       objection = validator.clockObjection(block, parent.block(), present);
+    }
+    if (objection.isEmpty() && effect.checkClock() && block.header().end().isPresent()) {
+      objection = epochs.objectionToEnd(block, parent.reference());
     }
     if (objection.isPresent()) {
       reject(block, objection.get());
@@ -274,6 +284,16 @@ public final class ApplicationLane {
   private void settle(Block block, Payload counted) {
     pool.onDecided(block.view(), counted);
     context.receipts().onDecided(block.height(), counted);
+  }
+
+  /** Another epoch begins, and the undecided blocks of this one are abandoned. Any thread. */
+  public void begin(Membership next, int self) {
+    time = time.in(next, self);
+    lane.execute(
+        () -> {
+          pool.onDecided(new View(View.MAX_VALUE), Payload.EMPTY);
+          context.poolChanged().run();
+        });
   }
 
   /** The application has applied blocks up to here. On the lane. */

@@ -32,6 +32,7 @@ public final class ApplyCursor {
   private final Lane lane;
   private final Consumer<BlockHeight> onApplied;
   private final Consumer<Throwable> onFailure;
+  private Consumer<Block> watcher = block -> {};
   private final ArrayDeque<FinalBlock> cached = new ArrayDeque<>();
 
   /** Payloads that came later than their blocks. Few: no more are gathered before these are in. */
@@ -73,6 +74,16 @@ public final class ApplyCursor {
     this.decided = applied;
     this.onApplied = onApplied;
     this.onFailure = onFailure;
+  }
+
+  /** Has a watcher told, on the lane, whenever the application's state is that after a block. */
+  public void watch(Consumer<Block> newWatcher) {
+    watcher = newWatcher;
+  }
+
+  /** The application's state is that after this block, which it was not given. Any thread. */
+  public void onStateAfter(Block block) {
+    lane.execute(() -> watcher.accept(block));
   }
 
   /** Blocks are final and durable, right above those before. Any thread. */
@@ -179,7 +190,12 @@ public final class ApplyCursor {
   }
 
   private void apply(FinalBlock block) {
-    afterwards(execution.apply(block, decided), done -> onApplied(block.height()));
+    afterwards(
+        execution.apply(block, decided),
+        done -> {
+          watcher.accept(block.block());
+          onApplied(block.height());
+        });
   }
 
   private <T> void afterwards(CompletionStage<T> given, Consumer<@Nullable T> next) {

@@ -7,11 +7,11 @@ import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
-import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
@@ -19,8 +19,10 @@ import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.verify.Arrival;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +38,10 @@ final class BlockBuilder {
   private final Validation validation;
   private final Genesis genesis;
   private final Scheduling scheduling;
-  private final NetworkTime time;
+  private final Supplier<NetworkTime> time;
   private final StateReads reads;
   private final BlockMaker maker;
-  private final ProposerSchedule proposers;
+  private final EpochRules epochs;
   private final StateChanges changes = new StateChanges();
 
   /** Validates a block as {@link Execution#validate} does. */
@@ -54,7 +56,8 @@ final class BlockBuilder {
       Genesis genesis,
       Scheduling scheduling,
       PayloadMemory memory,
-      NetworkTime time,
+      Supplier<NetworkTime> time,
+      EpochRules epochs,
       StateReads reads) {
     this.reads = reads;
     this.context = context;
@@ -63,7 +66,7 @@ final class BlockBuilder {
     this.scheduling = scheduling;
     this.time = time;
     this.maker = new BlockMaker(context.application(), genesis, memory);
-    this.proposers = ProposerSchedule.of(genesis);
+    this.epochs = epochs;
   }
 
   /** Learns from a verdict on any member's block. On the lane. */
@@ -82,7 +85,7 @@ final class BlockBuilder {
   final class Job {
     private final Effect.Build effect;
     private final Consumer<Arrival> answer;
-    private final Epoch epoch;
+    private final Membership membership;
     private final Hash parentState;
 
     // Guarded by this.
@@ -95,7 +98,7 @@ final class BlockBuilder {
     private Job(Effect.Build effect, Consumer<Arrival> answer) {
       this.effect = effect;
       this.answer = answer;
-      this.epoch = effect.parent().leaf().epoch();
+      this.membership = epochs.after(effect.parent());
       this.parentState = effect.parent().header().stateCommitment();
     }
 
@@ -106,6 +109,8 @@ final class BlockBuilder {
      */
     void start(States.State parent, Runnable onDraft) {
       long began = scheduling.nanoTime();
+      Optional<NextEpoch> end = epochs.endToPropose(membership.epoch(), parent.reference());
+      int maxPayloadBytes = maker.maxPayloadBytes(end);
       List<Transaction> pending =
           context
               .pool()
@@ -113,7 +118,7 @@ final class BlockBuilder {
                   effect.view(),
                   effect.parent().commitment(),
                   genesis.maxTransactions(),
-                  genesis.maxBlockBytes());
+                  maxPayloadBytes);
       BlockHeader empty = maker.emptyHeader(timestamp(), parentState);
       // The empty block comes first, because a slow build may occupy the lane past the deadline.
       correct(empty, Payload.EMPTY, parent, this::onEmptyHeader);
@@ -124,10 +129,10 @@ final class BlockBuilder {
               parent.reference(),
               pending,
               genesis.maxTransactions(),
-              genesis.maxBlockBytes(),
+              maxPayloadBytes,
               Duration.ofNanos(Math.max(0, effect.budgetNanos() - scheduling.nanoTime() + began)));
       BlockStamp stamp =
-          BlockStamp.of(empty.timestampMillis(), proposers.leader(epoch, effect.view()));
+          BlockStamp.of(empty.timestampMillis(), membership.leader(effect.view()), end);
       reads.call(
           () -> context.application().build(building, stamp),
           (draft, failure) -> {
@@ -135,18 +140,19 @@ final class BlockBuilder {
             if (draft == null) {
               fail("building the block for view " + effect.view() + " failed: " + failure);
             } else {
-              finish(draft, empty, parent);
+              finish(draft, empty, end, parent);
             }
             onDraft.run();
           },
           this::answerEmpty);
     }
 
-    private void finish(BlockDraft draft, BlockHeader empty, States.State parent) {
+    private void finish(
+        BlockDraft draft, BlockHeader empty, Optional<NextEpoch> end, States.State parent) {
       BlockHeader header;
       Arrival asBuilt;
       try {
-        header = maker.header(draft, empty.timestampMillis());
+        header = maker.header(draft, empty.timestampMillis(), end);
         asBuilt = maker.built(effect, header, draft.payload());
       } catch (IllegalArgumentException e) {
         fail(String.valueOf(e.getMessage()));
@@ -177,14 +183,15 @@ final class BlockBuilder {
         next.accept(header);
         return;
       }
-      Block trial = Block.extending(effect.parent().leaf(), effect.view(), epoch, header);
+      Block trial =
+          Block.extending(effect.parent().leaf(), effect.view(), membership.epoch(), header);
       reads.call(
           () -> validation.validate(trial, payload, parent.reference()),
           (verdict, failure) -> {
             onVerdict(header, parent, verdict);
             next.accept(
                 verdict instanceof Verdict.Accepted accepted
-                    ? BlockMaker.withState(header, accepted.state().commitment())
+                    ? header.withStateCommitment(accepted.state().commitment())
                     : header);
           },
           () -> next.accept(header));
@@ -231,7 +238,7 @@ final class BlockBuilder {
     private long timestamp() {
       long parentMillis = effect.parent().header().timestampMillis();
       return Math.max(
-          parentMillis, time.timestamp(effect.view(), parentMillis, scheduling.wallMillis()));
+          parentMillis, time.get().timestamp(effect.view(), parentMillis, scheduling.wallMillis()));
     }
   }
 }

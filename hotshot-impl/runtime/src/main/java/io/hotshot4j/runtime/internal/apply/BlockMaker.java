@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
@@ -25,13 +26,11 @@ final class BlockMaker {
   private final Application application;
   private final Genesis genesis;
   private final PayloadMemory memory;
-  private final Custody custody;
 
   BlockMaker(Application application, Genesis genesis, PayloadMemory memory) {
     this.application = application;
     this.genesis = genesis;
     this.memory = memory;
-    this.custody = memory.custody();
   }
 
   /**
@@ -39,49 +38,54 @@ final class BlockMaker {
    *
    * @throws IllegalArgumentException if no voter could accept it
    */
-  BlockHeader header(BlockDraft draft, long timestampMillis) {
+  BlockHeader header(BlockDraft draft, long timestampMillis, Optional<NextEpoch> end) {
+    Custody custody = memory.custody();
     Payload payload = draft.payload();
     int count = payload.transactions().size();
     int length = payload.encoded().length();
-    if (count > genesis.maxTransactions() || length > genesis.maxBlockBytes()) {
+    if (count > genesis.maxTransactions() || length > maxPayloadBytes(end)) {
       throw new IllegalArgumentException(
           "The application built a block of %d transactions and %d bytes; the limits are %d and %d"
-              .formatted(count, length, genesis.maxTransactions(), genesis.maxBlockBytes()));
+              .formatted(count, length, genesis.maxTransactions(), maxPayloadBytes(end)));
     }
     Hash commitment = length == 0 ? memory.emptyCommitment() : application.commit(payload);
     Hash vid = custody.isDispersed() && length > 0 ? custody.disperse(payload) : Hash.ZERO;
-    return new BlockHeader(
-        commitment, length, count, vid, timestampMillis, draft.stateCommitment(), draft.header());
+    var header =
+        new BlockHeader(
+            commitment,
+            length,
+            count,
+            vid,
+            timestampMillis,
+            draft.stateCommitment(),
+            draft.header());
+    return end.isPresent() ? header.ending(end.get()) : header;
+  }
+
+  /** Returns the room for the payload, which the members of the next epoch share. */
+  int maxPayloadBytes(Optional<NextEpoch> end) {
+    return genesis.maxBlockBytes() - end.map(NextEpoch::encodedLength).orElse(0);
   }
 
   /** Returns the header of a block without transactions. */
   BlockHeader emptyHeader(long timestampMillis, Hash state) {
-    return header(new BlockDraft(Payload.EMPTY, state, Bytes.EMPTY), timestampMillis);
-  }
-
-  static BlockHeader withState(BlockHeader header, Hash state) {
-    return new BlockHeader(
-        header.payloadCommitment(),
-        header.payloadLength(),
-        header.transactionCount(),
-        header.vidCommitment(),
-        header.timestampMillis(),
-        state,
-        header.application());
+    return header(
+        new BlockDraft(Payload.EMPTY, state, Bytes.EMPTY), timestampMillis, Optional.empty());
   }
 
   /** Returns the replica's input for a block, which brings its payload and own share. */
   Arrival built(Effect.Build effect, BlockHeader header, Payload payload) {
     Input built = new Input.Built(effect.view(), effect.parent().commitment(), header);
     Known known = new Known(header.payloadCommitment(), header.vidCommitment(), payload);
+    Custody custody = memory.custody();
     Optional<StoredShare> own =
         custody.keepsShares() && header.payloadLength() > 0
-            ? Optional.of(ownShare(effect.view(), payload))
+            ? Optional.of(ownShare(custody, effect.view(), payload))
             : Optional.empty();
     return new Arrival(built, () -> keep(effect.view(), known, own));
   }
 
-  private StoredShare ownShare(View view, Payload payload) {
+  private static StoredShare ownShare(Custody custody, View view, Payload payload) {
     VidShare own = custody.share(view, payload, custody.self());
     return new StoredShare(own.common(), own.share());
   }

@@ -1,7 +1,7 @@
 package io.hotshot4j.runtime.internal.apply;
 
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.rules.LeaderSchedule;
@@ -54,9 +54,9 @@ final class NetworkTime {
    * @param self index of this member; -1 if it is none
    * @param decided view of the last decided block
    */
-  NetworkTime(Genesis genesis, int self, View decided) {
-    this.committee = genesis.committee();
-    this.leaders = LeaderSchedule.of(genesis);
+  NetworkTime(Membership membership, int self, View decided) {
+    this.committee = membership.committee();
+    this.leaders = LeaderSchedule.of(membership);
     this.self = self;
     this.decided = decided;
     this.atLeast = new long[committee.size()];
@@ -67,6 +67,20 @@ final class NetworkTime {
       atLeast[self] = 0;
       atMost[self] = 0;
     }
+  }
+
+  /** Returns the same for the next epoch, with what is known of the members that stay. */
+  synchronized NetworkTime in(Membership next, int nextSelf) {
+    NetworkTime time = new NetworkTime(next, nextSelf, View.max(decided, next.root().view()));
+    for (int member = 0; member < next.committee().size(); member++) {
+      int before = committee.indexOf(next.committee().member(member).key()).orElse(-1);
+      if (before >= 0) {
+        time.atLeast[member] = atLeast[before];
+        time.atMost[member] = atMost[before];
+      }
+    }
+    time.wrong = wrong;
+    return time;
   }
 
   /** Blocks are decided up to this view. */

@@ -4,9 +4,12 @@ import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.WriteBatch;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Recipients;
@@ -21,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +58,7 @@ public final class AttestLane {
     }
   }
 
-  private final Genesis genesis;
+  private final Committee committee;
   private final SigningDomain domain;
   private final SafetyGuard guard;
   private final ConsensusStorage storage;
@@ -68,20 +72,20 @@ public final class AttestLane {
   private View givenUp = View.GENESIS;
 
   /**
-   * Resumes.
+   * Resumes in an epoch.
    *
    * @param guard begins with the durable record, or knows that it is lost
    * @param replicaThread where completions that come from elsewhere are dealt with
    */
   public AttestLane(
-      Genesis genesis,
+      Membership membership,
       SafetyGuard guard,
       ConsensusStorage storage,
       Signer signer,
       Executor replicaThread,
       Outcome outcome) {
-    this.genesis = genesis;
-    this.domain = genesis.domain();
+    this.committee = membership.committee();
+    this.domain = membership.domain();
     this.guard = guard;
     this.storage = storage;
     this.signer = signer;
@@ -92,6 +96,33 @@ public final class AttestLane {
   /** Statements that wait for the storage or the signer. */
   public int size() {
     return pending.size();
+  }
+
+  /** Drops the statements that are not sent yet, and signs nothing more: the epoch is over. */
+  public void close() {
+    failed = true;
+    pending.clear();
+  }
+
+  /**
+   * Signs that this node is ready for the next epoch. That conflicts with nothing it could sign.
+   */
+  public void signReady(
+      Statement statement, Consumer<Signature> signed, Consumer<Throwable> unsigned) {
+    if (statement.type() != StatementType.READY) {
+      throw new IllegalArgumentException("a " + statement.type() + " needs the safety guard");
+    }
+    Stages.then(
+        Stages.called(() -> signer.sign(statement)),
+        replicaThread,
+        (signature, failure) -> {
+          if (signature != null) {
+            signed.accept(signature);
+          } else {
+            unsigned.accept(
+                failure == null ? new IllegalStateException("the signer returned null") : failure);
+          }
+        });
   }
 
   /** Takes the next statement. */
@@ -124,9 +155,9 @@ public final class AttestLane {
 
   /** Takes the record with which a member that has lost its own signs again. */
   public void comeBack(Effect.Return effect) {
-    int self = genesis.committee().indexOf(signer.publicKey()).orElse(-1);
+    int self = committee.indexOf(signer.publicKey()).orElse(-1);
     Optional<String> objection =
-        guard.objectionToReturn(effect.after(), effect.reports(), genesis.committee(), self);
+        guard.objectionToReturn(effect.after(), effect.reports(), committee, self);
     if (failed || objection.isPresent()) {
       fail(new IllegalStateException("The safety guard refuses to rejoin: " + objection));
       return;
@@ -137,7 +168,7 @@ public final class AttestLane {
         (done, failure) -> {
           if (failure != null) {
             fail(failure);
-          } else {
+          } else if (!failed) {
             outcome.returned();
           }
         });

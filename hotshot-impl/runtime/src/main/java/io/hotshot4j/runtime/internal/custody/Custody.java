@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
@@ -24,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the members of a network keep of payloads, and what this node does. Any thread. */
+/** What the members of an epoch keep of payloads, and what this node does. Any thread. */
 public class Custody {
   /**
    * A dispersal is needed when its block is built and a moment later when it is sent; and again and
@@ -32,6 +33,7 @@ public class Custody {
    */
   private static final int DISPERSALS_HELD = 2;
 
+  private final PublicKey key;
   private final Committee committee;
   private final DaCommittee daCommittee;
   private final int self;
@@ -42,15 +44,26 @@ public class Custody {
 
   private record Made(Payload payload, Dispersal dispersal) {}
 
-  /** Of a node. */
+  /** Of a node in the first epoch. */
   protected Custody(Genesis genesis, PublicKey self) {
-    this.committee = genesis.committee();
-    this.daCommittee = genesis.daCommittee();
-    this.self = genesis.committee().indexOf(self).orElse(-1);
-    this.scheme = genesis.availability().isDispersed() ? VidScheme.of(genesis.committee()) : null;
+    this(Membership.of(genesis), self);
   }
 
-  /** Of a node. */
+  private Custody(Membership membership, PublicKey key) {
+    this.key = key;
+    this.committee = membership.committee();
+    this.daCommittee = membership.daCommittee();
+    this.self = committee.indexOf(key).orElse(-1);
+    this.scheme =
+        membership.genesis().availability().isDispersed() ? VidScheme.of(committee) : null;
+  }
+
+  /** Of the same node in another epoch. */
+  public Custody in(Membership membership) {
+    return new Custody(membership, key);
+  }
+
+  /** Of a node in the first epoch. */
   public static Custody of(Genesis genesis, PublicKey self) {
     return new Custody(genesis, self);
   }
@@ -189,7 +202,7 @@ public class Custody {
     if (stored.share().isPresent() && member == self) {
       return stored.share().map(own -> new VidShare(view, vid, self, own.common(), own.share()));
     }
-    return !isDispersed() || member < 0 || stored.payload().isEmpty()
+    return !isDispersed() || member < 0 || member >= committee.size() || stored.payload().isEmpty()
         ? Optional.empty()
         : Optional.of(share(view, BlockLog.payload(stored), member));
   }

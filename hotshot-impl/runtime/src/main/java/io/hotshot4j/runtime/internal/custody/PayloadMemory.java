@@ -25,7 +25,7 @@ import java.util.function.Function;
  * replica never counts on what is not here.
  */
 public final class PayloadMemory {
-  private final Custody custody;
+  private volatile Custody custody;
   private final Hash emptyCommitment;
   private final Undecided<Known> payloads;
   private final Undecided<StoredShare> shares;
@@ -73,7 +73,7 @@ public final class PayloadMemory {
         new Undecided<>(maxBlockBytes, each -> each.common().length() + each.share().length());
   }
 
-  /** What this node keeps of payloads. */
+  /** What this node keeps of payloads in the replica's epoch. */
   public Custody custody() {
     return custody;
   }
@@ -187,6 +187,12 @@ public final class PayloadMemory {
             0,
             Hash.ZERO,
             Bytes.EMPTY));
+  }
+
+  /** Lets go of everything, because another epoch begins. */
+  public void begin(Custody next) {
+    custody = next;
+    prune(new View(View.MAX_VALUE));
   }
 
   /** Lets go of everything up to a decided view, as the replica has. */

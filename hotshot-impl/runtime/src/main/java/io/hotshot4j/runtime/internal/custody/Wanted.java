@@ -16,9 +16,9 @@ public interface Wanted {
     return false;
   }
 
-  /** Whether a payload with this commitment to its shares is. */
-  default boolean takesShares(Hash vid) {
-    return false;
+  /** The custody of the block with this commitment to its shares, if that is being restored. */
+  default Optional<Custody> takesShares(Hash vid) {
+    return Optional.empty();
   }
 
   /** A peer has answered, with the payload, which is the right one, or without. */

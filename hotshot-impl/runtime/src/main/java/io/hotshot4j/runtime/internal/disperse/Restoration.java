@@ -39,7 +39,7 @@ final class Restoration {
 
   boolean handedOver;
 
-  private final Custody custody;
+  final Custody custody;
   private final PayloadCheck check;
   private final Map<Integer, VidShare> shares = new HashMap<>();
   private @Nullable VidCommon common;
@@ -88,6 +88,13 @@ final class Restoration {
   /** Shares that are still missing. */
   private int missing() {
     return custody.sharesNeeded() - count;
+  }
+
+  /**
+   * Whether a share is valid in this block's epoch. Another epoch's block may claim its commitment.
+   */
+  boolean isOf(io.hotshot4j.core.message.VidShare message) {
+    return custody.proven(message).isPresent();
   }
 
   void add(ProvenShare proven) {

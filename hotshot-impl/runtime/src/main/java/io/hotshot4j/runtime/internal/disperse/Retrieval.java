@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.disperse;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Recipients;
@@ -18,10 +19,12 @@ import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.runtime.internal.verify.KnownEpochs;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,12 +64,11 @@ public final class Retrieval implements Wanted {
 
   static final long MOST_PATIENCE_NANOS = 8 * LEAST_PATIENCE_NANOS;
 
-  private final Custody custody;
+  private final KnownEpochs epochs;
   private final BlockLog log;
   private final Outbound outbound;
-  private final List<PeerId> members;
   private final Predicate<PeerId> present;
-  private final PayloadCheck check;
+  private final Function<Custody, PayloadCheck> checks;
   private final Scheduling scheduling;
   private final BiConsumer<Block, Payload> deliver;
   private final Consumer<Retrieval> moreWanted;
@@ -75,11 +78,11 @@ public final class Retrieval implements Wanted {
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
 
   private volatile Set<Hash> leaves = Set.of();
-  private volatile Set<Hash> commitments = Set.of();
+  private volatile Map<Hash, Custody> commitments = Map.of();
 
   private final Deque<BlockHeight> waiting = new ArrayDeque<>();
   private final Map<BlockHeight, Restoration> active = new TreeMap<>();
-  private final Keepers keepers;
+  private final Map<Epoch, Holders> holders = new HashMap<>();
   private boolean askAgain;
   private long patience = LEAST_PATIENCE_NANOS;
 
@@ -87,28 +90,26 @@ public final class Retrieval implements Wanted {
    * Of one node.
    *
    * @param present whether a peer can be reached, as far as is known
-   * @param check whether bytes are the payload of a header
+   * @param checks gives the check of whether bytes are the payload of a header
    * @param deliver takes a payload; {@link #delivered} is called once it is dealt with
    * @param moreWanted called at the start and when there is room for what the application lacks
    */
   public Retrieval(
-      Custody custody,
+      KnownEpochs epochs,
       BlockLog log,
       Outbound outbound,
-      List<PeerId> members,
       Predicate<PeerId> present,
-      PayloadCheck check,
+      Function<Custody, PayloadCheck> checks,
       Scheduling scheduling,
       BiConsumer<Block, Payload> deliver,
       Consumer<Retrieval> moreWanted,
       Consumer<Throwable> onFailure) {
-    this.custody = custody;
+    this.epochs = epochs;
     this.log = log;
     this.outbound = outbound;
-    this.members = List.copyOf(members);
-    this.keepers = new Keepers(custody.keepers(), members.size());
+
     this.present = present;
-    this.check = check;
+    this.checks = checks;
     this.scheduling = scheduling;
     this.deliver = deliver;
     this.moreWanted = moreWanted;
@@ -161,8 +162,8 @@ public final class Retrieval implements Wanted {
   }
 
   @Override
-  public boolean takesShares(Hash vid) {
-    return commitments.contains(vid);
+  public Optional<Custody> takesShares(Hash vid) {
+    return Optional.ofNullable(commitments.get(vid));
   }
 
   @Override
@@ -183,8 +184,8 @@ public final class Retrieval implements Wanted {
     boolean awaited = Objects.equals(from, each.asked) && each.askedNanos >= 0 && !each.handedOver;
     if (payload.isPresent()) {
       if (awaited) {
-        keepers.onDelivered(
-            members.indexOf(from), each.askedNanos + each.patience - scheduling.nanoTime());
+        holders(each.block)
+            .onDelivered(from, each.askedNanos + each.patience - scheduling.nanoTime());
       }
       handOver(each, payload.get());
     } else if (awaited) {
@@ -197,7 +198,7 @@ public final class Retrieval implements Wanted {
     tell(
         () -> {
           for (Restoration each : List.copyOf(active.values())) {
-            if (each.block.header().vidCommitment().equals(message.vid())) {
+            if (each.block.header().vidCommitment().equals(message.vid()) && each.isOf(message)) {
               each.add(share);
               each.restored().ifPresent(payload -> handOver(each, payload));
             }
@@ -239,11 +240,11 @@ public final class Retrieval implements Wanted {
 
   private void publish() {
     Set<Hash> byLeaf = new HashSet<>();
-    Set<Hash> byVid = new HashSet<>();
+    Map<Hash, Custody> byVid = new HashMap<>();
     for (Restoration each : active.values()) {
       if (!each.handedOver) {
         byLeaf.add(each.block.commitment());
-        byVid.add(each.block.header().vidCommitment());
+        byVid.put(each.block.header().vidCommitment(), each.custody);
       }
     }
     leaves = byLeaf;
@@ -256,7 +257,8 @@ public final class Retrieval implements Wanted {
       return; // Pruned, so it cannot be verified any more; or asked for twice.
     }
     Block block = stored.get().block();
-    Restoration restoration = new Restoration(block, custody, check);
+    Custody custody = holders(block).custody;
+    Restoration restoration = new Restoration(block, custody, checks.apply(custody));
     active.put(height, restoration);
     if (block.header().payloadLength() == 0 || !stored.get().payload().isEmpty()) {
       handOver(restoration, BlockLog.payload(stored.get()));
@@ -266,6 +268,21 @@ public final class Retrieval implements Wanted {
         .share(stored.get(), custody.self())
         .flatMap(custody::proven)
         .ifPresent(restoration::add);
+  }
+
+  private Holders holders(Block block) {
+    Epoch latest = epochs.latest();
+    if (holders.size() > MAX_ACTIVE) {
+      holders
+          .keySet()
+          .retainAll(active.values().stream().map(each -> each.block.leaf().epoch()).toList());
+    }
+    return holders.compute(
+        block.leaf().epoch(),
+        (epoch, known) ->
+            known != null && known.latest.equals(latest)
+                ? known
+                : new Holders(epochs.parts(epoch), epochs.parts(latest)));
   }
 
   /** One that cannot be read costs its payload, not the node. */
@@ -296,11 +313,12 @@ public final class Retrieval implements Wanted {
   }
 
   private void askKeeper(Restoration each) {
+    Holders from = holders(each.block);
     OptionalInt keeper =
-        keepers.choose(
-            member -> present.test(members.get(member)),
+        from.choose(
+            present,
             each.keepersAsked::get,
-            each.block.height().value() + custody.self(),
+            each.block.height().value() + each.custody.self(),
             each.patience);
     if (keeper.isEmpty()) {
       each.gathering = true;
@@ -311,15 +329,16 @@ public final class Retrieval implements Wanted {
     }
     int member = keeper.getAsInt();
     each.keepersAsked.set(member);
-    each.asked = members.get(member);
+    each.asked = from.peer(member);
     outbound.send(
-        Recipients.only(members.get(member)), new BlockRequest(each.block.commitment(), true));
+        Recipients.only(from.peer(member)), new BlockRequest(each.block.commitment(), true));
   }
 
   private void askForShares(Restoration each) {
-    for (int member : each.nextToAsk(members.size())) {
+    Holders from = holders(each.block);
+    for (int member : each.nextToAsk(from.members)) {
       outbound.send(
-          Recipients.only(members.get(member)), new ShareRequest(each.block.commitment(), member));
+          Recipients.only(from.peer(member)), new ShareRequest(each.block.commitment(), member));
     }
   }
 }

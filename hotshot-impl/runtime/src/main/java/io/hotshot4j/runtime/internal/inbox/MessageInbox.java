@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,14 @@ public final class MessageInbox {
     memberPeers.forEach(peer -> members.put(peer, new PeerQueue(limits, peer)));
     this.strangers = new PeerQueue(limits, null);
     this.accounts = accounts;
+  }
+
+  /** Replaces the peers that have a queue of their own. Frames that wait are still delivered. */
+  public synchronized void setMembers(Collection<PeerId> memberPeers, InboxLimits limits) {
+    members.keySet().retainAll(Set.copyOf(memberPeers));
+    memberPeers.forEach(peer -> members.computeIfAbsent(peer, key -> new PeerQueue(limits, key)));
+    members.values().forEach(queue -> queue.setLimits(limits));
+    strangers.setLimits(limits);
   }
 
   /** Takes a frame in, unless the peer's queue is full and no other account holds more of it. */

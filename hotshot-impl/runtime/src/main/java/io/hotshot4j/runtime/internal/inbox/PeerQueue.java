@@ -19,7 +19,7 @@ public final class PeerQueue {
   /** The lines that have frames, in the order of their turns. */
   private final ArrayDeque<Line> ring = new ArrayDeque<>();
 
-  private final InboxLimits limits;
+  private InboxLimits limits;
 
   /** The member whose queue this is. Its line is kept while it is empty, to save allocations. */
   private final @Nullable PeerId owner;
@@ -42,6 +42,10 @@ public final class PeerQueue {
   PeerQueue(InboxLimits limits, @Nullable PeerId owner) {
     this.owner = owner;
     this.limits = limits;
+  }
+
+  void setLimits(InboxLimits now) {
+    limits = now;
   }
 
   boolean add(PeerId account, Frame frame) {

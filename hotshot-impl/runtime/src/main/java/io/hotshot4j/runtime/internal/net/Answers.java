@@ -7,6 +7,8 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Message;
@@ -22,6 +24,7 @@ import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Makes answers for peers that miss something, out of the log. One thread at a time. */
 public final class Answers {
@@ -29,8 +32,8 @@ public final class Answers {
   private static final int HEADER_BYTES = 256;
 
   private final BlockLog log;
-  private final Custody custody;
-  private final int members;
+  private final Function<Epoch, Custody> custody;
+  private final boolean dispersed;
   private final Snapshots snapshots;
 
   /**
@@ -45,12 +48,12 @@ public final class Answers {
   /**
    * From a log.
    *
-   * @param members how many members there are
+   * @param custody gives the custody of an epoch
    */
-  public Answers(BlockLog log, Custody custody, int members, Snapshots snapshots) {
+  public Answers(BlockLog log, Function<Epoch, Custody> custody, Snapshots snapshots) {
     this.log = log;
     this.custody = custody;
-    this.members = members;
+    this.dispersed = custody.apply(Epoch.FIRST).isDispersed();
     this.snapshots = snapshots;
   }
 
@@ -93,19 +96,20 @@ public final class Answers {
   /** The own share as stored, or that of any member, made of the payload. */
   private Optional<Answer> share(ShareRequest request) {
     Optional<BlockRecord> record = log.block(request.leaf());
-    if (record.isEmpty() || request.member() >= members) {
+    if (record.isEmpty()) {
       return Optional.empty();
     }
     // Making shares costs more than sending what they are made of.
     long work = 2L * record.get().payload().length();
     return custody
+        .apply(record.get().block().leaf().epoch())
         .share(record.get(), request.member())
         .map(share -> new Answer(share, share.share().length(), work));
   }
 
   /** A payload in a range only where everybody keeps them. */
   private Bytes payloadOf(BlockRecord record) {
-    return custody.isDispersed() ? Bytes.EMPTY : record.payload();
+    return dispersed ? Bytes.EMPTY : record.payload();
   }
 
   private Answer range(RangeRequest request, int rangeBytes) {
@@ -127,17 +131,21 @@ public final class Answers {
       int length =
           HEADER_BYTES
               + record.block().header().application().length()
+              + record.block().header().end().map(NextEpoch::encodedLength).orElse(0)
               + payloadOf(record).length();
       if (!entries.isEmpty() && bytes + length > rangeBytes) {
         break;
       }
       bytes += length;
       read += HEADER_BYTES + record.payload().length();
-      Block block = custody.isDispersed() ? detached(record.block()) : record.block();
+      Block block = dispersed ? detached(record.block()) : record.block();
       entries.add(new RangeResponse.Entry(block, payloadOf(record)));
       if (next.get().proof().isAbout(record.block().commitment())) {
         proof = Optional.of(next.get().proof());
         proven = entries.size();
+      }
+      if (record.block().header().end().isPresent()) {
+        break; // One committee verifies a range.
       }
       height = height.next();
     }

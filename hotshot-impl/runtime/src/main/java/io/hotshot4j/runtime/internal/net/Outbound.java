@@ -4,6 +4,8 @@ import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
+import io.hotshot4j.runtime.internal.wire.EpochFrames;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
@@ -78,6 +80,22 @@ public final class Outbound {
     return transport.send(peer, frame);
   }
 
+  /** Sends a message about epochs. */
+  public void send(Recipients to, EpochMessage message) {
+    ByteBuffer frame = EpochFrames.encode(message).toFrame();
+    if (closed || !fits(message, frame)) {
+      return;
+    }
+    if (!(to instanceof Recipients.Only only)) {
+      transport.broadcast(TOPIC, frame);
+    } else if (!strangers.include(only.peer())) {
+      transport.send(only.peer(), frame);
+    } else if (strangers.admitsUnrequested()) {
+      strangers.onUnrequested(frame.remaining());
+      transport.send(only.peer(), frame);
+    }
+  }
+
   /** Sends the answer to a request and returns its length, which the caller accounts for. */
   int answer(PeerId peer, Message message) {
     ByteBuffer frame = codec.frame(message);
@@ -93,8 +111,8 @@ public final class Outbound {
     return codec.limits().payloadBytes();
   }
 
-  private boolean fits(Message message, ByteBuffer frame) {
-    if (frame.remaining() <= codec.limits().frameBytes()) {
+  private boolean fits(Object message, ByteBuffer frame) {
+    if (frame.remaining() <= Math.min(codec.limits().frameBytes(), transport.maxFrameLength())) {
       return true;
     }
     // Only an answer to a peer can get that long, and the peer has others to ask.

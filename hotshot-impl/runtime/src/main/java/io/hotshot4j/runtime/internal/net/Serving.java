@@ -43,14 +43,9 @@ public final class Serving {
   private final Turns ofStrangers = new Turns(Accounts.MOST, STRANGER_REQUESTS);
   private final Loop loop;
 
-  /**
-   * Begins with nobody waiting.
-   *
-   * @param members how many there are
-   */
+  /** Begins with nobody waiting. */
   public Serving(
       Answers answers,
-      int members,
       Outbound outbound,
       Strangers strangers,
       Scheduling scheduling,
@@ -60,7 +55,7 @@ public final class Serving {
     this.strangers = strangers;
     this.allowance =
         new TokenBucket(MEMBER_BURST_BYTES, MEMBER_BYTES_PER_SECOND, scheduling::nanoTime);
-    this.ofMembers = new Turns(members, MEMBER_REQUESTS);
+    this.ofMembers = new Turns(Integer.MAX_VALUE, MEMBER_REQUESTS);
     this.loop = scheduling.loop("serve", this::turn, onFailure);
     loop.start();
   }

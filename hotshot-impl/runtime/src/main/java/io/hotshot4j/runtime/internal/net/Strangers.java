@@ -33,7 +33,7 @@ public final class Strangers {
   /** Longer is not counted, so that the product cannot overflow. */
   private static final long MOST_NANOS = 3_600 * SECOND_NANOS;
 
-  private final Set<PeerId> members;
+  private volatile Set<PeerId> members;
   private final LongSupplier nanoTime;
   private final Accounts accounts;
 
@@ -55,7 +55,13 @@ public final class Strangers {
     this.refilledNanos = nanoTime.getAsLong();
   }
 
-  boolean include(PeerId peer) {
+  /** Replaces the members. */
+  public void setMembers(Collection<PeerId> peers) {
+    members = Set.copyOf(peers);
+  }
+
+  /** Returns whether a peer is no member. */
+  public boolean include(PeerId peer) {
     return !members.contains(peer);
   }
 

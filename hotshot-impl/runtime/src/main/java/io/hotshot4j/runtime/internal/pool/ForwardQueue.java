@@ -31,8 +31,8 @@ final class ForwardQueue {
   /** After so many forwards, a member proposes a transaction even if that may duplicate it. */
   private static final int MOST_TRUSTED_FORWARDS = 4;
 
-  private final int viewsOnTheWay;
-  private final @Nullable Proposers proposers;
+  private int viewsOnTheWay;
+  private @Nullable Proposers proposers;
 
   /** All own transactions. */
   private final Order order = new Order();
@@ -52,17 +52,6 @@ final class ForwardQueue {
   private long lastEmpty;
 
   private volatile boolean isWaiting;
-
-  /**
-   * For a pool.
-   *
-   * @param viewsOnTheWay for how many views to trust that a proposer used what it was given
-   * @param proposers who was given what, if this node never learns what is in the blocks
-   */
-  ForwardQueue(int viewsOnTheWay, @Nullable Proposers proposers) {
-    this.viewsOnTheWay = viewsOnTheWay;
-    this.proposers = proposers;
-  }
 
   /**
    * Another view, perhaps with another proposer.
@@ -93,6 +82,26 @@ final class ForwardQueue {
       }
     }
     return decided;
+  }
+
+  /**
+   * An epoch begins. It reuses the views above its root, whose blocks are abandoned.
+   *
+   * @param views for how many views a forwarded transaction may be in a block unseen
+   * @param counting counts the proposers of a transaction, if the node never learns what is decided
+   */
+  void onEpoch(View rootView, int views, @Nullable Proposers counting) {
+    long root = rootView.value();
+    viewsOnTheWay = views;
+    proposers = counting;
+    view = View.GENESIS;
+    lastFailed = Math.min(lastFailed, root);
+    lastEmpty = Math.min(lastEmpty, root);
+    for (Pending each = order.first(); each != null; each = each.after) {
+      each.proposers = 0;
+      each.copiedUpTo = 0;
+      each.givenFor = each.givenFor > root ? 0 : each.givenFor;
+    }
   }
 
   private void begin() {

@@ -1,8 +1,8 @@
 package io.hotshot4j.runtime.internal.pool;
 
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.rules.LeaderSchedule;
 
@@ -18,9 +18,9 @@ final class Proposers {
   private final LeaderSchedule leaders;
   private final int enough;
 
-  Proposers(Genesis genesis) {
-    this.leaders = LeaderSchedule.of(genesis);
-    this.enough = Math.min(MOST, anyWithAnHonestOne(genesis.committee()));
+  Proposers(Membership membership) {
+    this.leaders = LeaderSchedule.of(membership);
+    this.enough = Math.min(MOST, anyWithAnHonestOne(membership.committee()));
   }
 
   /** How many members have an honest one among them, whoever they are. */

@@ -6,6 +6,7 @@ import io.hotshot4j.api.TransactionRefusedException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
@@ -50,10 +51,11 @@ public final class TransactionPool {
 
   private static final int LEAST_FORWARD_COUNT = 64;
 
+  private final PoolLimits limits;
   private final int maxLength;
   private final ToLongFunction<Transaction> senders;
   private final Function<Transaction, Optional<String>> objections;
-  private final boolean seesPayloads;
+  private final boolean learnsPayloads;
 
   // All guarded by this.
   private final LinkedHashMap<Hash, Pending> pending = new LinkedHashMap<>();
@@ -67,6 +69,7 @@ public final class TransactionPool {
   private final Map<PeerId, Quota> forwarding = new HashMap<>();
   private final Quota strangers;
   private final ForwardQueue forwards;
+  private boolean seesPayloads;
   private int inBlocks;
   private int offeredInVain;
   private long bytes;
@@ -90,19 +93,36 @@ public final class TransactionPool {
       boolean learnsPayloads) {
     this.objections = objections;
     this.senders = senders;
-    this.seesPayloads = seesPayloads;
+    this.learnsPayloads = learnsPayloads;
     maxLength = Math.min(limits.transactionBytes(), genesis.maxBlockBytes() - 8);
     recent = new RecentHashes(RECENT_PER_TRANSACTION * Math.max(limits.transactions(), 10_000));
     own = new Quota(limits.transactions(), limits.bytes(), false);
-    forwards =
-        new ForwardQueue(
-            seesPayloads ? 1 : VIEWS_ON_THE_WAY_UNSEEN,
-            seesPayloads || learnsPayloads ? null : new Proposers(genesis));
-    int peers = memberPeers.size() + 1;
-    int count = Math.max(LEAST_FORWARD_COUNT, limits.transactions() / 4 / peers);
-    long size = Math.max(LEAST_FORWARD_BYTES, limits.bytes() / 4 / peers);
-    memberPeers.forEach(peer -> forwarding.put(peer, new Quota(count, size, true)));
-    strangers = new Quota(count, size, true);
+    forwards = new ForwardQueue();
+    onEpoch(Membership.of(genesis), seesPayloads);
+    this.limits = limits;
+    strangers = forwardQuota(memberPeers.size());
+    setMembers(memberPeers);
+  }
+
+  private Quota forwardQuota(int members) {
+    int count = Math.max(LEAST_FORWARD_COUNT, limits.transactions() / 4 / (members + 1));
+    return new Quota(
+        count, Math.max(LEAST_FORWARD_BYTES, limits.bytes() / 4 / (members + 1)), true);
+  }
+
+  /** Replaces the peers whose forwards have a quota of their own. */
+  public synchronized void setMembers(Collection<PeerId> peers) {
+    forwarding.keySet().retainAll(Set.copyOf(peers));
+    peers.forEach(peer -> forwarding.computeIfAbsent(peer, key -> forwardQuota(peers.size())));
+  }
+
+  /** Forwards to the leaders of an epoch, in which this node does or does not receive payloads. */
+  public synchronized void onEpoch(Membership membership, boolean sees) {
+    seesPayloads = sees;
+    forwards.onEpoch(
+        membership.root().view(),
+        sees ? 1 : VIEWS_ON_THE_WAY_UNSEEN,
+        sees || learnsPayloads ? null : new Proposers(membership));
   }
 
   /**

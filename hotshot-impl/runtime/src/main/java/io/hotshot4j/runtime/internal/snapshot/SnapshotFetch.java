@@ -2,10 +2,10 @@ package io.hotshot4j.runtime.internal.snapshot;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
-import io.hotshot4j.core.verify.CommitProofVerifier;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +50,7 @@ public final class SnapshotFetch {
   private final BlockHeight above;
   private final WireCodec codec;
   private final BiConsumer<PeerId, SnapshotRequest> outbound;
-  private final CommitProofVerifier proofs;
+  private final Predicate<CommitProof> proofs;
   private final long maxBytes;
   private final Scheduling scheduling;
   private final Consumer<String> info;
@@ -80,7 +81,7 @@ public final class SnapshotFetch {
       BlockHeight above,
       WireCodec codec,
       BiConsumer<PeerId, SnapshotRequest> outbound,
-      CommitProofVerifier proofs,
+      Predicate<CommitProof> proofs,
       long maxBytes,
       Scheduling scheduling,
       Consumer<String> info) {
@@ -110,7 +111,7 @@ public final class SnapshotFetch {
       BlockHeight above,
       WireCodec codec,
       BiConsumer<PeerId, SnapshotRequest> outbound,
-      CommitProofVerifier proofs,
+      Predicate<CommitProof> proofs,
       long maxBytes,
       Scheduling scheduling,
       Consumer<String> info) {
@@ -308,8 +309,7 @@ public final class SnapshotFetch {
       objection = "it is empty or at the genesis height";
     } else if (!offer.block().height().isAfter(above)) {
       objection = "its height is " + offer.block().height() + ", but this node is at " + above;
-    } else if (!offer.proof().isAbout(offer.block().commitment())
-        || !proofs.isValid(offer.proof())) {
+    } else if (!offer.proof().isAbout(offer.block().commitment()) || !proofs.test(offer.proof())) {
       objection = "its block has no valid commit proof";
     }
     if (objection != null) {

@@ -1,19 +1,69 @@
 package io.hotshot4j.runtime.internal.verify;
 
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.core.Input;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Something the replica has to hear of, with what it may count on from then on.
- *
- * @param input what the replica hears
- * @param keep puts payloads or shares that came with it into memory and gives back what the replica
- *     has to hear first. Run on the replica thread, right before the step
- */
-public record Arrival(Input input, Supplier<List<Input>> keep) {
-  /** With nothing to keep. */
+/** What a frame or a build has brought for the replica thread: an input, or a task of its own. */
+public final class Arrival {
+  private final @Nullable Input input;
+  private final Supplier<List<Input>> keep;
+
+  /** The epoch that it was checked for, if that matters. */
+  private @Nullable Epoch epoch;
+
+  /**
+   * An input for the replica.
+   *
+   * @param keep puts payloads or shares that came with it into memory, and returns what the replica
+   *     has to hear first. Run on the replica thread, right before the step
+   */
+  public Arrival(@Nullable Input input, Supplier<List<Input>> keep) {
+    this.input = input;
+    this.keep = keep;
+  }
+
+  /** An input with nothing to keep. */
   public Arrival(Input input) {
     this(input, List::of);
+  }
+
+  /** Returns work for the replica thread that stays in order with the sender's other frames. */
+  static Arrival task(Runnable task) {
+    return new Arrival(
+        null,
+        () -> {
+          task.run();
+          return List.of();
+        });
+  }
+
+  /** Marks this as useless to the replica of any other epoch. */
+  Arrival onlyIn(Epoch checked) {
+    epoch = checked;
+    return this;
+  }
+
+  /** Returns whether the replica of this epoch may use it. */
+  public boolean isFor(Epoch current) {
+    return epoch == null || epoch.equals(current);
+  }
+
+  /** Returns whether {@link #keep} is all there is to do. */
+  public boolean isTask() {
+    return input == null;
+  }
+
+  /** Returns what the replica hears, unless this is a task. */
+  public Input input() {
+    return Objects.requireNonNull(input);
+  }
+
+  /** Returns what has to run first. */
+  public Supplier<List<Input>> keep() {
+    return keep;
   }
 }

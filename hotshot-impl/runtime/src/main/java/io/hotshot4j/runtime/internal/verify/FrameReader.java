@@ -4,11 +4,11 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
+import io.hotshot4j.core.internal.MessageEpoch;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
@@ -19,6 +19,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
@@ -26,10 +27,9 @@ import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
-import io.hotshot4j.core.rules.LeaderSchedule;
-import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.core.verify.Verification;
+import io.hotshot4j.core.verify.Verified;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory.Known;
@@ -38,6 +38,8 @@ import io.hotshot4j.runtime.internal.custody.Wanted;
 import io.hotshot4j.runtime.internal.inbox.Frame;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockRecord.StoredShare;
+import io.hotshot4j.runtime.internal.wire.EpochFrames;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
@@ -49,58 +51,80 @@ import java.util.function.Supplier;
 /** Makes an input of a frame, or finds out that there is none in it. One for each lane. */
 public final class FrameReader {
   private final Shared shared;
-  private final Custody custody;
-  private final LeaderSchedule leaders;
-  private final CommitmentCheck payloadCheck;
-  private final VoteBursts bursts;
-  private final MessageVerifier verifier;
-  private final OldCertificates old = new OldCertificates();
+  private final IntFunction<List<Bytes>> behind;
+
+  // Of the replica's epoch, as of the current frame.
+  private EpochParts parts;
+  private Custody custody;
+  private CommitmentCheck payloadCheck;
+  private VoteBursts bursts;
+  private MessageVerifier verifier;
+  private OldCertificates old;
 
   /**
    * What the readers of all lanes share.
    *
-   * @param genesis the network
+   * @param epochs the epochs of the network
    * @param codec for its frames
    * @param application commits to payloads
    * @param signatures checks signatures
-   * @param certificates checks certificates
    * @param memory where payloads and own shares are
    * @param wanted takes what restores decided payloads
    * @param pendingRequests what was asked for
    * @param rejections where bad frames are counted
    * @param progress how far the replica is
    * @param requests takes what is not for the replica
+   * @param boundary takes what is about epochs
    */
   public record Shared(
-      Genesis genesis,
+      KnownEpochs epochs,
       WireCodec codec,
       Application application,
       Verifier signatures,
-      CertificateVerifier certificates,
       PayloadMemory memory,
       Wanted wanted,
       PendingRequests pendingRequests,
       Rejections rejections,
       Supplier<ReplicaProgress> progress,
-      RequestSink requests) {}
+      RequestSink requests,
+      EpochSink boundary) {}
 
   /** A reader with its own scratch memory; {@code behind} shows up to so many waiting frames. */
   public FrameReader(Shared shared, IntFunction<List<Bytes>> behind) {
     this.shared = shared;
-    this.leaders = LeaderSchedule.of(shared.genesis());
-    this.custody = shared.memory().custody();
-    this.payloadCheck =
-        new CommitmentCheck(
-            shared.application(), shared.genesis(), shared.memory().emptyCommitment(), custody);
-    this.bursts = new VoteBursts(shared.genesis(), shared.codec(), shared.signatures(), behind);
-    this.verifier =
-        new MessageVerifier(shared.genesis(), bursts, shared.certificates(), payloadCheck);
+    this.behind = behind;
+    enter(shared.epochs().current());
+  }
+
+  private void enter(EpochParts current) {
+    parts = current;
+    custody = current.custody();
+    payloadCheck = commitmentCheck(current);
+    bursts = new VoteBursts(current.membership(), shared.codec(), shared.signatures(), behind);
+    verifier = current.verifier(bursts, payloadCheck);
+    old = new OldCertificates();
+  }
+
+  private CommitmentCheck commitmentCheck(EpochParts of) {
+    return new CommitmentCheck(
+        shared.application(),
+        of.membership().genesis(),
+        shared.memory().emptyCommitment(),
+        of.custody());
   }
 
   /** What a frame brought, if the replica has to know of it. */
   public Optional<Arrival> read(Frame frame) {
     PeerId from = frame.from();
+    EpochParts current = shared.epochs().current();
+    if (!current.epoch().equals(parts.epoch())) {
+      enter(current);
+    }
     try {
+      if (EpochFrames.holdsOne(frame.bytes())) {
+        EpochMessage message = EpochFrames.decode(frame.bytes());
+        return Optional.of(Arrival.task(() -> shared.boundary().onEpochMessage(from, message)));
+      }
       return read(from, shared.codec().decode(frame.bytes()));
     } catch (DecodeException e) {
       shared.rejections().add(from, String.valueOf(e.getMessage()));
@@ -122,7 +146,7 @@ public final class FrameReader {
           .onForward(from, Payload.decode(forward.transactions(), TransactionPool.MAX_FORWARDED));
       return Optional.empty();
     }
-    if (isAboutAvailability(message) && !shared.genesis().availability().isDispersed()) {
+    if (isAboutAvailability(message) && !custody.isDispersed()) {
       throw new DecodeException(
           "unexpected %s: payloads are not dispersed"
               .formatted(message.getClass().getSimpleName()));
@@ -140,8 +164,24 @@ public final class FrameReader {
       shared.requests().onRequest(from, message);
       return Optional.empty();
     }
+    if (message instanceof ReportRequest) {
+      shared.boundary().onReportRequest(from);
+    }
+    Epoch epoch = MessageEpoch.of(message, parts.epoch());
+    boolean isAnswer = message instanceof BlockResponse || message instanceof RangeResponse;
+    if (isAnswer && epoch.compareTo(parts.epoch()) < 0 && epoch.compareTo(Epoch.FIRST) >= 0) {
+      return readOld(from, message, shared.epochs().parts(epoch));
+    }
+    Epoch latest = shared.epochs().latest();
+    boolean mayBeOver = isAnswer ? epoch.compareTo(latest) > 0 : !epoch.equals(latest);
+    if (mayBeOver && !(message instanceof ReportRequest)) {
+      return Optional.of(Arrival.task(() -> shared.boundary().onEpochSeen(from, epoch)));
+    }
+    if (!epoch.equals(parts.epoch()) || !parts.isSupported()) {
+      return Optional.empty();
+    }
     ReplicaProgress progress = shared.progress().get();
-    return switch (Triage.of(message, progress, shared.genesis().committee())) {
+    return switch (Triage.of(message, progress, parts.membership().committee())) {
       case STALE -> Optional.of(stale(from, (ViewMessage) message));
       case TOO_FAR -> Optional.empty();
       case VERIFY -> {
@@ -151,6 +191,14 @@ public final class FrameReader {
             : relevant.flatMap(it -> verify(from, it));
       }
     };
+  }
+
+  /** Blocks of a past epoch restore a payload or repair the log. The replica ignores them. */
+  private Optional<Arrival> readOld(PeerId from, Message answer, EpochParts past) {
+    CommitmentCheck check = commitmentCheck(past);
+    return verified(from, answer, past.verifier(shared.signatures(), check), check)
+        .filter(verified -> verified.message() instanceof RangeResponse)
+        .map(range -> new Arrival(new Input.Received(range)));
   }
 
   /** A proposal shows that its leader is not silent, however late it is. */
@@ -165,38 +213,50 @@ public final class FrameReader {
     return new Input.Stale(from, View.GENESIS);
   }
 
-  private Optional<Arrival> verify(PeerId from, Message message) {
+  /** Returns the verified message, unless it is invalid, unrequested or taken by the retrieval. */
+  private Optional<Verified> verified(
+      PeerId from, Message message, MessageVerifier by, CommitmentCheck check) {
     if (!shared.pendingRequests().admits(from, message)) {
       return Optional.empty();
     }
     if (message instanceof Vote vote) {
       bursts.before(vote);
     }
-    payloadCheck.reset();
-    Verification verification = verifier.check(from, message);
+    check.reset();
+    Verification verification = by.check(from, message);
     if (verification instanceof Verification.Failed failed) {
       shared.rejections().add(from, failed.rejection().reason());
       return Optional.empty();
     }
-    Verification.Passed passed = (Verification.Passed) verification;
-    Message verified = passed.message().message();
-    if (verified instanceof BlockResponse response) {
+    Verified passed = ((Verification.Passed) verification).message();
+    if (passed.message() instanceof BlockResponse response) {
       shared.pendingRequests().answered(from, response);
       if (shared.wanted().takes(response.block().commitment())) {
-        Optional<Payload> payload = payloadCheck.payload(response.block().header());
-        shared.wanted().onBlock(from, response.block().commitment(), payload);
+        shared
+            .wanted()
+            .onBlock(from, response.block().commitment(), check.payload(response.block().header()));
         return Optional.empty();
       }
     }
+    return Optional.of(passed);
+  }
+
+  private Optional<Arrival> verify(PeerId from, Message message) {
+    Verified passed = verified(from, message, verifier, payloadCheck).orElse(null);
+    if (passed == null) {
+      return Optional.empty();
+    }
+    Message verified = passed.message();
     old.onTold(verified);
-    Input input = new Input.Received(passed.message());
+    Input input = new Input.Received(passed);
     List<RangeResponse.Entry> blocks = blocks(verified);
     if (blocks.isEmpty()) {
       return Optional.of(new Arrival(input));
     }
     Map<View, Known> payloads =
         shared.memory().byView(blocks, entry -> payloadCheck.payload(entry.block().header()));
-    return Optional.of(new Arrival(input, () -> shared.memory().keepAnswers(payloads)));
+    return Optional.of(
+        new Arrival(input, () -> shared.memory().keepAnswers(payloads)).onlyIn(parts.epoch()));
   }
 
   /** The blocks that a response has brought. */
@@ -225,17 +285,17 @@ public final class FrameReader {
       throw new DecodeException("more payloads for view " + view + " than a leader may send");
     }
     Known known = held.isPresent() ? held.get() : hash(ahead.payload());
-    return Optional.of(new Arrival(known.news(view), () -> memory.keep(view, known)));
+    return Optional.of(
+        new Arrival(known.news(view), () -> memory.keep(view, known)).onlyIn(parts.epoch()));
   }
 
   private Known hash(Bytes encoded) throws DecodeException {
-    Payload payload = Payload.decode(encoded, shared.genesis().maxTransactions());
+    Payload payload = Payload.decode(encoded, parts.membership().genesis().maxTransactions());
     return new Known(payloadCheck.commit(payload), custody.commitment(payload), payload);
   }
 
   private boolean isLeader(PeerId peer, View view) {
-    PublicKey leader = shared.genesis().committee().member(leaders.leader(view)).key();
-    return peer.equals(leader.toPeerId());
+    return peer.equals(parts.membership().leader(view).key().toPeerId());
   }
 
   /** One's own for a vote, or anybody's that was asked for to restore a payload. */
@@ -244,7 +304,8 @@ public final class FrameReader {
         custody.keepsShares()
             && share.member() == custody.self()
             && shared.progress().get().wantsPayloadOf(share.view());
-    boolean wanted = shared.wanted().takesShares(share.vid());
+    Optional<Custody> restoring = shared.wanted().takesShares(share.vid());
+    boolean wanted = restoring.isPresent();
     boolean unasked = own && isLeader(from, share.view());
     // What its leader sends by itself must not use up an answer that is still to come.
     boolean asked = (wanted || !unasked) && shared.pendingRequests().admitsShare(from);
@@ -267,14 +328,15 @@ public final class FrameReader {
             "more shares for view " + share.view() + " than a leader may send");
       }
     }
+    Custody checking = restores ? restoring.orElseThrow() : custody;
     ProvenShare proven =
-        custody
+        checking
             .proven(share)
             .orElseThrow(() -> new DecodeException("a share with an invalid proof"));
     if (restores) {
       shared.wanted().onShare(share, proven);
     }
-    if (!own) {
+    if (!own || !checking.equals(custody)) {
       return Optional.empty();
     }
     return Optional.of(own(share, new StoredShare(share.common(), share.share())));
@@ -282,8 +344,9 @@ public final class FrameReader {
 
   private Arrival own(VidShare share, StoredShare stored) {
     return new Arrival(
-        new Input.ShareAvailable(share.view(), share.vid()),
-        () -> shared.memory().keepShare(share.view(), share.vid(), stored));
+            new Input.ShareAvailable(share.view(), share.vid()),
+            () -> shared.memory().keepShare(share.view(), share.vid(), stored))
+        .onlyIn(parts.epoch());
   }
 
   private static boolean isAboutAvailability(Message message) {

@@ -18,6 +18,9 @@ import java.util.function.Supplier;
  * frame holds its room until the replica has seen it, so verified messages are bounded too.
  */
 public final class LaneArrivals implements Arrivals {
+  /** How soon a lane looks again whether the next epoch has begun. */
+  private static final long SWITCH_NANOS = 1_000_000L;
+
   private record Done(VerifyLane lane, Frame frame, Arrival arrival) {}
 
   private final List<VerifyLane> lanes = new ArrayList<>();
@@ -42,6 +45,7 @@ public final class LaneArrivals implements Arrivals {
   private final class VerifyLane {
     private final MessageInbox inbox;
     private final FrameReader reader;
+    private final KnownEpochs epochs;
     private final Loop loop;
 
     VerifyLane(
@@ -51,11 +55,15 @@ public final class LaneArrivals implements Arrivals {
         FrameReader.Shared shared,
         Consumer<Throwable> onFailure) {
       this.inbox = inbox;
+      this.epochs = shared.epochs();
       this.reader = new FrameReader(shared, inbox::peek);
       this.loop = scheduling.loop(name, this::turn, onFailure);
     }
 
     private long turn() {
+      if (epochs.isSwitching()) {
+        return SWITCH_NANOS;
+      }
       Frame frame = inbox.poll();
       if (frame == null) {
         return Turn.IDLE;

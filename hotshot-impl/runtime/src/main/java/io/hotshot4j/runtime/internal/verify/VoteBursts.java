@@ -5,7 +5,7 @@ import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
@@ -38,9 +38,12 @@ final class VoteBursts implements Verifier {
   private int seen;
 
   VoteBursts(
-      Genesis genesis, WireCodec codec, Verifier signatures, IntFunction<List<Bytes>> behind) {
-    this.committee = genesis.committee();
-    this.domain = genesis.domain();
+      Membership membership,
+      WireCodec codec,
+      Verifier signatures,
+      IntFunction<List<Bytes>> behind) {
+    this.committee = membership.committee();
+    this.domain = membership.domain();
     this.codec = codec;
     this.signatures = signatures;
     this.behind = behind;

@@ -2,7 +2,9 @@ package io.hotshot4j.runtime.internal.wire;
 
 import io.hotshot4j.api.types.DecodeException;
 
-/** What a frame holds. The code is on the wire and never reused. */
+/**
+ * What a frame holds. The code is on the wire and never reused. {@link EpochFrames} has 19 to 21.
+ */
 enum FrameKind {
   PROPOSAL(1, 8, false),
   DA_PROPOSAL(2, 4, true),
@@ -23,11 +25,6 @@ enum FrameKind {
   VID_SHARE(17, 8, true),
   SHARE_REQUEST(18, 4, false),
   BLANK_REPORT(22, 12, false);
-
-  /** Codes from here on are those of frames about epochs that end, which a later release speaks. */
-  private static final int FIRST_RESERVED = 19;
-
-  private static final int LAST_RESERVED = 21;
 
   private static final FrameKind[] ALL = values();
 
@@ -51,9 +48,6 @@ enum FrameKind {
         return kind;
       }
     }
-    throw new DecodeException(
-        code >= FIRST_RESERVED && code <= LAST_RESERVED
-            ? "a frame of kind " + code + ", which needs a newer release"
-            : "unknown frame kind " + code);
+    throw new DecodeException("unknown frame kind " + code);
   }
 }

@@ -19,7 +19,7 @@ public final class WireCodec {
 
   private static final int RECURSION_LIMIT = 8;
 
-  private final WireLimits limits;
+  private volatile WireLimits limits;
 
   /** With the bounds of a network. */
   public WireCodec(WireLimits limits) {
@@ -29,6 +29,13 @@ public final class WireCodec {
   /** The bounds frames are held to. */
   public WireLimits limits() {
     return limits;
+  }
+
+  /** Raises the bounds to those of a larger committee. They never fall. One thread at a time. */
+  public void allow(WireLimits larger) {
+    if (larger.frameBytes() > limits.frameBytes()) {
+      limits = larger;
+    }
   }
 
   /** The frame of a message. The payload, if it has one, is copied once. */

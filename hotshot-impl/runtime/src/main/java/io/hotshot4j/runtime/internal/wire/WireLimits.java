@@ -4,6 +4,7 @@ import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.transport.PeerId;
 
 /**
  * How long the parts of a frame may be in one network.
@@ -24,12 +25,21 @@ public record WireLimits(int payloadBytes, int controlBytes) {
 
   /** Those of a network whose certificates are made by a scheme. */
   public static WireLimits of(Genesis genesis, QuorumScheme quorums) {
-    int members = genesis.committee().size();
+    return of(genesis, quorums, genesis.committee().size(), 0);
+  }
+
+  /** The same once the network may end an epoch with a committee of this size. */
+  public static WireLimits of(Genesis genesis, QuorumScheme quorums, int members) {
+    return of(genesis, quorums, members, (long) members * (PeerId.MAX_LENGTH + 16));
+  }
+
+  private static WireLimits of(Genesis genesis, QuorumScheme quorums, int members, long endBytes) {
     // A timeout carries at most a certificate, a timeout certificate and the certificate in that;
     // a timeout certificate splits its signers into groups, each with a bitmap of its own.
     long certificates =
         4L * (quorums.maxProofLength(members) + 128) + (long) members * (members / 8 + 32);
-    long control = Math.max(LEAST_CONTROL_BYTES, certificates + BlockHeader.MAX_APPLICATION_BYTES);
+    long control =
+        Math.max(LEAST_CONTROL_BYTES, certificates + BlockHeader.MAX_APPLICATION_BYTES + endBytes);
     return new WireLimits(
         Math.max(genesis.maxBlockBytes(), FORWARD_BYTES),
         (int) Math.min(control, MOST_CONTROL_BYTES));

@@ -21,6 +21,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
@@ -136,7 +137,8 @@ class ApplicationLaneTest {
                   new LateValidations(new SystemScheduling("test"), stops::add),
                   troubles::add,
                   stops::add)),
-          genesis,
+          Membership.of(genesis),
+          new OneEpoch(genesis),
           new SystemScheduling("test"),
           memory,
           states,

@@ -21,6 +21,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.PublicKey;
@@ -94,7 +95,8 @@ class BlockBuilderTest {
           GENESIS,
           clock(),
           new PayloadMemory(application, Custody.of(GENESIS, SELF), 1000),
-          new NetworkTime(GENESIS, 1, View.GENESIS),
+          () -> new NetworkTime(Membership.of(GENESIS), 1, View.GENESIS),
+          new OneEpoch(GENESIS),
           reads);
 
   BlockBuilderTest() {
@@ -259,7 +261,7 @@ class BlockBuilderTest {
   }
 
   private void learnThatEmptyBlocksChangeTheState(Hash declared) {
-    BlockHeader header = BlockMaker.withState(GENESIS.header(), declared);
+    BlockHeader header = GENESIS.header().withStateCommitment(declared);
     builder.onVerdict(header, parent(), Verdict.accept(StateRef.of(stateAt(1))));
   }
 

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
@@ -66,7 +67,7 @@ final class ClockWorld {
     validator = new BlockValidator(genesis, genesis.header().payloadCommitment());
     clocks = new long[members];
     known = new NetworkTime[members];
-    Arrays.setAll(known, i -> new NetworkTime(genesis, i, View.GENESIS));
+    Arrays.setAll(known, i -> new NetworkTime(Membership.of(genesis), i, View.GENESIS));
     parent = genesis.block();
   }
 

@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Limits;
@@ -172,7 +173,7 @@ class NetworkTimeTest {
         Genesis.of(
             Committee.ofEqualStake(
                 Stream.of("a", "b", "c", "d").map(Bytes::ofUtf8).map(PublicKey::new).toList()));
-    NetworkTime time = new NetworkTime(genesis, 0, View.GENESIS);
+    NetworkTime time = new NetworkTime(Membership.of(genesis), 0, View.GENESIS);
     List<String> news = new ArrayList<>();
     for (int view = 1; view < 40; view++) {
       long clock = view * SECOND - (view < 20 ? 5 * MINUTE : 0) + 10 * MINUTE;
@@ -206,7 +207,7 @@ class NetworkTimeTest {
                     .mapToObj(
                         i -> new Member(new PublicKey(Bytes.ofUtf8("member " + i)), stakes[i]))
                     .toList()));
-    NetworkTime time = new NetworkTime(genesis, 0, View.GENESIS);
+    NetworkTime time = new NetworkTime(Membership.of(genesis), 0, View.GENESIS);
     LeaderSchedule leaders = LeaderSchedule.of(genesis);
     for (View view = new View(1); view.value() < VIEWS; view = view.next()) {
       time.hear(view, now + minutes[leaders.leader(view)] * MINUTE, 0, now);

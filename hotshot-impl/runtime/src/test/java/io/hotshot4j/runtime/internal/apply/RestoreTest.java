@@ -21,6 +21,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
@@ -99,7 +100,8 @@ class RestoreTest {
       new ApplicationLane(
           new ApplicationContext(application, tasks, pool, new Receipts(), text -> {}, () -> {}),
           new WholeBlocks(application, snapshots, states, tasks),
-          genesis,
+          Membership.of(genesis),
+          new OneEpoch(genesis),
           new SystemScheduling("test"),
           new PayloadMemory(application, Custody.of(genesis, SELF), 1000),
           states,

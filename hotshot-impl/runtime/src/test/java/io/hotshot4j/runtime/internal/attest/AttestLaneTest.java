@@ -16,6 +16,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
@@ -209,7 +210,7 @@ class AttestLaneTest implements ConsensusStorage, Signer, AttestLane.Outcome {
   }
 
   private AttestLane lane(SafetyGuard guard) {
-    return new AttestLane(GENESIS, guard, this, this, Runnable::run, this);
+    return new AttestLane(Membership.of(GENESIS), guard, this, this, Runnable::run, this);
   }
 
   @Override

@@ -18,17 +18,18 @@ import io.hotshot4j.core.Input;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.rules.LeaderSchedule;
-import io.hotshot4j.core.rules.Ruleset;
-import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.NoApplication;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.custody.Wanted;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
+import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Objects;
@@ -71,18 +72,22 @@ class FrameReaderTest {
   private final FrameReader reader =
       new FrameReader(
           new FrameReader.Shared(
-              GENESIS,
+              new EpochTable(
+                  GENESIS,
+                  crypto.quorums(),
+                  MemoryStorage.create(),
+                  memory.custody(),
+                  EpochSettings.defaults()),
               codec,
               NONE,
               crypto.verifier(),
-              new CertificateVerifier(
-                  GENESIS, Ruleset.of(GENESIS.committee()).thresholds(), crypto.quorums()),
               memory,
               Wanted.NOTHING,
               new PendingRequests(),
               new Rejections(() -> 0),
               () -> new ReplicaProgress(FIRST, View.GENESIS, View.GENESIS, BlockHeight.GENESIS),
-              NOBODY),
+              NOBODY,
+              new EpochSink() {}),
           most -> List.of());
 
   private static PeerId leader(View view) {

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
@@ -41,7 +42,10 @@ class VoteBurstsTest implements Verifier {
   private final Deque<Bytes> waiting = new ArrayDeque<>();
   private final VoteBursts bursts =
       new VoteBursts(
-          genesis, codec, this, most -> waiting.stream().limit(Math.max(0, most)).toList());
+          Membership.of(genesis),
+          codec,
+          this,
+          most -> waiting.stream().limit(Math.max(0, most)).toList());
 
   private Bytes vote(long view, int signer, int signedBy) {
     Statement said = Statement.vote(genesis.domain(), Epoch.FIRST, new View(view), Hash.ZERO);

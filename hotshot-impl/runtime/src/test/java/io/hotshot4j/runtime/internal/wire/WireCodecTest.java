@@ -154,12 +154,7 @@ class WireCodecTest {
   }
 
   @Test
-  void kindsOfALaterReleaseAreLeftToIt() {
-    for (int kind = 19; kind <= 21; kind++) {
-      assertRefused(
-          new byte[] {1, (byte) kind, 0, 0, 0, 0},
-          "a frame of kind " + kind + ", which needs a newer release");
-    }
+  void unknownKindsAreNamed() {
     assertRefused(new byte[] {1, 0, 0, 0, 0, 0}, "unknown frame kind 0");
     assertRefused(new byte[] {1, -1, 0, 0, 0, 0}, "unknown frame kind 255");
   }

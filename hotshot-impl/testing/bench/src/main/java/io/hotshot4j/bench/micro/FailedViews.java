@@ -18,16 +18,17 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Timeout;
-import io.hotshot4j.core.rules.Thresholds;
-import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.custody.Wanted;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.inbox.Frame;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.verify.Arrival;
+import io.hotshot4j.runtime.internal.verify.EpochSink;
 import io.hotshot4j.runtime.internal.verify.FrameReader;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.verify.Rejections;
@@ -35,6 +36,7 @@ import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
 import io.hotshot4j.runtime.internal.verify.RequestSink;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
+import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,26 +133,26 @@ final class FailedViews {
     private Member() {
       CryptoSuite crypto = Ed25519.suite(members.keys.get(0));
       Application none = new NoApplication();
+      Custody custody = Custody.of(members.genesis, members.keys.get(0).publicKey());
       reader =
           new FrameReader(
               new FrameReader.Shared(
-                  members.genesis,
+                  new EpochTable(
+                      members.genesis,
+                      crypto.quorums(),
+                      MemoryStorage.create(),
+                      custody,
+                      EpochSettings.defaults()),
                   codec,
                   none,
                   crypto.verifier(),
-                  new CertificateVerifier(
-                      members.genesis,
-                      Thresholds.of(members.genesis.committee()),
-                      crypto.quorums()),
-                  new PayloadMemory(
-                      none,
-                      Custody.of(members.genesis, members.keys.get(0).publicKey()),
-                      members.genesis.maxBlockBytes()),
+                  new PayloadMemory(none, custody, members.genesis.maxBlockBytes()),
                   Wanted.NOTHING,
                   new PendingRequests(),
                   new Rejections(() -> 0),
                   () -> new ReplicaProgress(view, CERTIFIED, View.GENESIS, BlockHeight.GENESIS),
-                  new NoRequests()),
+                  new NoRequests(),
+                  new EpochSink() {}),
               most -> List.of());
     }
 

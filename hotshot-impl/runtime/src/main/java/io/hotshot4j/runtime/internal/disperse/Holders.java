@@ -1,0 +1,60 @@
+package io.hotshot4j.runtime.internal.disperse;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.transport.PeerId;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The nodes that may hold the payloads of one epoch: its members, followed by the members of the
+ * latest epoch, which may have retrieved them. On one thread at a time.
+ */
+final class Holders {
+  final Custody custody;
+  final Epoch latest;
+  final int members;
+  private final List<PeerId> peers;
+  private final Keepers keepers;
+  private final Keepers successors;
+
+  Holders(EpochParts own, EpochParts latest) {
+    this.custody = own.custody();
+    this.latest = latest.epoch();
+    this.members = own.membership().committee().size();
+    this.peers = Stream.concat(own.peers().stream(), latest.peers().stream()).distinct().toList();
+    this.keepers = new Keepers(custody.keepers(), peers.size());
+    List<PeerId> later = latest.peers();
+    List<Integer> others =
+        IntStream.range(0, own.epoch().equals(this.latest) ? 0 : later.size())
+            .filter(member -> member != latest.custody().self())
+            .mapToObj(member -> peers.indexOf(later.get(member)))
+            .toList();
+    this.successors = new Keepers(others, peers.size());
+  }
+
+  PeerId peer(int index) {
+    return peers.get(index);
+  }
+
+  /** Chooses whom to ask for a whole payload, as {@link Keepers#choose} does. */
+  OptionalInt choose(
+      Predicate<PeerId> present, IntPredicate asked, long start, long patienceNanos) {
+    IntPredicate isPresent = index -> present.test(peers.get(index));
+    OptionalInt keeper = keepers.choose(isPresent, asked, start, patienceNanos);
+    return keeper.isPresent() ? keeper : successors.choose(isPresent, asked, start, patienceNanos);
+  }
+
+  /** A peer delivered a payload with so much of its time to spare. */
+  void onDelivered(PeerId from, long spareNanos) {
+    int index = peers.indexOf(from);
+    if (index >= 0) {
+      (custody.keepers().contains(index) ? keepers : successors).onDelivered(index, spareNanos);
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.hotshot4j.runtime.internal.epoch;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.SigningDomain;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A node's settings for changes of members and protocol version.
+ *
+ * @param highestVersion the highest protocol version that it implements
+ * @param allowedVersion the version up to which its operator lets the network go
+ * @param patience how long a change waits for all named members, before a quorum of them is enough
+ * @param checkpoint a block that the chain must contain
+ */
+public record EpochSettings(
+    int highestVersion, int allowedVersion, Duration patience, Optional<Checkpoint> checkpoint) {
+
+  /** The default of {@link #patience}. */
+  public static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  /** The height and leaf of a decided block, from a source that the operator trusts. */
+  public record Checkpoint(BlockHeight height, Hash leaf) {
+    /** Returns whether this block shows that its chain does not contain the checkpoint. */
+    public boolean excludes(Block block) {
+      return block.height().equals(height) && !block.commitment().equals(leaf);
+    }
+
+    /** Stops the node if a decided block is excluded. */
+    public void require(Block decided) {
+      if (excludes(decided)) {
+        throw new HotShotException(
+            ("The chain has leaf %s at height %s, but the checkpoint is %s. Check the checkpoint. If"
+                    + " it is right, former members have forged this chain: start with empty storage"
+                    + " and other peers")
+                .formatted(decided.commitment(), height, leaf));
+      }
+    }
+  }
+
+  /** Returns the settings that keep the version in force. */
+  public static EpochSettings defaults() {
+    return new EpochSettings(
+        SigningDomain.highestVersion(), SigningDomain.PROTOCOL_VERSION, PATIENCE, Optional.empty());
+  }
+}

@@ -1,0 +1,233 @@
+package io.hotshot4j.runtime.internal.epoch;
+
+import io.hotshot4j.api.ForkEvidence;
+import io.hotshot4j.api.ForkException;
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.crypto.QuorumScheme;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.rules.Thresholds;
+import io.hotshot4j.core.verify.CertificateVerifier;
+import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.runtime.internal.verify.KnownEpochs;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/**
+ * A node's chain of ends. An end is verified and durable before anything depends on it. Any thread
+ * may read; one thread at a time writes.
+ */
+public final class EpochTable implements KnownEpochs {
+  /** Past epochs are needed for one stretch of blocks at a time. */
+  private static final int CACHED = 8;
+
+  private final Epochs epochs;
+  private final QuorumScheme quorums;
+  private final ConsensusStorage storage;
+  private final Custody firstCustody;
+  private final Optional<Checkpoint> checkpoint;
+  private final List<Consumer<EpochEnd>> listeners = new CopyOnWriteArrayList<>();
+
+  // Guarded by itself.
+  private final Map<Epoch, EpochParts> cache = new LinkedHashMap<>(16, 0.75f, true);
+
+  private volatile EpochParts current;
+  private volatile boolean switching;
+
+  /** Starts with the first epoch, whose custody is given. */
+  public EpochTable(
+      Genesis genesis,
+      QuorumScheme quorums,
+      ConsensusStorage storage,
+      Custody custody,
+      EpochSettings settings) {
+    this.epochs = new Epochs(genesis, quorums, settings.highestVersion());
+    this.quorums = quorums;
+    this.storage = storage;
+    this.firstCustody = custody;
+    this.checkpoint = settings.checkpoint();
+    this.current = newParts(epochs.latest());
+  }
+
+  /** Returns the history. */
+  public EpochHistory history() {
+    return epochs;
+  }
+
+  /** Calls the listener with each end that is added from now on. */
+  public void onEnd(Consumer<EpochEnd> listener) {
+    listeners.add(listener);
+  }
+
+  /** Reads the ends from the recovered storage. */
+  public void load() throws IOException, DecodeException {
+    for (Bytes encoded : storage.ends()) {
+      EpochEnd end = EpochEnd.decode(encoded);
+      Membership latest = epochs.latest();
+      if (!end.epoch().equals(latest.epoch())) {
+        throw new DecodeException("the stored " + end + " does not follow " + latest);
+      }
+      checkpoint.ifPresent(trusted -> trusted.require(end.block()));
+      publish(end);
+    }
+  }
+
+  /**
+   * Verifies and stores the end of the latest epoch. The end of an earlier epoch is ignored.
+   *
+   * @return why it is invalid, if it is
+   * @throws HotShotException if it cannot be stored
+   */
+  public Optional<String> add(EpochEnd end) {
+    if (end.epoch().compareTo(latest()) < 0) {
+      return Optional.empty();
+    }
+    if (checkpoint.filter(trusted -> trusted.excludes(end.block())).isPresent()) {
+      return Optional.of("it contradicts the checkpoint");
+    }
+    Optional<String> objection = epochs.objectionTo(end);
+    if (objection.isEmpty()) {
+      try {
+        storage.keepEnd(end.encoded());
+      } catch (IOException e) {
+        throw new HotShotException("Cannot store the " + end + ": " + e.getMessage(), e);
+      }
+      publish(end);
+    }
+    return objection;
+  }
+
+  /**
+   * Adds the end that this node's own chain has.
+   *
+   * @throws ForkException if it is invalid, or the epoch is known to have another
+   */
+  public void addDecided(EpochEnd end) {
+    checkpoint.ifPresent(trusted -> trusted.require(end.block()));
+    Optional<String> objection = add(end);
+    if (objection.isPresent()
+        || !epochs.end(end.epoch()).orElseThrow().block().equals(end.block())) {
+      throw new ForkException(
+          new ForkEvidence(
+              end.block()
+                  + " is final but cannot end its epoch: "
+                  + objection.orElse("another block does"),
+              List.of()));
+    }
+  }
+
+  private void publish(EpochEnd end) {
+    epochs.addVerified(end);
+    listeners.forEach(listener -> listener.accept(end));
+  }
+
+  /** Returns whether a quorum of a known epoch has signed a certificate. */
+  public boolean isCertified(QuorumCertificate certificate) {
+    return epochs.isCertified(certificate);
+  }
+
+  /**
+   * Returns whether the chain may begin at the subject of this proof, as it does with a snapshot.
+   * The skipped blocks must not be needed to find the ends again or to meet the checkpoint.
+   */
+  public boolean mayBeginAt(CommitProof proof) {
+    Leaf subject = proof.subject();
+    return (storage.keepsEnds() || subject.epoch().equals(Epoch.FIRST))
+        && checkpoint.filter(trusted -> !isMetAfter(trusted, subject)).isEmpty()
+        && epochs.objectionTo(proof).isEmpty();
+  }
+
+  private boolean isMetAfter(Checkpoint trusted, Leaf subject) {
+    return trusted.height().isAfter(subject.height())
+        || trusted.leaf().equals(subject.commitment())
+        || trusted.leaf().equals(epochs.at(trusted.height().next()).root().commitment());
+  }
+
+  /** Returns the height from which the log must keep blocks because they hold the only ends. */
+  public long neededFrom() {
+    return storage.keepsEnds()
+        ? Long.MAX_VALUE
+        : epochs.end(Epoch.FIRST).map(end -> end.block().height().value()).orElse(Long.MAX_VALUE);
+  }
+
+  /** Returns the epoch in which a block of the chain is extended. */
+  public static Epoch after(Block block) {
+    Epoch own = block.leaf().epoch();
+    return block.header().end().isPresent() ? own.next() : own;
+  }
+
+  /** Returns the view of the block that ended a past epoch. */
+  public View endView(Epoch epoch) {
+    return epochs.end(epoch).orElseThrow().block().view();
+  }
+
+  /** Makes this the replica's epoch. */
+  public void enter(Epoch epoch) {
+    current = parts(epoch);
+  }
+
+  /** Records whether the replica is being replaced. */
+  public void setSwitching(boolean now) {
+    if (switching != now) {
+      switching = now;
+    }
+  }
+
+  @Override
+  public boolean isSwitching() {
+    return switching;
+  }
+
+  @Override
+  public EpochParts current() {
+    return current;
+  }
+
+  @Override
+  public Epoch latest() {
+    return epochs.latest().epoch();
+  }
+
+  @Override
+  public EpochParts parts(Epoch epoch) {
+    EpochParts now = current;
+    if (now.epoch().equals(epoch)) {
+      return now;
+    }
+    synchronized (cache) {
+      EpochParts parts =
+          cache.computeIfAbsent(epoch, key -> newParts(epochs.membership(key).orElseThrow()));
+      if (cache.size() > CACHED) {
+        cache.remove(cache.keySet().iterator().next());
+      }
+      return parts;
+    }
+  }
+
+  private EpochParts newParts(Membership membership) {
+    return new EpochParts(
+        membership,
+        new CertificateVerifier(membership, Thresholds.of(membership.committee()), quorums),
+        membership.epoch().equals(Epoch.FIRST) ? firstCustody : firstCustody.in(membership),
+        epochs.supports(membership));
+  }
+}

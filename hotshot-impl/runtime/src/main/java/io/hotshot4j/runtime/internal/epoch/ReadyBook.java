@@ -1,0 +1,201 @@
+package io.hotshot4j.runtime.internal.epoch;
+
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
+import io.hotshot4j.transport.PeerId;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who is ready to end one epoch, and rule V7. Only the current members and those that the
+ * application names are recorded. Any thread.
+ */
+public final class ReadyBook {
+  /** Members repeat their announcement at least every 64 s. A leader counts no older one. */
+  private static final long FRESH_NANOS = 150_000_000_000L;
+
+  /** An announcement may arrive before this node has seen the change that it is for. */
+  private static final int COMMITTEES_PER_MEMBER = 3;
+
+  private final Membership membership;
+  private final Verifier signatures;
+  private final long patienceNanos;
+  private final LongSupplier nanoTime;
+
+  // Guarded by this.
+  private final Map<PublicKey, Map<Hash, Heard>> heard = new LinkedHashMap<>();
+  private @Nullable Due due;
+
+  /** The change that is due on this node: the named committee, with the version that it allows. */
+  private record Due(NextEpoch next, Hash hash, long sinceNanos) {}
+
+  /** An announcement, and when its signer was last known to stand by it. */
+  private record Heard(Announcement announcement, long nanos) {}
+
+  /** Creates an empty book. */
+  public ReadyBook(
+      Membership membership, Verifier signatures, Duration patience, LongSupplier nanoTime) {
+    this.membership = membership;
+    this.signatures = signatures;
+    this.patienceNanos = patience.toNanos();
+    this.nanoTime = nanoTime;
+  }
+
+  Membership membership() {
+    return membership;
+  }
+
+  /** Sets the change that is due on this node, which starts its patience. */
+  public synchronized void setDue(Optional<NextEpoch> change) {
+    due =
+        change.map(next -> new Due(next, next.committeeHash(), nanoTime.getAsLong())).orElse(null);
+    heard.keySet().removeIf(key -> !isConcerned(key));
+  }
+
+  private boolean isConcerned(PublicKey key) {
+    return membership.committee().indexOf(key).isPresent()
+        || due != null && due.next().committee().indexOf(key).isPresent();
+  }
+
+  /** Returns the statement that a member signs when it is ready. */
+  public Statement statement(Hash committee, int protocolVersion) {
+    return Statement.ready(
+        membership.domain(), membership.epoch().next(), committee, protocolVersion);
+  }
+
+  /** Records announcements; returns false if the message is invalid. */
+  public synchronized boolean add(PeerId from, Ready ready) {
+    Set<PublicKey> signers = new HashSet<>();
+    for (Announcement each : ready.announcements()) {
+      if (!signers.add(each.signer()) || isConcerned(each.signer()) && !add(from, each)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean add(PeerId from, Announcement said) {
+    Map<Hash, Heard> ofSigner = heard.computeIfAbsent(said.signer(), key -> new LinkedHashMap<>());
+    Heard known = ofSigner.get(said.committee());
+    boolean direct = from.equals(said.signer().toPeerId());
+    // Only the member itself can lower its version, or show that it is still there.
+    if (known != null
+        && !direct
+        && known.announcement().protocolVersion() >= said.protocolVersion()) {
+      return true;
+    }
+    if ((known == null || !known.announcement().equals(said))
+        && !signatures.verify(
+            said.signer(), statement(said.committee(), said.protocolVersion()), said.signature())) {
+      return false;
+    }
+    long now = nanoTime.getAsLong();
+    ofSigner.put(said.committee(), new Heard(said, direct ? now : now - FRESH_NANOS));
+    if (ofSigner.size() > COMMITTEES_PER_MEMBER) {
+      Due own = due;
+      ofSigner.keySet().stream()
+          .filter(hash -> own == null || !hash.equals(own.hash()))
+          .findFirst()
+          .ifPresent(ofSigner::remove);
+    }
+    return true;
+  }
+
+  /** A peer has become unreachable. This node proposes no end that counts on it. */
+  public synchronized void onAbsent(PeerId peer) {
+    long stale = nanoTime.getAsLong() - FRESH_NANOS;
+    heard.forEach(
+        (key, ofSigner) -> {
+          if (key.toPeerId().equals(peer)) {
+            ofSigner.replaceAll((hash, each) -> new Heard(each.announcement(), stale));
+          }
+        });
+  }
+
+  /** Returns whether a change is due on this node. */
+  public synchronized boolean isDue() {
+    return due != null;
+  }
+
+  /** V7: returns why this node must not vote for a block with this end, or empty if it may. */
+  public synchronized Optional<String> objection(NextEpoch next) {
+    return objection(next, announcements(next, false).keySet());
+  }
+
+  /** Returns the end that a leader may propose for this committee, with the highest version. */
+  public synchronized Optional<NextEpoch> proposal(Committee named) {
+    int allowed = due == null ? 0 : due.next().protocolVersion();
+    for (int version = allowed; version >= membership.protocolVersion(); version--) {
+      NextEpoch next = NextEpoch.of(version, named);
+      if (membership.objectionTo(next).isEmpty()
+          && objection(next, announcements(next, true).keySet()).isEmpty()) {
+        return Optional.of(next);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> objection(NextEpoch next, Set<PublicKey> ready) {
+    Committee present = membership.committee();
+    Committee named = next.committee();
+    if (weight(present, ready) < present.quorum()) {
+      return Optional.of("V7: no quorum of the current members is ready");
+    }
+    long weight = weight(named, ready);
+    if (weight == named.totalStake()) {
+      return Optional.empty();
+    }
+    if (weight < named.quorum()) {
+      return Optional.of("V7: no quorum of the next members is ready");
+    }
+    Due own = due;
+    boolean waited =
+        own != null
+            && own.next().committee().equals(named)
+            && own.next().protocolVersion() >= next.protocolVersion()
+            && nanoTime.getAsLong() - own.sinceNanos() >= patienceNanos;
+    return waited ? Optional.empty() : Optional.of("V7: not all of the next members are ready");
+  }
+
+  private static long weight(Committee committee, Set<PublicKey> keys) {
+    return committee.members().stream()
+        .filter(each -> keys.contains(each.key()))
+        .mapToLong(Member::stake)
+        .sum();
+  }
+
+  /**
+   * Returns the announcements that count for an end, by signer.
+   *
+   * @param fresh whether to leave out members that may have gone since
+   */
+  public synchronized Map<PublicKey, Announcement> announcements(NextEpoch next, boolean fresh) {
+    Hash hash = next.committeeHash();
+    long now = nanoTime.getAsLong();
+    Map<PublicKey, Announcement> found = new LinkedHashMap<>();
+    heard.forEach(
+        (key, ofSigner) -> {
+          Heard each = ofSigner.get(hash);
+          if (each != null
+              && each.announcement().protocolVersion() >= next.protocolVersion()
+              && (!fresh || now - each.nanos() < FRESH_NANOS)) {
+            found.put(key, each.announcement());
+          }
+        });
+    return found;
+  }
+}

@@ -1,0 +1,18 @@
+package io.hotshot4j.runtime.internal.verify;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.transport.PeerId;
+
+/** Takes what peers say about epochs, which the replica does not hear. */
+public interface EpochSink {
+
+  /** A peer has sent a message of another epoch than the latest known. On the replica thread. */
+  default void onEpochSeen(PeerId from, Epoch epoch) {}
+
+  /** A peer has sent a message about the boundary. On the replica thread. */
+  default void onEpochMessage(PeerId from, EpochMessage message) {}
+
+  /** A peer has asked for reports; the replica gets that too. Any thread. */
+  default void onReportRequest(PeerId from) {}
+}

@@ -1,0 +1,19 @@
+package io.hotshot4j.runtime.internal.verify;
+
+import io.hotshot4j.api.types.Epoch;
+
+/** The epochs that a node knows. Any thread. */
+public interface KnownEpochs {
+
+  /** Returns the replica's epoch. */
+  EpochParts current();
+
+  /** Returns the latest known epoch, which is later than the replica's while that catches up. */
+  Epoch latest();
+
+  /** Returns a known epoch. */
+  EpochParts parts(Epoch epoch);
+
+  /** Returns whether the replica is being replaced, so that frames should wait for the new one. */
+  boolean isSwitching();
+}

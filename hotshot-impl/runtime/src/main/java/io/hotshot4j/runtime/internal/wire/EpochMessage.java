@@ -1,0 +1,80 @@
+package io.hotshot4j.runtime.internal.wire;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Signature;
+import java.util.List;
+import java.util.Optional;
+
+/** A message about the boundary between epochs. The replica never sees one. */
+public sealed interface EpochMessage {
+
+  /**
+   * Announcements of members that are ready, from the member itself or repeated by a leader.
+   *
+   * @param next the epoch that they are ready for
+   */
+  record Ready(Epoch next, List<Announcement> announcements) implements EpochMessage {
+    /** The maximum number of announcements in a message. */
+    public static final int MOST = 128;
+
+    /** Copies the list. */
+    public Ready {
+      announcements = List.copyOf(announcements);
+    }
+  }
+
+  /**
+   * A signed {@linkplain io.hotshot4j.api.types.Statement#ready statement} that a member is ready.
+   *
+   * @param committee the hash of the next committee
+   * @param protocolVersion the highest version that the member allows
+   */
+  record Announcement(PublicKey signer, Hash committee, int protocolVersion, Signature signature) {}
+
+  /**
+   * Requests ends.
+   *
+   * @param from the first epoch whose end the sender lacks
+   * @param below the height below which it lacks the closing leaves of that end, or the genesis
+   *     height if it has none of them
+   */
+  record EndsRequest(Epoch from, BlockHeight below) implements EpochMessage {}
+
+  /**
+   * The ends of consecutive epochs.
+   *
+   * @param latest the latest epoch that the sender knows
+   */
+  record Ends(Epoch latest, List<Piece> pieces) implements EpochMessage {
+    /** The maximum number of pieces in a message. */
+    public static final int MOST = 64;
+
+    /** Copies the list. */
+    public Ends {
+      pieces = List.copyOf(pieces);
+    }
+  }
+
+  /**
+   * An end, or a part of one that has many closing leaves. Parts go from the certificate downwards,
+   * so each can be verified when it arrives.
+   *
+   * @param descending consecutive closing leaves, highest first
+   * @param block the ending block, if it is the parent of the lowest leaf
+   */
+  record Piece(QuorumCertificate certificate, List<Leaf> descending, Optional<Block> block) {
+    /** The maximum number of leaves in a piece. */
+    public static final int MOST = 256;
+
+    /** Copies the list. */
+    public Piece {
+      descending = List.copyOf(descending);
+    }
+  }
+}

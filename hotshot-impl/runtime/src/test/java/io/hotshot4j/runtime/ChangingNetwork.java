@@ -1,0 +1,160 @@
+package io.hotshot4j.runtime;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.runtime.internal.NodeComponents;
+import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.lane.SystemScheduling;
+import io.hotshot4j.storage.MemoryStorage;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Nodes in this JVM whose members change. The first four keys found the network. */
+final class ChangingNetwork implements AutoCloseable {
+  /** The index of a key that is not valid. */
+  static final int INVALID = 12;
+
+  final List<KeyPair> keys =
+      IntStream.range(0, INVALID).mapToObj(Ed25519::insecureKeyPair).toList();
+  final Genesis genesis;
+  final Map<Integer, Roster> rosters = new TreeMap<>();
+  final Map<Integer, ConsensusStorage> storages = new TreeMap<>();
+  final Map<Integer, HotShotNode> nodes = new TreeMap<>();
+  final Set<String> submitted = new TreeSet<>();
+  NodeOptions options = TestNetwork.OPTIONS;
+  EpochSettings settings = EpochSettings.defaults();
+  private final MemoryNetwork network = MemoryNetwork.create();
+  private volatile Hash wanted = Hash.ZERO;
+
+  ChangingNetwork(Availability availability) {
+    genesis = Genesis.of(committee(0, 1, 2, 3)).withAvailability(availability);
+  }
+
+  PublicKey key(int index) {
+    return index == INVALID ? new PublicKey(Bytes.wrap(new byte[32])) : keys.get(index).publicKey();
+  }
+
+  Committee committee(int... members) {
+    return Committee.ofEqualStake(Arrays.stream(members).mapToObj(this::key).toList());
+  }
+
+  /** Starts nodes side by side, because each waits for the others' snapshot offers. */
+  void start(int... indices) {
+    List<PublicKey> all = IntStream.rangeClosed(0, INVALID).mapToObj(this::key).toList();
+    Map<Integer, CompletableFuture<HotShotNode>> starting = new TreeMap<>();
+    for (int index : indices) {
+      NodeComponents components =
+          new NodeComponents(
+                  genesis,
+                  Ed25519.suite(keys.get(index)),
+                  network.endpoint(key(index).toPeerId()),
+                  storages.computeIfAbsent(index, each -> MemoryStorage.create()),
+                  rosters.computeIfAbsent(index, each -> new Roster(all, () -> wanted)),
+                  options)
+              .withEpochSettings(settings);
+      starting.put(
+          index,
+          CompletableFuture.supplyAsync(
+              () -> NodeRuntime.start(components, new SystemScheduling("node" + index)),
+              task -> new Thread(task).start()));
+    }
+    starting.forEach((index, node) -> nodes.put(index, node.join()));
+  }
+
+  void stop(int... indices) {
+    Arrays.stream(indices).forEach(index -> Objects.requireNonNull(nodes.remove(index)).close());
+  }
+
+  void wipe(int index) {
+    stop(index);
+    storages.remove(index);
+    rosters.remove(index);
+  }
+
+  HotShotNode node(int index) {
+    return Objects.requireNonNull(nodes.get(index));
+  }
+
+  Roster roster(int index) {
+    return Objects.requireNonNull(rosters.get(index));
+  }
+
+  /** Has the next leader name these members. */
+  void name(int... members) {
+    wanted = Roster.naming(members);
+    nodes.values().forEach(HotShotNode::requestBlock);
+  }
+
+  /** Changes the members while every running node submits transactions. */
+  void changeTo(int... members) {
+    name(members);
+    Committee committee = committee(members);
+    await(
+        "the committee " + Arrays.toString(members),
+        node -> {
+          submit(node);
+          return node.epochStatus().membership().committee().equals(committee);
+        });
+  }
+
+  private void submit(HotShotNode node) {
+    String text = "transaction " + submitted.size();
+    if (node.status().poolTransactions() < 4
+        && node.submit(Transaction.ofUtf8(text)).toCompletableFuture().join()
+            == SubmitResult.ACCEPTED) {
+      submitted.add(text);
+    }
+  }
+
+  /** Waits until every running node has applied a new transaction. */
+  void awaitProgress() {
+    String text = "marker " + submitted.size();
+    submitted.add(text);
+    var unused = nodes.values().iterator().next().submit(Transaction.ofUtf8(text));
+    Await.until(
+        () -> text + " on every node" + this,
+        () ->
+            nodes.keySet().stream().allMatch(index -> roster(index).transactions().contains(text)));
+  }
+
+  /** Waits until the condition holds for every running node. */
+  void await(String what, Predicate<HotShotNode> condition) {
+    Await.until(
+        () -> what + this, () -> nodes.values().stream().filter(condition).count() == nodes.size());
+  }
+
+  @Override
+  public String toString() {
+    StringBuilder text = new StringBuilder();
+    nodes.forEach(
+        (index, node) ->
+            text.append("\n  node %d: %s %s".formatted(index, node.epochStatus(), node.status())));
+    return text.toString();
+  }
+
+  @Override
+  public void close() {
+    nodes.values().forEach(HotShotNode::close);
+  }
+}

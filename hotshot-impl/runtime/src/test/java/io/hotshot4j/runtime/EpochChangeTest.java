@@ -1,0 +1,234 @@
+package io.hotshot4j.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.EpochStatus;
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.Role;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.storage.ForwardingStorage;
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
+import io.hotshot4j.storage.MemoryStorage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whole nodes change their members and their protocol version. */
+class EpochChangeTest {
+  private static final Duration PATIENT = EpochSettings.PATIENCE;
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void allFoundersAreReplacedAndNothingIsLost(int daCommittee) {
+    try (var network = new ChangingNetwork(new Availability(daCommittee))) {
+      network.start(0, 1, 2, 3, 4, 5, 6, 7);
+      network.changeTo(0, 1, 2, 3, 4, 5, 6);
+      network.changeTo(4, 5, 6, 7);
+      Await.until(
+          () -> "all transactions" + network,
+          () ->
+              network.rosters.values().stream()
+                  .allMatch(each -> each.transactions().containsAll(network.submitted)));
+      Await.until("a founder may leave", () -> network.node(0).epochStatus().mayLeave());
+      assertEquals(Role.OBSERVER, network.node(0).status().role());
+      assertFalse(network.node(4).epochStatus().mayLeave());
+      network.stop(0, 1, 2, 3);
+
+      // It knows only the genesis, whose members are gone.
+      network.options = network.options.withStartMode(StartMode.JOINING);
+      network.start(8);
+      network.changeTo(4, 5, 6, 8);
+      network.stop(7, 6);
+      network.awaitProgress();
+
+      assertEquals(new Epoch(4), network.node(8).epochStatus().membership().epoch());
+      Await.until(
+          "the payloads of all epochs",
+          () -> network.roster(8).transactions().containsAll(network.roster(4).transactions()));
+      assertEquals(network.roster(4).blocks.get(2L), network.roster(8).blocks.get(2L));
+    }
+  }
+
+  @Test
+  void aMemberThatWasAwayForTenEpochsSignsAgain() {
+    try (var network = new ChangingNetwork(Availability.ALL)) {
+      network.start(0, 1, 2, 3, 4);
+      network.changeTo(0, 1, 2, 3, 4);
+      network.stop(0);
+      for (int i = 0; i < 5; i++) {
+        network.changeTo(1, 2, 3);
+        network.changeTo(1, 2, 3, 4);
+      }
+      network.stop(1, 2, 3, 4);
+      network.start(0, 1, 2, 3, 4);
+      network.changeTo(0, 1);
+      network.awaitProgress();
+      assertEquals(new Epoch(13), network.node(0).epochStatus().membership().epoch());
+    }
+  }
+
+  @Test
+  void aMissingOrInvalidKeyChangesNothing() {
+    try (var network = new ChangingNetwork(Availability.ALL)) {
+      network.start(0, 1, 2, 3);
+      network.name(0, 1, 2, 9);
+      network.await(
+          "only the absent key is missing",
+          node ->
+              node.epochStatus()
+                  .change()
+                  .map(EpochStatus.Change::missing)
+                  .equals(Optional.of(List.of(network.key(9)))));
+      network.awaitProgress();
+
+      network.name(0, 1, 2, ChangingNetwork.INVALID);
+      network.await("no change is due", node -> node.epochStatus().change().isEmpty());
+      network.awaitProgress();
+      assertEquals(Epoch.FIRST, network.node(0).epochs().latest().epoch());
+    }
+  }
+
+  @Test
+  void aLateMemberRejoinsOnceThePatienceHasRunOut() {
+    try (var network = new ChangingNetwork(Availability.ALL)) {
+      network.settings = new EpochSettings(1, 1, Duration.ZERO, Optional.empty());
+      network.start(0, 1, 2, 3);
+      network.changeTo(0, 1, 2, 4);
+      network.start(4);
+      Await.until(
+          () -> "the late member signs" + network,
+          () -> network.node(4).status().role() == Role.MEMBER);
+      network.stop(0);
+      network.awaitProgress();
+    }
+  }
+
+  @Test
+  void theVersionRisesWhenAllAllowItAndAnOlderReleaseWaits() {
+    try (var network = new ChangingNetwork(Availability.ALL)) {
+      network.start(0, 4);
+      network.settings = new EpochSettings(3, 3, PATIENT, Optional.empty());
+      network.start(1, 2, 3);
+      network.awaitProgress();
+      assertEquals(1, network.node(1).epochs().latest().protocolVersion());
+
+      network.stop(0);
+      network.settings = new EpochSettings(3, 2, PATIENT, Optional.empty());
+      network.start(0);
+      network.await("version 2", node -> node.epochStatus().membership().protocolVersion() == 2);
+      assertEquals(NodeReadiness.Reason.VERSION_UNKNOWN, network.node(4).readiness().reason());
+
+      network.stop(4);
+      network.start(4);
+      network.awaitProgress();
+    }
+  }
+
+  @Test
+  void snapshotsCrossEpochsForANewNodeAndForARunningOne() {
+    try (var network = new ChangingNetwork(Availability.ALL)) {
+      network.options = network.options.withSnapshotEvery(4).withRetainedBlocks(4);
+      network.start(0, 1, 2, 3, 4, 5);
+      network.awaitProgress();
+      network.changeTo(3, 4);
+      network.stop(0);
+      network.changeTo(4, 5);
+      while (network
+          .node(4)
+          .decided(network.node(4).epochs().latest().root().height())
+          .isPresent()) {
+        network.awaitProgress();
+      }
+
+      network.start(0, 6);
+      network.changeTo(0, 6);
+      network.awaitProgress();
+
+      long third =
+          network.node(4).epochs().membership(new Epoch(3)).orElseThrow().root().height().value();
+      assertTrue(network.roster(0).restoredAt > third);
+      assertTrue(network.roster(6).restoredAt > third);
+    }
+  }
+
+  @Test
+  void aStorageWithoutEndsFindsThemInItsBlocks() {
+    try (var network = new ChangingNetwork(Availability.ALL)) {
+      network.storages.put(0, new WithoutEnds());
+      network.start(0, 1, 2, 3);
+      network.changeTo(0, 1, 2);
+      network.changeTo(0);
+      network.awaitProgress();
+      network.stop(0, 1, 2, 3);
+
+      network.start(0);
+
+      assertEquals(new Epoch(3), network.node(0).epochs().latest().epoch());
+      network.awaitProgress();
+    }
+  }
+
+  @Test
+  void aNodeRefusesAChainWithoutItsCheckpoint() {
+    try (var network = new ChangingNetwork(Availability.ALL)) {
+      network.start(0, 1, 2, 3);
+      network.changeTo(0, 1, 2);
+      Block root = network.node(0).epochs().latest().root();
+      network.settings =
+          new EpochSettings(
+              1, 1, PATIENT, Optional.of(new Checkpoint(root.height(), root.commitment())));
+      network.start(4);
+      network.awaitProgress();
+
+      network.settings =
+          new EpochSettings(1, 1, PATIENT, Optional.of(new Checkpoint(root.height(), Hash.ZERO)));
+      network.stop(4);
+      var refusal = assertThrows(RuntimeException.class, () -> network.start(4));
+      assertTrue(
+          String.valueOf(refusal.getMessage()).contains("but the checkpoint is"),
+          refusal::toString);
+    }
+  }
+
+  @Test
+  void membersAnswerWhetherTheySupportEpochs() {
+    try (var network = new ChangingNetwork(Availability.ALL)) {
+      network.start(0, 1, 2);
+      Set<PublicKey> running = Set.of(network.key(0), network.key(1), network.key(2));
+      network.await("three answers", node -> node.pollEpochSupport().equals(running));
+    }
+  }
+
+  private static final class WithoutEnds extends ForwardingStorage {
+    WithoutEnds() {
+      super(MemoryStorage.create());
+    }
+
+    @Override
+    public boolean keepsEnds() {
+      return false;
+    }
+
+    @Override
+    public void keepEnd(Bytes end) {}
+
+    @Override
+    public List<Bytes> ends() {
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.hotshot4j.runtime;
+
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.PublicKey;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** A ledger whose state is the set of keys that should be members, which any leader may replace. */
+final class Roster extends DispersedLedger implements SnapshotApplication {
+  private final List<PublicKey> keys;
+  private final Supplier<Hash> wanted;
+  volatile long restoredAt;
+
+  Roster(List<PublicKey> keys, Supplier<Hash> wanted) {
+    this.keys = keys;
+    this.wanted = wanted;
+  }
+
+  /** Returns the state that names the keys with these indices. */
+  static Hash naming(int... members) {
+    byte[] state = new byte[Hash.LENGTH];
+    Arrays.stream(members).forEach(member -> state[member] = 1);
+    return Hash.of(state);
+  }
+
+  @Override
+  public Optional<Committee> committee(StateRef after) {
+    byte[] state = after.commitment().toByteArray();
+    List<PublicKey> named =
+        IntStream.range(0, keys.size()).filter(i -> state[i] == 1).mapToObj(keys::get).toList();
+    return named.isEmpty() ? Optional.empty() : Optional.of(Committee.ofEqualStake(named));
+  }
+
+  @Override
+  public CompletionStage<BlockDraft> build(BuildContext context) {
+    return CompletableFuture.completedStage(
+        new BlockDraft(Payload.of(context.pending()), wanted.get(), Bytes.EMPTY));
+  }
+
+  @Override
+  public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+    return CompletableFuture.completedStage(
+        Bytes.wrap(at.block().header().stateCommitment().toByteArray()));
+  }
+
+  @Override
+  public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+    height = at.height().value();
+    restoredAt = height;
+    return CompletableFuture.completedStage(Hash.of(snapshot.toByteArray()));
+  }
+}

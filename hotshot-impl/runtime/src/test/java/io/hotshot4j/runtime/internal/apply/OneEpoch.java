@@ -1,0 +1,27 @@
+package io.hotshot4j.runtime.internal.apply;
+
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import java.util.Optional;
+
+/** The rules of a network that never changes. */
+public record OneEpoch(Genesis genesis) implements EpochRules {
+  @Override
+  public Membership after(Block parent) {
+    return Membership.of(genesis);
+  }
+
+  @Override
+  public Optional<NextEpoch> endToPropose(Epoch epoch, StateRef parentState) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> objectionToEnd(Block ending, StateRef parentState) {
+    return Optional.of("this network does not change");
+  }
+}
