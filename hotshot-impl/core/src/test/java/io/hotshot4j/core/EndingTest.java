@@ -181,6 +181,14 @@ class EndingTest {
   }
 
   @Test
+  void aCertifiedClosingBlockWithoutAnEndingBlockIsAFork() {
+    Block stray = epoch.closing(first, 2);
+    node.follow(first, stray);
+
+    assertThrows(ForkException.class, () -> node.hearCertificate(stray));
+  }
+
+  @Test
   void theCertificatesOfTheLastEpochDoNotCountInTheNext() {
     EpochFixture next = epoch.next(epoch.ending(first, 2, "abcde"));
     Certificates old = new Certificates(epoch.qc(closing), Optional.empty());
