@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.examples.ethereum.BoundedHttp;
 import io.hotshot4j.examples.ethereum.EthereumCommittee;
 import io.hotshot4j.examples.ethereum.EthereumSignature;
@@ -73,6 +74,7 @@ public final class StateSignatures {
     Map<FinalizedState, StateCertificate> certificates = new HashMap<>();
     List<String> problems = new ArrayList<>();
     for (URI member : members) {
+      String origin = Urls.origins(member.toString());
       try {
         JsonNode answer = http.getJson(member, "/v0/state-signature/block/" + height);
         FinalizedState state = state(answer.path("state"));
@@ -81,24 +83,19 @@ public final class StateSignatures {
             certificates.computeIfAbsent(
                 state, one -> new StateCertificate(genesis, one, committee));
         if (state.height() != height || !certificate.add(EthereumSignature.decode(signature))) {
-          problems.add(origin(member) + " returned no valid signature");
+          problems.add(origin + " returned no valid signature");
         }
         if (certificate.isComplete()) {
           return certificate;
         }
       } catch (IOException | DecodeException | IllegalArgumentException e) {
-        problems.add(origin(member) + ": " + Problems.text(e));
+        problems.add(origin + ": " + Problems.text(e));
       }
     }
     throw new IOException(
         "too few of the members in --sequencer-url have signed block "
             + height
             + (problems.isEmpty() ? ": list more members" : ": " + String.join("; ", problems)));
-  }
-
-  /** The other parts of a URL may hold a password or an API key. */
-  private static String origin(URI url) {
-    return url.getScheme() + "://" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
   }
 
   private static FinalizedState state(JsonNode state) {
