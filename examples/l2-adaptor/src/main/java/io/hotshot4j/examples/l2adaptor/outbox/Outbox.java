@@ -3,6 +3,7 @@ package io.hotshot4j.examples.l2adaptor.outbox;
 import com.google.common.util.concurrent.MoreExecutors;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.TransactionStatus;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
@@ -75,6 +76,9 @@ public final class Outbox implements FeedListener, AutoCloseable {
   private final Host host;
   private volatile Consumer<SignedTransaction> onAccepted = transaction -> {};
 
+  /** Keeps a lasting defect from being logged at every tick. Only {@link #tick} uses it. */
+  private long quietUntilNanos;
+
   // Guarded by this.
   private final Pool pool;
 
@@ -124,6 +128,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
     this.pool = new Pool(limits, file);
     this.salt = host.firstSalt();
     this.pausedUntilNanos = now();
+    this.quietUntilNanos = now();
     for (SignedTransaction stored : file.read()) {
       Waiting waiting = new Waiting(stored, now());
       pool.recover(waiting);
@@ -375,8 +380,13 @@ public final class Outbox implements FeedListener, AutoCloseable {
         checkAccounts();
         overdueFlights().forEach(this::check);
       }
-    } catch (RuntimeException e) {
+    } catch (ClientException e) {
       LOG.debug("cannot check pending transactions: {}", e.getMessage());
+    } catch (RuntimeException e) {
+      if (now() - quietUntilNanos >= 0) {
+        quietUntilNanos = now() + PATIENCE_NANOS;
+        LOG.error("checking pending transactions failed", e);
+      }
     }
   }
 

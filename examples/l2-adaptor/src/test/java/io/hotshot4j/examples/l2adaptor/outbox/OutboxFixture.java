@@ -47,6 +47,7 @@ abstract class OutboxFixture {
   boolean down;
   int maxEnvelopeBytes = Hotshot.MAX_ENVELOPE_BYTES;
   TransactionStatus status = TransactionStatus.UNKNOWN;
+  Optional<RuntimeException> statusFailure = Optional.empty();
   Optional<Stage> stage = Optional.of(ACTIVE);
   boolean activates = true;
   int activations;
@@ -158,6 +159,9 @@ abstract class OutboxFixture {
 
     @Override
     public TransactionStatus status(Bytes envelope) {
+      if (statusFailure.isPresent()) {
+        throw statusFailure.get();
+      }
       return status;
     }
 

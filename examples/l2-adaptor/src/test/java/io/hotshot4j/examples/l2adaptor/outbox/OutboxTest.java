@@ -5,14 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.TransactionStatus;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
+import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** What wallets were promised reaches HotShot in the order of the nonces, whatever fails. */
 class OutboxTest extends OutboxFixture {
@@ -202,5 +210,29 @@ class OutboxTest extends OutboxFixture {
     add(alice(0));
     refused("already known", alice(0));
     assertEquals(List.of(alice(0)), heard);
+  }
+
+  @Test
+  void defectsAreLoggedAsErrorsAndUnreachableNodesAreNot() throws OutboxException {
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    Logger log = (Logger) LoggerFactory.getLogger(Outbox.class);
+    log.addAppender(lines);
+    try {
+      add(alice(0));
+      statusFailure =
+          Optional.of(new ClientException(URI.create("http://node"), "down", new IOException()));
+      tick(5);
+      statusFailure = Optional.of(new IllegalStateException("a defect"));
+      tick(5);
+    } finally {
+      log.detachAppender(lines);
+    }
+    assertEquals(
+        List.of("a defect"),
+        lines.list.stream()
+            .filter(line -> line.getLevel().equals(Level.ERROR))
+            .map(line -> line.getThrowableProxy().getMessage())
+            .toList());
   }
 }
