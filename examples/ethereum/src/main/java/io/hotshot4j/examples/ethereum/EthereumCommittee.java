@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.ethereum;
 
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -25,6 +26,8 @@ import java.util.TreeMap;
  */
 public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
   private static final String TAG = "hotshot4j/member-addresses";
+  private static final int ENDING_PART = 2;
+  private static final int MAX_NAMED = 4;
 
   /** Copies the map. */
   public EthereumCommittee {
@@ -125,6 +128,17 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
     return new EthereumCommittee(stakes);
   }
 
+  /**
+   * Returns the {@link #hash} of the next committee, which the application's part of a sequencer's
+   * ending header has behind its first byte. Empty for any other header.
+   */
+  public static Optional<Hash> nextHash(BlockHeader header) {
+    Bytes part = header.application();
+    return header.end().isPresent() && part.length() > Hash.LENGTH && part.get(0) == ENDING_PART
+        ? Optional.of(Hash.of(part.slice(1, Hash.LENGTH).toByteArray()))
+        : Optional.empty();
+  }
+
   /** What contracts are given: 20 bytes of address and 8 of stake for each seat. */
   public Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(28 * stakes.size());
@@ -146,7 +160,44 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
 
   /** Whether these members, each named once, have more than two thirds of the stake. */
   public boolean isQuorum(Collection<EthereumAddress> signers) {
-    long signed = signers.stream().mapToLong(this::stakeOf).sum();
-    return signed > 2 * stakes.values().stream().mapToLong(stake -> stake).sum() / 3;
+    return totalOf(signers) >= quorum();
+  }
+
+  /** Returns the committee of only those members that have an address. */
+  public EthereumCommittee signers() {
+    SortedMap<EthereumAddress, Long> signers = new TreeMap<>(stakes);
+    signers.remove(EthereumAddress.ZERO);
+    return new EthereumCommittee(signers);
+  }
+
+  /** Returns whether the members that have an address are a quorum, which a contract needs. */
+  public boolean canSign() {
+    return isQuorum(signers().stakes().keySet());
+  }
+
+  /** Describes the stake of these members, the stake of a quorum and the first missing members. */
+  public String progress(Collection<EthereumAddress> signers) {
+    List<String> missing =
+        signers().stakes().keySet().stream()
+            .filter(member -> !signers.contains(member))
+            .map(EthereumAddress::toString)
+            .toList();
+    int named = Math.min(missing.size(), MAX_NAMED);
+    return "stake %d of the required %d; missing: %s%s"
+        .formatted(
+            totalOf(signers),
+            quorum(),
+            missing.isEmpty()
+                ? "members without an address"
+                : String.join(", ", missing.subList(0, named)),
+            missing.size() > named ? " and " + (missing.size() - named) + " more" : "");
+  }
+
+  private long totalOf(Collection<EthereumAddress> members) {
+    return members.stream().mapToLong(this::stakeOf).sum();
+  }
+
+  private long quorum() {
+    return 2 * totalOf(stakes.keySet()) / 3 + 1;
   }
 }

@@ -1,7 +1,9 @@
 package io.hotshot4j.examples.ethereum;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 
 /**
@@ -32,6 +34,29 @@ public record FinalizedState(
       text("EIP712Domain(string name,string version,bytes32 salt)");
   private static final Hash NAME = text("HotShot");
   private static final Hash VERSION = text("1");
+
+  /**
+   * Returns the state at a decided block. At the last block of an epoch it names the next epoch.
+   *
+   * @param blocks the root over the leaves below the block
+   * @param next the committee that signs the next height
+   */
+  public static FinalizedState at(Block block, Hash blocks, EthereumCommittee next) {
+    return new FinalizedState(
+        block.leaf().epoch().value(),
+        block.height().value(),
+        block.commitment(),
+        blocks,
+        block.header().timestampMillis(),
+        epochAfter(block).value(),
+        next.hash());
+  }
+
+  /** Returns the epoch of the height above a block. */
+  public static Epoch epochAfter(Block block) {
+    Epoch epoch = block.leaf().epoch();
+    return block.header().end().isPresent() ? epoch.next() : epoch;
+  }
 
   /** What members of the network with this genesis sign: EIP-712 with the genesis as salt. */
   public Hash signingHash(Hash genesis) {

@@ -45,6 +45,16 @@ public final class StateCertificate {
     return member.isPresent();
   }
 
+  /** Returns the signatures that were taken, in ascending order of address. */
+  public List<EthereumSignature> signatures() {
+    return List.copyOf(signatures.values());
+  }
+
+  /** Describes the stake that has signed, the stake that is needed and who is missing. */
+  public String progress() {
+    return committee.progress(signatures.keySet());
+  }
+
   /** Whether contracts accept it. */
   public boolean isComplete() {
     return committee.isQuorum(signatures.keySet());

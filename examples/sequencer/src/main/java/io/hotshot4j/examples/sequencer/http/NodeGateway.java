@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.sequencer.handover.EndSignatures;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.examples.sequencer.members.Change;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
@@ -87,6 +88,9 @@ public interface NodeGateway {
 
   /** Returns the members of an epoch with their addresses, if this node knows them. */
   Optional<Roster> roster(Epoch epoch);
+
+  /** Returns the signatures for contracts that this node has on the end of an epoch. */
+  Optional<EndSignatures> endSignatures(Epoch epoch);
 
   /** Index of this node in the current committee; absent if it is no member. */
   OptionalInt member();

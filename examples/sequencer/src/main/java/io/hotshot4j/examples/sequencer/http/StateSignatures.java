@@ -1,28 +1,31 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.ethereum.EthereumCommittee;
 import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.ethereum.EthereumSignature;
 import io.hotshot4j.examples.ethereum.FinalizedState;
+import io.hotshot4j.examples.sequencer.handover.EndSignatures;
+import io.hotshot4j.examples.sequencer.members.Roster;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What this member signs for contracts on other chains: that a block is final. Only what this node
  * has decided itself is signed, and of that there is but one truth, so it may be asked at any time.
+ * Also serves each epoch's committee and its stored signatures on the epoch's end.
  */
 final class StateSignatures {
   private final Chain chain;
   private final NodeGateway node;
-
-  /** Each address in it is proven by a signature, which is checked once. */
-  private volatile @Nullable EthereumCommittee known;
 
   StateSignatures(Chain chain, NodeGateway node) {
     this.chain = chain;
@@ -31,6 +34,7 @@ final class StateSignatures {
 
   void register(RoutesConfig routes, String base) {
     routes.get(base + "/state-signature/block/{height}", this::sign);
+    routes.get(base + "/state-signature/epoch/{epoch}", this::signers);
   }
 
   record State(
@@ -55,57 +59,88 @@ final class StateSignatures {
 
   record Signed(State state, String address, String signature) {}
 
+  record Seat(String address, long stake) {}
+
+  record End(State state, List<String> signatures, boolean complete) {
+    static End of(EndSignatures end) {
+      return new End(
+          State.of(end.state()),
+          end.signatures().stream().map(StateSignatures::hex).toList(),
+          end.complete());
+    }
+  }
+
+  record Signers(long epoch, List<Seat> committee, @Nullable End end) {}
+
   private void sign(Context context) throws IOException {
     Block block = chain.block(Parameters.height(context, "height")).block();
-    Genesis genesis = node.genesis().orElseThrow(() -> chain.unknown(block.height().value()));
-    @Nullable EthereumCommittee before = known;
-    EthereumCommittee committee = before == null ? committee(genesis) : before;
-    known = committee;
+    long height = block.height().value();
+    Genesis genesis = node.genesis().orElseThrow(() -> chain.unknown(height));
+    Epoch epoch = block.leaf().epoch();
     EthereumKey key = node.ethereumKey();
-    if (committee.stakeOf(key.address()) == 0) {
+    if (signers(genesis, epoch).stakeOf(key.address()) == 0) {
       throw ApiError.notFound(
           "no_signature",
-          "contracts do not accept this node's signature; send the request to a member");
+          "contracts do not accept this node's signature; send the request to a member of epoch "
+              + epoch);
     }
-    if (block.height().value() > 0) {
-      chain.requireProvable(block.height().value());
+    if (height > 0) {
+      chain.requireProvable(height);
     }
-    long epoch = block.leaf().epoch().value();
     FinalizedState state =
-        new FinalizedState(
-            epoch,
-            block.height().value(),
-            block.commitment(),
-            chain.reader().treeBelow(block.height().value()).root(),
-            block.header().timestampMillis(),
-            epoch,
-            committee.hash());
+        FinalizedState.at(
+            block,
+            chain.reader().treeBelow(height).root(),
+            roster(genesis, FinalizedState.epochAfter(block)).ethereum());
     Json.write(
         context,
         new Signed(
             State.of(state),
             key.address().toString(),
-            "0x" + key.sign(state.signingHash(genesis.hash())).encoded().toHex()));
+            hex(key.sign(state.signingHash(genesis.hash())))));
   }
 
-  private static EthereumCommittee committee(Genesis genesis) {
+  private void signers(Context context) throws IOException {
+    Epoch epoch = new Epoch(Parameters.height(context, "epoch"));
+    List<Seat> seats =
+        signers(node.genesis().orElseThrow(node::notStarted), epoch).stakes().entrySet().stream()
+            .map(seat -> new Seat(seat.getKey().toString(), seat.getValue()))
+            .toList();
+    Json.write(
+        context,
+        new Signers(epoch.value(), seats, node.endSignatures(epoch).map(End::of).orElse(null)));
+  }
+
+  private EthereumCommittee signers(Genesis genesis, Epoch epoch) {
     if (genesis.availability().isDispersed()) {
       throw ApiError.notFound(
           "dispersed",
           "this network uses a DA committee, so contracts cannot rely on its blocks; rollups"
               + " need a network in which every member stores every payload");
     }
-    try {
-      return EthereumCommittee.of(genesis)
-          .orElseThrow(
-              () ->
-                  ApiError.notFound(
-                      "no_addresses",
-                      "the genesis has no Ethereum addresses for the members, so contracts cannot"
-                          + " verify their signatures"));
-    } catch (DecodeException e) {
+    Roster roster = roster(genesis, epoch);
+    if (!roster.hasAddresses()) {
       throw ApiError.notFound(
-          "no_addresses", "the Ethereum addresses in the genesis are not valid: " + e.getMessage());
+          "no_addresses",
+          "the members of epoch %s have no valid Ethereum addresses, so contracts cannot verify their signatures"
+              .formatted(epoch));
     }
+    return roster.ethereum();
+  }
+
+  /** The first members are known even while the node waits for its CDN server. */
+  private Roster roster(Genesis genesis, Epoch epoch) {
+    return node.roster(epoch)
+        .or(() -> Optional.of(genesis).filter(any -> epoch.equals(Epoch.FIRST)).map(Roster::of))
+        .orElseThrow(
+            () ->
+                ApiError.notFound(
+                    "unknown_epoch",
+                    "this node does not know the members of epoch %s yet; try again later"
+                        .formatted(epoch)));
+  }
+
+  private static String hex(EthereumSignature signature) {
+    return "0x" + signature.encoded().toHex();
   }
 }

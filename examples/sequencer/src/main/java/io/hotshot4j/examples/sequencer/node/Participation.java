@@ -12,9 +12,11 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.examples.sequencer.handover.Handovers;
 import io.hotshot4j.examples.sequencer.live.WatchedTransport;
 import io.hotshot4j.examples.sequencer.members.Members;
 import io.hotshot4j.examples.sequencer.members.MembersApplication;
+import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.members.SnapshotMembersApplication;
 import io.hotshot4j.examples.sequencer.members.StoredMembers;
 import io.hotshot4j.query.QueryException;
@@ -29,6 +31,7 @@ import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.cdn.CdnClient;
 import io.hotshot4j.transport.cdn.NetworkConfig;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -150,13 +153,14 @@ final class Participation implements AutoCloseable {
         genesis.committee().size(),
         genesis.chainId(),
         genesis.hash());
+    Handovers handovers = parts.add(handovers());
     ConsensusStorage storage = storage();
     Optional<Backlog> backlog = settings.queryServer().map(server -> backlog(storage));
     HotShotNode node =
         parts.add(
             HotShot.node(genesis)
                 .crypto(Ed25519.suite(identity.key()))
-                .transport(new WatchedTransport(client.transport(), gateway.activity()::onPeer))
+                .transport(new WatchedTransport(handovers.transport(), gateway.activity()::onPeer))
                 .storage(storage)
                 .application(
                     application(genesis, storage, backlog.isPresent() ? backlog.get() : database))
@@ -173,12 +177,24 @@ final class Participation implements AutoCloseable {
     outcome.started();
     state.ifPresent(directory -> directory.store(genesis));
     LOG.info("node is running as {} in view {}", node.status().role(), node.status().view());
+    handovers.begin(
+        node.epochs(), epoch -> gateway.roster(epoch).map(Roster::ethereum), gateway.ethereumKey());
+    gateway.collectsWith(handovers);
     gateway.started(node, network.timing());
     Members members = gateway.members().orElseThrow();
     parts.add(
         new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
             .begin(members::advance));
     node.termination().thenAccept(this::terminated);
+  }
+
+  private Handovers handovers() {
+    Optional<Path> file = state.map(StateDirectory::endSignatures);
+    try {
+      return new Handovers(client.transport(), file);
+    } catch (IOException e) {
+      throw new SequencerException("cannot read " + file.orElseThrow() + ": " + e, e);
+    }
   }
 
   /** Consensus does not wait for a database on a server, and does not stop if that fails. */

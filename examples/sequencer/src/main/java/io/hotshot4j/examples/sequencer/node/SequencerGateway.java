@@ -16,6 +16,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.sequencer.handover.EndSignatures;
+import io.hotshot4j.examples.sequencer.handover.Handovers;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import io.hotshot4j.examples.sequencer.live.Activity;
@@ -41,6 +43,7 @@ public final class SequencerGateway implements NodeGateway {
   private final Activity activity = new Activity(Clock.systemUTC());
   private final boolean retrieves;
   private final EthereumKey ethereumKey;
+  private volatile Optional<Handovers> handovers = Optional.empty();
   private volatile Optional<Place> place = Optional.empty();
 
   /** The network that a node belongs to, and its part in it. */
@@ -193,7 +196,18 @@ public final class SequencerGateway implements NodeGateway {
     if (pending > 0) {
       obstacles.add("transactions in its pool are not decided yet (" + pending + ")");
     }
+    handovers.flatMap(Handovers::obstacle).ifPresent(obstacles::add);
     return obstacles;
+  }
+
+  /** Connects the collector of end signatures, before the engine is {@linkplain #started}. */
+  void collectsWith(Handovers running) {
+    handovers = Optional.of(running);
+  }
+
+  @Override
+  public Optional<EndSignatures> endSignatures(Epoch epoch) {
+    return handovers.flatMap(it -> it.signatures(epoch));
   }
 
   @Override

@@ -213,18 +213,9 @@ public final class StateDirectory implements AutoCloseable {
         channel.force(true);
       }
       Files.move(unfinished, genesisFile(), StandardCopyOption.ATOMIC_MOVE);
-      sync();
+      Directories.sync(directory);
     } catch (IOException e) {
       throw new SequencerException("cannot write " + genesisFile() + ": " + e, e);
-    }
-  }
-
-  /** Makes names durable; Windows has no such thing for a directory. */
-  private void sync() throws IOException {
-    if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-        channel.force(true);
-      }
     }
   }
 

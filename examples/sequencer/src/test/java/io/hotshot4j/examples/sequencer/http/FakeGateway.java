@@ -20,6 +20,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.sequencer.handover.EndSignatures;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.examples.sequencer.members.Change;
@@ -29,10 +30,12 @@ import io.hotshot4j.query.SampleChain;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +59,11 @@ final class FakeGateway implements NodeGateway {
 
   volatile Optional<EpochStatus.Change> change = Optional.empty();
   volatile boolean mayLeave;
+
+  /** Of the epochs after the first. */
+  final Map<Epoch, Roster> rosters = new ConcurrentHashMap<>();
+
+  final Map<Epoch, EndSignatures> ends = new ConcurrentHashMap<>();
 
   final Activity activity = new Activity(Clock.systemUTC());
   private final Genesis genesis;
@@ -184,7 +192,15 @@ final class FakeGateway implements NodeGateway {
 
   @Override
   public Optional<Roster> roster(Epoch epoch) {
-    return genesis().filter(network -> epoch.equals(Epoch.FIRST)).map(Roster::of);
+    return genesis()
+        .filter(network -> epoch.equals(Epoch.FIRST))
+        .map(Roster::of)
+        .or(() -> Optional.ofNullable(rosters.get(epoch)));
+  }
+
+  @Override
+  public Optional<EndSignatures> endSignatures(Epoch epoch) {
+    return Optional.ofNullable(ends.get(epoch));
   }
 
   @Override

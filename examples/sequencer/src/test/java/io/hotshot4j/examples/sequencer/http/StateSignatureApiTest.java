@@ -7,19 +7,29 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.ethereum.EthereumCommittee;
 import io.hotshot4j.examples.ethereum.EthereumSignature;
 import io.hotshot4j.examples.ethereum.FinalizedState;
+import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.examples.ethereum.StateCertificate;
+import io.hotshot4j.examples.sequencer.handover.EndSignatures;
+import io.hotshot4j.examples.sequencer.members.Roster;
+import io.hotshot4j.examples.sequencer.members.Seat;
 import io.hotshot4j.query.SampleChain;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 /** Members sign for contracts what they have decided, and nothing else. */
 class StateSignatureApiTest {
   private static final String ROUTE = "/v0/state-signature/block/";
+  private static final String EPOCH = "/v0/state-signature/epoch/";
 
   @Test
   void membersMakeACertificate() throws Exception {
@@ -52,6 +62,48 @@ class StateSignatureApiTest {
       api.node.member = OptionalInt.empty();
       api.error(404, "no_signature", api.send(api.request(ROUTE + 2)));
       api.error(404, "unknown_height", api.send(api.request(ROUTE + 3)));
+    }
+  }
+
+  @Test
+  void eachHeightIsSignedByItsOwnEpochAndAnEndNamesTheNext() throws Exception {
+    List<KeyPair> keys = SampleChain.keys(4, 8);
+    Roster next =
+        new Roster(
+            keys.stream()
+                .map(
+                    key ->
+                        new Seat(
+                            new Member(key.publicKey(), 1), Optional.of(MemberAddress.of(key))))
+                .toList());
+    try (ApiFixture api = new ApiFixture(ApiFixture.WITH_ADDRESSES)) {
+      assertTrue(api.get(EPOCH + 1).path("end").isNull());
+      api.error(404, "unknown_epoch", api.send(api.request(EPOCH + 2)));
+      api.decide(api.chain.ending(keys));
+      api.decide(api.chain.next());
+      api.node.rosters.put(new Epoch(2), next);
+
+      JsonNode signed = api.get(ROUTE + 1);
+      FinalizedState end = state(signed.path("state"));
+      assertEquals(List.of(1L, 2L), List.of(end.epoch(), end.nextEpoch()));
+      assertEquals(next.ethereum().hash(), end.nextCommittee());
+      api.error(404, "no_signature", api.send(api.request(ROUTE + 2)));
+
+      api.node.member = OptionalInt.of(4);
+      api.error(404, "no_signature", api.send(api.request(ROUTE + 1)));
+      FinalizedState later = state(api.get(ROUTE + 2).path("state"));
+      assertEquals(List.of(2L, 2L), List.of(later.epoch(), later.nextEpoch()));
+      assertEquals(next.ethereum().hash(), later.nextCommittee());
+
+      Bytes signature = Bytes.ofHex(signed.path("signature").textValue());
+      api.node.ends.put(
+          Epoch.FIRST, new EndSignatures(end, List.of(EthereumSignature.decode(signature)), false));
+      JsonNode stored = api.get(EPOCH + 1).path("end");
+      assertEquals(signed.path("state"), stored.path("state"));
+      assertEquals(signed.path("signature"), stored.at("/signatures/0"));
+      assertEquals(
+          next.ethereum().stakes().firstKey().toString(),
+          api.get(EPOCH + 2).at("/committee/0/address").textValue());
     }
   }
 
