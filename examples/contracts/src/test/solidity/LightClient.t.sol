@@ -89,6 +89,41 @@ contract LightClientTest is Network {
         _assertNewest(2, 8, state.timestampMillis, state.blocks);
     }
 
+    /// Epoch 2 has no founder, epoch 3 only raises the protocol version, and epoch 4 has new members again.
+    function test_everyEndIsTakenOnceAndInOrder() public {
+        Members[4] memory all = [members, found(7, 2), found(7, 2), found(4, 3)];
+        for (uint64 epoch = 1; epoch < 4; epoch++) {
+            for (uint64 signers = 1; signers < 4; signers++) {
+                if (signers != epoch) {
+                    // An end cannot be skipped, and a former committee cannot sign another one.
+                    FinalizedState memory other = _end(signers, 1000, all[signers]);
+                    _refusedFrom(all[signers - 1], other, LightClient.WrongEpoch.selector);
+                }
+            }
+            FinalizedState memory end = _end(epoch, 10 * epoch, all[epoch]);
+            client.update(end, encode(all[epoch - 1]), certify(end, all[epoch - 1]));
+            _assertNewest(epoch + 1, end.height, end.timestampMillis, end.blocks);
+            VM.assertEq(client.committee(), keccak256(encode(all[epoch])), "committee");
+        }
+        for (uint64 former = 1; former < 4; former++) {
+            FinalizedState memory later = stateAt(31, encode(all[former - 1]));
+            (later.epoch, later.nextEpoch) = (former, former);
+            _refusedFrom(all[former - 1], later, LightClient.WrongEpoch.selector);
+            (later.epoch, later.nextEpoch) = (4, 4);
+            _refusedFrom(all[former - 1], later, LightClient.WrongCommittee.selector);
+        }
+    }
+
+    function _end(uint64 epoch, uint64 height, Members memory next) private pure returns (FinalizedState memory end) {
+        end = stateAt(height, encode(next));
+        (end.epoch, end.nextEpoch) = (epoch, epoch + 1);
+    }
+
+    function _refusedFrom(Members memory signers, FinalizedState memory state, bytes4 expected) private {
+        (bool taken, bytes memory reason) = _try(state, encode(signers), certify(state, signers));
+        VM.assertTrue(!taken && bytes4(reason) == expected, "refused for the expected reason");
+    }
+
     function test_laterEpochsWait() public {
         FinalizedState memory state = stateAt(7, committee);
         (state.epoch, state.nextEpoch) = (2, 2);

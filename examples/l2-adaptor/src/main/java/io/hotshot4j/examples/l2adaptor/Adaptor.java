@@ -23,6 +23,7 @@ import io.hotshot4j.examples.l2adaptor.writer.Settlement;
 import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
 import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.light.Checkpoint;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -53,10 +54,16 @@ public final class Adaptor implements AutoCloseable {
    * @throws IllegalArgumentException with a message for the operator if a component cannot start
    */
   public Adaptor(AdaptorSettings settings) {
+    this(settings, Optional.empty());
+  }
+
+  /** Starts an adaptor that refuses any chain without the checkpoint, if there is one. */
+  public Adaptor(AdaptorSettings settings, Optional<Checkpoint> checkpoint) {
     try {
       Hash genesis =
           KnownNetwork.genesis(settings.genesis(), settings.storage(), settings.sequencers());
-      HotShotClient anybody = add(HotShotClient.connect(genesis, settings.sequencers()));
+      HotShotClient connected = add(HotShotClient.connect(genesis, settings.sequencers()));
+      HotShotClient anybody = checkpoint.map(connected::withCheckpoint).orElse(connected);
       HotShotClient hotshot = settings.token().map(anybody::withToken).orElse(anybody);
       JsonRpcClient rollup = new JsonRpcClient(settings.rollup(), PATIENCE);
       Rules rules = new Rules(chainId(rollup));

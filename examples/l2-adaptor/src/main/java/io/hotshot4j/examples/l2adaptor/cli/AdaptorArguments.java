@@ -8,6 +8,7 @@ import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Storage;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.light.Checkpoint;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,10 @@ final class AdaptorArguments {
           + TOKEN_VARIABLE
           + ". [default: none]";
 
+  static final String CHECKPOINT_HELP =
+      "The last block of a recent epoch, from a source that you trust. A chain without it is "
+          + "refused, even if former members have signed it. [default: none]";
+
   /** Options and their environment variables. */
   static final Map<String, String> VARIABLES =
       ServiceArguments.variables(
@@ -36,6 +41,7 @@ final class AdaptorArguments {
               Map.entry("--sequencer-url", "ESPRESSO_SEQUENCER_URL"),
               Map.entry("--submit-token-file", "ESPRESSO_ZKEVM_SUBMIT_TOKEN_FILE"),
               Map.entry("--genesis", "ESPRESSO_ZKEVM_GENESIS"),
+              Map.entry("--checkpoint", "ESPRESSO_ZKEVM_CHECKPOINT"),
               Map.entry("--l2-provider", "ESPRESSO_ZKEVM_L2_PROVIDER"),
               Map.entry("--namespace", "ESPRESSO_ZKEVM_NAMESPACE"),
               Map.entry("--first-height", "ESPRESSO_ZKEVM_FIRST_HEIGHT"),
@@ -61,7 +67,7 @@ final class AdaptorArguments {
       converter = Values.Http.class,
       description =
           "Comma-separated API URLs of HotShot nodes, used for failover. To write batches to "
-              + "L1, list members that hold more than two thirds of the stake. Required.")
+              + "L1, list members that hold more than two thirds of the current stake. Required.")
   List<URI> sequencers = new ArrayList<>();
 
   @Option(names = "--submit-token-file", paramLabel = "FILE", description = TOKEN_HELP)
@@ -75,6 +81,13 @@ final class AdaptorArguments {
           "Genesis hash of the HotShot network. Data from nodes is verified against it. "
               + "[default: the hash that the first node reports on the first start]")
   @Nullable Hash genesis;
+
+  @Option(
+      names = "--checkpoint",
+      paramLabel = "HEIGHT:HASH",
+      converter = Values.EndingBlock.class,
+      description = CHECKPOINT_HELP)
+  @Nullable Checkpoint checkpoint;
 
   @Option(
       names = "--l2-provider",

@@ -1,11 +1,13 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.ethereum.EthereumCommittee;
 import io.hotshot4j.examples.l2adaptor.chain.Activation;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
@@ -88,8 +90,7 @@ final class DeployProgram extends Subcommand {
       if (activates) {
         activator.checkAccess();
       }
-      String upgrade =
-          "'l2-adaptor upgrade --rollup-address " + deploy(deployment, hotshot.genesis()) + "'";
+      String upgrade = "'l2-adaptor upgrade --rollup-address " + deploy(deployment, hotshot) + "'";
       try {
         report(activates ? activator.activate(terms, Optional.empty()) : stage, terms, upgrade);
       } catch (IOException | ClientException e) {
@@ -101,15 +102,17 @@ final class DeployProgram extends Subcommand {
     }
   }
 
-  private EthereumAddress deploy(Deployment deployment, Genesis genesis)
+  private EthereumAddress deploy(Deployment deployment, HotShotClient hotshot)
       throws IOException, InterruptedException {
+    Genesis genesis = hotshot.genesis();
     EthereumAddress rollup;
     if (phase == 1) {
       rollup = deployment.operatedRollup(namespace, firstHeight, genesis.hash());
     } else {
-      EthereumAddress lightClient =
-          deployment.lightClient(
-              genesis, new StateSignatures(genesis, network.sequencers).committee());
+      Membership current = hotshot.epochs().latest();
+      EthereumCommittee committee =
+          new StateSignatures(genesis, network.sequencers).committee(current);
+      EthereumAddress lightClient = deployment.lightClient(genesis, current.epoch(), committee);
       say("light client " + lightClient);
       rollup = deployment.rollup(namespace, lightClient, firstHeight, genesis.hash());
     }

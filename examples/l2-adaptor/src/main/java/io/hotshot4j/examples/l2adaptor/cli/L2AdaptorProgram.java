@@ -10,6 +10,7 @@ import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.light.Checkpoint;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -101,7 +102,8 @@ public final class L2AdaptorProgram implements Callable<Integer> {
               + "127.0.0.1 for local access only, or --host 0.0.0.0 to silence this warning",
           settings.port());
     }
-    try (Adaptor adaptor = Programs.expecting(() -> new Adaptor(settings))) {
+    Optional<Checkpoint> checkpoint = Optional.ofNullable(arguments.checkpoint);
+    try (Adaptor adaptor = Programs.expecting(() -> new Adaptor(settings, checkpoint))) {
       Programs.closeAtExit(adaptor);
       new CountDownLatch(1).await();
       return 0;

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.l2adaptor.KnownNetwork;
+import io.hotshot4j.light.Checkpoint;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,9 +36,16 @@ final class NetworkArguments {
       paramLabel = "HASH",
       converter = Converters.HashValue.class,
       description =
-          "Genesis hash of the network. Verify it: the contract trusts its committee. "
+          "Genesis hash of the network. Verify it: the contract trusts its committees. "
               + "[default: the hash that the first node reports]")
   @Nullable Hash genesis;
+
+  @Option(
+      names = "--checkpoint",
+      paramLabel = "HEIGHT:HASH",
+      converter = Values.EndingBlock.class,
+      description = AdaptorArguments.CHECKPOINT_HELP)
+  private @Nullable Checkpoint checkpoint;
 
   @Option(
       names = "--chain-id",
@@ -52,7 +60,8 @@ final class NetworkArguments {
     Hash hash =
         KnownNetwork.genesis(
             Optional.ofNullable(genesis).or(() -> known), Optional.empty(), sequencers);
-    HotShotClient client = HotShotClient.connect(hash, sequencers);
+    HotShotClient anybody = HotShotClient.connect(hash, sequencers);
+    HotShotClient client = checkpoint == null ? anybody : anybody.withCheckpoint(checkpoint);
     return token.map(client::withToken).orElse(client);
   }
 }

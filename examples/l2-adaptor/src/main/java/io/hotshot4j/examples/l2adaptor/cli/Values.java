@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.light.Checkpoint;
 import java.net.URI;
 import java.net.URISyntaxException;
 import picocli.CommandLine.ITypeConverter;
@@ -25,6 +26,18 @@ final class Values {
       }
       throw new TypeConversionException(
           "'" + value + "' is not a URL such as http://localhost:8545");
+    }
+  }
+
+  /** The last block of an epoch. */
+  static final class EndingBlock implements ITypeConverter<Checkpoint> {
+    @Override
+    public Checkpoint convert(String value) {
+      try {
+        return Checkpoint.parse(value.strip());
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(String.valueOf(e.getMessage()));
+      }
     }
   }
 

@@ -6,6 +6,7 @@ import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.NamespaceStream;
 import io.hotshot4j.client.OrderedTransaction;
+import io.hotshot4j.client.UpgradeRequiredException;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.SignedTransaction;
 import io.hotshot4j.examples.l2adaptor.Rules;
@@ -38,6 +39,9 @@ public final class Feed implements Progress, AutoCloseable {
   private static final Duration NODE_CHECK = Duration.ofMillis(500);
   private static final Duration HEIGHT_CHECK = Duration.ofSeconds(2);
   private static final Duration TICK = Duration.ofMillis(100);
+
+  /** Only a newer release can go on. The adaptor keeps answering reads, and is not ready. */
+  private static final Duration UNTIL_UPGRADED = Duration.ofHours(1);
 
   /** How long to wait for old blocks before concluding that HotShot's nodes have pruned them. */
   private static final Duration HISTORY_PATIENCE = Duration.ofSeconds(20);
@@ -177,6 +181,10 @@ public final class Feed implements Progress, AutoCloseable {
       }
     } catch (IOException e) {
       LOG.warn("the rollup node has lost blocks; feeding it again");
+    } catch (UpgradeRequiredException e) {
+      nodeProblem = "upgrade the adaptor: " + e.getMessage();
+      LOG.error("the feed has stopped; upgrade the adaptor: {}", e.getMessage());
+      return UNTIL_UPGRADED;
     }
     return Duration.ZERO;
   }

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.l2adaptor.writer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.contracts.Contracts;
@@ -17,7 +18,6 @@ import java.util.Optional;
 
 /** Makes the contracts of a rollup on L1. */
 public final class Deployment {
-  private static final long FIRST_EPOCH = 1;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final long MAX_GAS_PRICE = 500_000_000_000L;
 
@@ -33,9 +33,15 @@ public final class Deployment {
   /** The contract that follows a network from its first epoch on. */
   public EthereumAddress lightClient(Genesis genesis, EthereumCommittee committee)
       throws IOException, InterruptedException {
+    return lightClient(genesis, Epoch.FIRST, committee);
+  }
+
+  /** The contract that follows a network from this epoch on, and trusts no earlier committee. */
+  public EthereumAddress lightClient(Genesis genesis, Epoch epoch, EthereumCommittee committee)
+      throws IOException, InterruptedException {
     return create(
         Contracts.lightClient(),
-        new AbiWriter().word(genesis.hash()).number(FIRST_EPOCH).word(committee.hash()));
+        new AbiWriter().word(genesis.hash()).number(epoch.value()).word(committee.hash()));
   }
 
   /** A rollup of phase II, fixed by finalized states that anybody brings. */

@@ -2,7 +2,7 @@ package io.hotshot4j.examples.l2adaptor.writer;
 
 /** Formats failures for the log and for status pages. */
 final class Problems {
-  private static final int MAX_LENGTH = 500;
+  private static final int MAX_LENGTH = 1000;
 
   private Problems() {}
 

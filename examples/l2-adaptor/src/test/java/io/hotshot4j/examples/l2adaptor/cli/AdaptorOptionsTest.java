@@ -27,6 +27,7 @@ class AdaptorOptionsTest {
           Map.entry("--batch-interval", "7s"),
           Map.entry("--max-state-age", "9s"),
           Map.entry("--block-time", "7s"),
+          Map.entry("--checkpoint", "7:0x" + "7".repeat(64)),
           Map.entry("--fee-recipient", ADDRESS),
           Map.entry("--first-height", "7"),
           Map.entry("--gas-per-day", "7"),

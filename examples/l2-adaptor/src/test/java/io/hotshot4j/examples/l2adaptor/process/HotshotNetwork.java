@@ -4,6 +4,9 @@ import io.hotshot4j.api.Ratio;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyFileException;
+import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.sequencer.node.MemberAddresses;
@@ -20,15 +23,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** A CDN server and four sequencers in this process, with blocks as fast as they come. */
 final class HotshotNetwork implements AutoCloseable {
   private static final int NODES = 4;
 
+  private final Path directory;
   private final CdnServer server;
   private final List<Sequencer> nodes = new ArrayList<>();
 
   HotshotNetwork(Path directory) throws IOException {
+    this.directory = directory;
     Timing timing =
         new Timing(
             Duration.ofSeconds(5),
@@ -45,11 +51,34 @@ final class HotshotNetwork implements AutoCloseable {
                 .withApplicationGenesis(new MemberAddresses()),
             Ed25519.verifier());
     for (int i = 0; i < NODES; i++) {
-      nodes.add(Sequencer.start(settings(directory.resolve("node-" + i))));
+      add();
     }
     for (Sequencer node : nodes) {
       Eventually.isTrue("every node is ready", () -> node.gateway().readiness().ready());
     }
+  }
+
+  /** Starts the node with the next index. After the first four, it is an observer. */
+  Sequencer add() {
+    Sequencer node = Sequencer.start(settings(directory.resolve("node-" + nodes.size())));
+    nodes.add(node);
+    return node;
+  }
+
+  Sequencer node(int index) {
+    return nodes.get(index);
+  }
+
+  KeyPair key(int index) {
+    try {
+      return KeyFiles.read(directory.resolve("node-" + index).resolve("key.pem"), Optional.empty());
+    } catch (KeyFileException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  URI address(int index) {
+    return URI.create("http://127.0.0.1:" + nodes.get(index).port());
   }
 
   private SequencerSettings settings(Path storage) {
@@ -76,12 +105,7 @@ final class HotshotNetwork implements AutoCloseable {
 
   /** Where the nodes serve, beginning with the one at an index. */
   List<URI> addresses(int first) {
-    List<URI> addresses = new ArrayList<>();
-    for (int i = 0; i < NODES; i++) {
-      int port = nodes.get((first + i) % NODES).port();
-      addresses.add(URI.create("http://127.0.0.1:" + port));
-    }
-    return addresses;
+    return IntStream.range(0, NODES).mapToObj(i -> address((first + i) % NODES)).toList();
   }
 
   @Override

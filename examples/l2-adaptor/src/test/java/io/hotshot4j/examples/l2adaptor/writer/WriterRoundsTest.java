@@ -8,7 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.examples.ethereum.AbiWriter;
@@ -42,6 +46,8 @@ class WriterRoundsTest {
   private static final Bytes TRANSFER = WALLET.transfer(0).encoded();
   private static final Terms TERMS = new Terms(KEY.address(), 2);
   private static final Hash HASH = Hash.of(new byte[Hash.LENGTH]);
+  private static final Genesis GENESIS =
+      Genesis.of(Committee.ofEqualStake(List.of(new PublicKey(Bytes.ofUtf8("member")))));
   private static final EthereumAddress LIGHT_CLIENT = EthereumAddress.parse("0x" + "22".repeat(20));
   private static final Duration INTERVAL = Duration.ofSeconds(4);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -60,6 +66,9 @@ class WriterRoundsTest {
   void begin() throws IOException {
     l1 = new ScriptedL1();
     written(1);
+    l1.view("latest", "lightClient()", new AbiWriter(), new AbiWriter().address(LIGHT_CLIENT));
+    l1.view("latest", "newest()", 1, 0, 0, 0);
+    l1.view("latest", "committee()", 0);
     writer = writer(Duration.ZERO);
   }
 
@@ -82,7 +91,20 @@ class WriterRoundsTest {
         new WriterSettings(List.of(l1.url()), ROLLUP, INTERVAL, PATIENCE, 0, 0, maxStateAge),
         account,
         rollup -> Optional.of(new Batches.Batch(TRANSFER, false)),
-        new StateBatches(() -> height, backlog, at -> new AbiWriter().number(at), maxStateAge));
+        new StateBatches(
+            () -> height, () -> Membership.of(GENESIS), backlog, new Signed(), maxStateAge));
+  }
+
+  private static final class Signed implements StateBatches.Certificates {
+    @Override
+    public AbiWriter at(StateSignatures.Signers signers, long height) {
+      return new AbiWriter().number(height);
+    }
+
+    @Override
+    public AbiWriter atEnd(StateSignatures.Signers signers) {
+      throw new AssertionError("no epoch ends");
+    }
   }
 
   /** Gives all blocks at once, including the newest, as a node does. */
@@ -178,7 +200,6 @@ class WriterRoundsTest {
   void anOldStateIsReplacedInTheLightClientAlone() throws Exception {
     String lag = "lagOverEscapeHatchThreshold(uint256)";
     writer = writer(Duration.ofSeconds(20));
-    l1.view("latest", "lightClient()", new AbiWriter(), new AbiWriter().address(LIGHT_CLIENT));
     l1.view("latest", "newest()", 1, 2, 0, 0);
     l1.view("latest", lag, new AbiWriter().number(20), new AbiWriter().number(1));
     decide();

@@ -1,0 +1,206 @@
+package io.hotshot4j.examples.l2adaptor.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.examples.ethereum.AbiWriter;
+import io.hotshot4j.examples.ethereum.BoundedHttp;
+import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.ethereum.EthereumCommittee;
+import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.ethereum.FinalizedState;
+import io.hotshot4j.examples.ethereum.JsonRpcException;
+import io.hotshot4j.examples.ethereum.MemberAddress;
+import io.hotshot4j.examples.ethereum.Mnemonic;
+import io.hotshot4j.examples.ethereum.StateCertificate;
+import io.hotshot4j.examples.l2adaptor.Adaptor;
+import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
+import io.hotshot4j.examples.l2adaptor.Envelope;
+import io.hotshot4j.examples.l2adaptor.Wallet;
+import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
+import io.hotshot4j.examples.l2adaptor.writer.Deployment;
+import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
+import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.examples.sequencer.members.Change;
+import io.hotshot4j.examples.sequencer.members.Roster;
+import io.hotshot4j.examples.sequencer.members.Seat;
+import io.hotshot4j.examples.sequencer.node.Sequencer;
+import io.hotshot4j.examples.sequencer.node.SequencerGateway;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real sequencers, contracts and an adaptor, through two changes of members. */
+@Tag("slow")
+class ChangingMembersTest {
+  private static final EthereumKey PAYER = Mnemonic.account(Wallet.MNEMONIC, 0);
+  private static final Duration INTERVAL = Duration.ofMillis(100);
+
+  @Test
+  void aWriterThatStartsAfterTheSignersAreGoneTakesTheContractThroughEveryEnd(
+      @TempDir Path directory) throws Exception {
+    assumeTrue(Programs.present(), Programs.MISSING);
+    try (HotshotNetwork hotshot = new HotshotNetwork(directory);
+        Anvil l1 = Anvil.chain();
+        Anvil l2 = Anvil.rollup(Wallet.CHAIN)) {
+      Genesis genesis = hotshot.genesis();
+      List<URI> urls = new ArrayList<>(hotshot.addresses(0));
+      EthereumCommittee founders = new StateSignatures(genesis, urls).committee();
+      Deployment deployment = new Deployment(l1.rpc(), PAYER);
+      EthereumAddress lightClient = deployment.lightClient(genesis, founders);
+      EthereumAddress rollup = deployment.rollup(Wallet.CHAIN, lightClient, 1, genesis.hash());
+
+      change(hotshot, List.of(0, 1, 2, 3), List.of(4, 5, 6, 7));
+      change(hotshot, List.of(4, 5, 6, 7), List.of(5, 6, 7, 8));
+      IntStream.rangeClosed(5, 8).mapToObj(hotshot::address).forEach(urls::add);
+      // The last newcomer was not there when the founders signed.
+      BoundedHttp http = new BoundedHttp(Duration.ofSeconds(20), 1 << 20);
+      Eventually.isTrue(
+          "the newcomer has the first end",
+          () ->
+              http.getJson(hotshot.address(8), "/v0/state-signature/epoch/1")
+                  .at("/end/complete")
+                  .asBoolean());
+
+      try (HotShotClient client = HotShotClient.of(genesis, urls);
+          Adaptor adaptor = new Adaptor(settings(genesis, urls, l1, l2, rollup))) {
+        assertTrue(adaptor.port() > 0);
+        Eventually.isTrue(
+            "both ends without a batch", () -> read(l1, lightClient, "newest()") == 3);
+        assertEquals(1, read(l1, rollup, "sequencedUntil()"));
+        long end = client.epochs().latest().root().height().value();
+        client.submit(Wallet.CHAIN, new Envelope(0, new Wallet(3).transfer(0).encoded()).encoded());
+        Eventually.isTrue("a batch of epoch 3", () -> read(l1, rollup, "sequencedUntil()") > end);
+      }
+
+      FinalizedState forged =
+          new FinalizedState(1, 1 << 30, Hash.ZERO, Hash.ZERO, 1, 1, founders.hash());
+      StateCertificate certificate = new StateCertificate(genesis.hash(), forged, founders);
+      for (int i = 0; i < 4; i++) {
+        certificate.add(
+            EthereumKey.ofMember(hotshot.key(i)).sign(forged.signingHash(genesis.hash())));
+      }
+      Bytes update =
+          certificate
+              .arguments()
+              .call("update((uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32),bytes,bytes)");
+      assertThrows(JsonRpcException.class, () -> call(l1, lightClient, update));
+      call(l1, deployment.lightClient(genesis, founders), update); // Still in epoch 1.
+
+      EthereumAddress later = deploy(l1, hotshot.address(8), genesis);
+      assertEquals(3, read(l1, later, "newest()"));
+      Bytes committee = new AbiWriter().call("committee()");
+      assertEquals(call(l1, lightClient, committee), call(l1, later, committee));
+    }
+  }
+
+  /** Starts the newcomers, changes the members, and stops each leaver as soon as it may leave. */
+  private static void change(HotshotNetwork hotshot, List<Integer> from, List<Integer> to) {
+    to.stream().filter(index -> !from.contains(index)).forEach(index -> hotshot.add());
+    SequencerGateway member = hotshot.node(from.get(0)).gateway();
+    Membership current = member.epochStatus().orElseThrow().membership();
+    Roster next =
+        new Roster(
+            to.stream()
+                .map(hotshot::key)
+                .map(
+                    key ->
+                        new Seat(
+                            new Member(key.publicKey(), 1), Optional.of(MemberAddress.of(key))))
+                .toList());
+    Change change =
+        new Change(
+            current.domain(),
+            current.epoch(),
+            current.committee(),
+            current.epoch().value(),
+            Instant.ofEpochSecond(Instant.now().getEpochSecond() + 3600),
+            next,
+            List.of());
+    for (int index : from) {
+      change = change.approvedBy(Ed25519.signer(hotshot.key(index)));
+    }
+    assertTrue(member.submitChange(change));
+    for (int index : from) {
+      if (!to.contains(index)) {
+        Sequencer leaver = hotshot.node(index);
+        Eventually.isTrue(
+            "node " + index + " may leave",
+            () -> leaver.gateway().membersStatus().orElseThrow().node().mayLeave());
+        leaver.close();
+      }
+    }
+  }
+
+  private static AdaptorSettings settings(
+      Genesis genesis, List<URI> urls, Anvil l1, Anvil l2, EthereumAddress rollup) {
+    return new AdaptorSettings(
+        Optional.of("127.0.0.1"),
+        0,
+        TrustedProxies.NONE,
+        urls,
+        Optional.of(genesis.hash()),
+        l2.address(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(
+            new WriterSettings(
+                List.of(l1.address()),
+                rollup,
+                INTERVAL,
+                Duration.ofSeconds(20),
+                1L << 30,
+                1L << 40,
+                Duration.ZERO)),
+        Optional.of(PAYER));
+  }
+
+  /** Runs {@code deploy} and returns the light client's address. */
+  private static EthereumAddress deploy(Anvil l1, URI node, Genesis genesis) {
+    StringWriter out = new StringWriter();
+    String arguments =
+        "--namespace 7 --l1-provider %s --sequencer-url %s --genesis %s"
+            .formatted(l1.address(), node, genesis.hash());
+    int status =
+        L2AdaptorProgram.subcommand(
+                "deploy", Map.of("ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC", Wallet.MNEMONIC))
+            .orElseThrow()
+            .setOut(new PrintWriter(out))
+            .execute(arguments.split(" "));
+    assertEquals(0, status);
+    return EthereumAddress.parse(
+        out.toString().lines().findFirst().orElseThrow().replace("light client ", ""));
+  }
+
+  private static Bytes call(Anvil l1, EthereumAddress contract, Bytes data) throws IOException {
+    Map<String, String> call = Map.of("to", contract.toString(), "data", "0x" + data.toHex());
+    return Bytes.ofHex(l1.call("eth_call", call, "latest").asText());
+  }
+
+  /** Returns the first word of a function's result. */
+  private static long read(Anvil l1, EthereumAddress contract, String function) throws IOException {
+    return call(l1, contract, new AbiWriter().call(function)).asReadOnlyBuffer().getLong(24);
+  }
+}
