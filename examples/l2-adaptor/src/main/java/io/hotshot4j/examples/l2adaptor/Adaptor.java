@@ -75,7 +75,7 @@ public final class Adaptor implements AutoCloseable {
       RollupId id = new RollupId(genesis, namespace, rules.chainId(), firstHeight, contract);
       Optional<Terms> opening =
           contract.isPresent() ? Optional.empty() : Optional.of(settings.opening());
-      Feed feed = new Feed(hotshot, id, rules, new AnvilNode(rollup), opening);
+      Feed feed = new Feed(hotshot, id, rules, new AnvilNode(rollup), opening, settings.storage());
       Outbox outbox =
           add(Outbox.open(Hotshot.of(hotshot, namespace), rollup, feed, settings.storage()));
       add(feed).start(outbox);

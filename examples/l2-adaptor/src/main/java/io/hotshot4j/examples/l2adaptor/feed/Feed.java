@@ -18,10 +18,12 @@ import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,6 +66,7 @@ public final class Feed implements Progress, AutoCloseable {
   private volatile long head;
 
   // Only the feeding thread uses these.
+  private final RulesOneRange rulesOne;
   private long checkedAt;
   private long warnedAt = System.nanoTime() - WARNING_INTERVAL.toNanos();
   private boolean warned;
@@ -78,6 +81,18 @@ public final class Feed implements Progress, AutoCloseable {
    */
   public Feed(
       HotShotClient hotshot, RollupId id, Rules rules, RollupNode node, Optional<Terms> opening) {
+    this(hotshot, id, rules, node, opening, Optional.empty());
+  }
+
+  /** Creates a feed that remembers in a directory how far a rollup is under rules 1. */
+  public Feed(
+      HotShotClient hotshot,
+      RollupId id,
+      Rules rules,
+      RollupNode node,
+      Optional<Terms> opening,
+      Optional<Path> storage) {
+    this.rulesOne = new RulesOneRange(storage, id);
     this.hotshot = hotshot;
     this.id = id;
     this.rules = rules;
@@ -175,7 +190,7 @@ public final class Feed implements Progress, AutoCloseable {
       Optional<Tip.Start> start =
           node instanceof BlockNode blocks ? blocks.tip().start() : Optional.empty();
       if (start.isPresent()) {
-        follow(builder, last.height(), Stage.active(start.get().activation()));
+        follow(builder, last.height(), Stage.active(start.get().activation()), true);
       } else {
         recover(builder, last.height());
       }
@@ -202,10 +217,13 @@ public final class Feed implements Progress, AutoCloseable {
    */
   private void recover(ChainBuilder builder, long height) throws IOException, InterruptedException {
     long from = Math.max(height, id.firstHeight());
-    Derivation derivation = new Derivation(id, rules, Stage.NEW);
+    OptionalLong known = rulesOne.atMost(from);
+    long first = known.orElse(id.firstHeight());
+    Derivation derivation = new Derivation(id, rules, known.isPresent() ? Stage.USED : Stage.NEW);
+    boolean verified = true;
     long heardAt = System.nanoTime();
-    try (NamespaceStream stream = hotshot.stream(id.namespace(), id.firstHeight())) {
-      for (long next = id.firstHeight(); next < from; watch(builder)) {
+    try (NamespaceStream stream = hotshot.stream(id.namespace(), first)) {
+      for (long next = first; next < from; watch(builder)) {
         Optional<NamespaceBlocks> blocks = stream.next(NODE_CHECK);
         if (blocks.isPresent()) {
           next = blocks.get().until();
@@ -223,14 +241,19 @@ public final class Feed implements Progress, AutoCloseable {
             && pulse.responding(System.nanoTime())) {
           LOG.info("HotShot's nodes do not serve height {}; going on under rules 1", next);
           derivation = new Derivation(id, rules, Stage.USED);
+          verified = false;
           break;
         }
       }
     }
-    follow(builder, from, derivation.stage());
+    if (verified) {
+      rulesOne.add(derivation, from);
+    }
+    follow(builder, from, derivation.stage(), verified && derivation.unverifiedUpgrade().isEmpty());
   }
 
-  private void follow(ChainBuilder builder, long from, Stage before)
+  /** Feeds from a height on. The stage is recorded for later starts only if it is certain. */
+  private void follow(ChainBuilder builder, long from, Stage before, boolean certain)
       throws IOException, InterruptedException {
     Derivation derivation = new Derivation(id, rules, before);
     FeedListener told = Objects.requireNonNull(listener);
@@ -245,6 +268,9 @@ public final class Feed implements Progress, AutoCloseable {
           told.reached(blocks.get().until());
         } else {
           publish(derivation.stage(), pulse.reached());
+        }
+        if (certain) {
+          rulesOne.add(derivation, pulse.reached());
         }
         watch(builder);
       }
