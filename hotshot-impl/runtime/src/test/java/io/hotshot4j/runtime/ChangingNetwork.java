@@ -69,8 +69,13 @@ final class ChangingNetwork implements AutoCloseable {
                   genesis,
                   Ed25519.suite(keys.get(index)),
                   network.endpoint(key(index).toPeerId()),
-                  storages.computeIfAbsent(index, each -> MemoryStorage.create()),
-                  rosters.computeIfAbsent(index, each -> new Roster(all, () -> wanted)),
+                  storages.computeIfAbsent(index, each -> MemoryStorage.create(1)),
+                  rosters.computeIfAbsent(
+                      index,
+                      each ->
+                          options.snapshotEvery() > 0
+                              ? new Roster.Restorable(all, () -> wanted)
+                              : new Roster(all, () -> wanted)),
                   options)
               .withEpochSettings(settings);
       starting.put(

@@ -12,6 +12,7 @@ import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,7 +51,7 @@ class EpochChangeTest {
       network.stop(0, 1, 2, 3);
 
       // It knows only the genesis, whose members are gone.
-      network.options = network.options.withStartMode(StartMode.JOINING);
+
       network.start(8);
       network.changeTo(4, 5, 6, 8);
       network.stop(7, 6);
@@ -147,21 +149,21 @@ class EpochChangeTest {
       network.changeTo(3, 4);
       network.stop(0);
       network.changeTo(4, 5);
-      while (network
-          .node(4)
-          .decided(network.node(4).epochs().latest().root().height())
-          .isPresent()) {
-        network.awaitProgress();
-      }
+      BlockHeight root = network.node(4).epochs().latest().root().height();
+      Await.until(
+          "the members prune the second epoch",
+          () -> {
+            network.awaitProgress();
+            return Stream.of(4, 5)
+                .allMatch(index -> network.node(index).decided(root.next()).isEmpty());
+          });
 
       network.start(0, 6);
       network.changeTo(0, 6);
       network.awaitProgress();
 
-      long third =
-          network.node(4).epochs().membership(new Epoch(3)).orElseThrow().root().height().value();
-      assertTrue(network.roster(0).restoredAt > third);
-      assertTrue(network.roster(6).restoredAt > third);
+      assertTrue(network.roster(0).restoredAt > root.value());
+      assertTrue(network.roster(6).restoredAt > root.value());
     }
   }
 
@@ -207,6 +209,7 @@ class EpochChangeTest {
   @Test
   void membersAnswerWhetherTheySupportEpochs() {
     try (var network = new ChangingNetwork(Availability.ALL)) {
+      network.options = network.options.withStartMode(StartMode.FOUNDING);
       network.start(0, 1, 2);
       Set<PublicKey> running = Set.of(network.key(0), network.key(1), network.key(2));
       network.await("three answers", node -> node.pollEpochSupport().equals(running));

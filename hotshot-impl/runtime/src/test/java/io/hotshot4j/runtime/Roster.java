@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** A ledger whose state is the set of keys that should be members, which any leader may replace. */
-final class Roster extends DispersedLedger implements SnapshotApplication {
+class Roster extends DispersedLedger {
   private final List<PublicKey> keys;
   private final Supplier<Hash> wanted;
   volatile long restoredAt;
@@ -51,16 +51,23 @@ final class Roster extends DispersedLedger implements SnapshotApplication {
         new BlockDraft(Payload.of(context.pending()), wanted.get(), Bytes.EMPTY));
   }
 
-  @Override
-  public CompletionStage<Bytes> snapshot(DecidedBlock at) {
-    return CompletableFuture.completedStage(
-        Bytes.wrap(at.block().header().stateCommitment().toByteArray()));
-  }
+  /** The same with snapshots. */
+  static final class Restorable extends Roster implements SnapshotApplication {
+    Restorable(List<PublicKey> keys, Supplier<Hash> wanted) {
+      super(keys, wanted);
+    }
 
-  @Override
-  public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
-    height = at.height().value();
-    restoredAt = height;
-    return CompletableFuture.completedStage(Hash.of(snapshot.toByteArray()));
+    @Override
+    public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+      return CompletableFuture.completedStage(
+          Bytes.wrap(at.block().header().stateCommitment().toByteArray()));
+    }
+
+    @Override
+    public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+      height = at.height().value();
+      restoredAt = height;
+      return CompletableFuture.completedStage(Hash.of(snapshot.toByteArray()));
+    }
   }
 }
