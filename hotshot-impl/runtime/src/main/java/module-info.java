@@ -17,6 +17,10 @@ module io.hotshot4j.runtime {
   // The simulator runs nodes in virtual time.
   exports io.hotshot4j.runtime.internal to
       io.hotshot4j.runtimesim;
+  exports io.hotshot4j.runtime.internal.context to
+      io.hotshot4j.runtimesim;
+  exports io.hotshot4j.runtime.internal.epoch to
+      io.hotshot4j.runtimesim;
   exports io.hotshot4j.runtime.internal.lane to
       io.hotshot4j.runtimesim;
 }

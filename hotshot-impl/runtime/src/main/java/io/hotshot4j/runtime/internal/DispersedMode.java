@@ -9,6 +9,7 @@ import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.runtime.internal.apply.Execution;
 import io.hotshot4j.runtime.internal.apply.HeadersFirst;
+import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.custody.Wanted;
 import io.hotshot4j.runtime.internal.disperse.Retrieval;

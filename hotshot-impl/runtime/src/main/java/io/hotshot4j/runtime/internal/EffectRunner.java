@@ -15,8 +15,14 @@ import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.attest.AttestLane;
+import io.hotshot4j.runtime.internal.commit.Decisions;
+import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
+import io.hotshot4j.runtime.internal.loop.Forwarder;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.loop.Timers;
+import io.hotshot4j.runtime.internal.start.Rollback;
 import io.hotshot4j.runtime.internal.verify.Arrival;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
 import java.util.Objects;
@@ -26,7 +32,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out what the replica wants. On the replica thread. */
-final class EffectRunner implements Effect.Visitor, InternalEffect.Visitor, AttestLane.Outcome {
+final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
   private static final long SIGN_AGAIN_NANOS = 1_000_000_000L;
 
   /** At first; twice as long each time, up to half a minute. */

@@ -1,8 +1,8 @@
 package io.hotshot4j.bench.traffic;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.runtime.internal.NodeComponents;
 import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.SimScheduling;

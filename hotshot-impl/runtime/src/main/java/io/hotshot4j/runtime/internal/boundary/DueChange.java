@@ -1,0 +1,323 @@
+package io.hotshot4j.runtime.internal.boundary;
+
+import io.hotshot4j.api.EpochStatus;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.core.Recipients;
+import io.hotshot4j.core.ReplicaStatus;
+import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.runtime.internal.attest.AttestLane;
+import io.hotshot4j.runtime.internal.context.Lag;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.runtime.internal.epoch.NamedCommittee;
+import io.hotshot4j.runtime.internal.epoch.ReadyBook;
+import io.hotshot4j.runtime.internal.loop.Forwarder;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
+import io.hotshot4j.transport.PeerId;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the change of members or version that is due, announces when this node is ready for it,
+ * and keeps blocks coming while the change needs them. On the replica thread unless stated
+ * otherwise.
+ */
+public final class DueChange {
+  private static final long CHECK_NANOS = 100_000_000L;
+  private static final long FIRST_REPEAT_NANOS = 1_000_000_000L;
+  private static final long LONGEST_REPEAT_NANOS = 64 * FIRST_REPEAT_NANOS;
+
+  /** The network passes a new signing floor within so many blocks. */
+  private static final int BLOCKS_PAST_A_FLOOR = 3;
+
+  private final NodeContext node;
+  private final ReplicaLoop loop;
+  private final Forwarder forwarder;
+  private final SafetyGuard guard;
+  private final Supplier<AttestLane> attestLane;
+  private final NamedCommittee namedCommittee;
+
+  private volatile ReadyBook book;
+  private volatile @Nullable Due due;
+  private @Nullable Named named;
+
+  /** The last answer that was passed to the replica thread. On the application lane. */
+  private @Nullable Named posted;
+
+  /** The committee that the applied state names, in the epoch that continues that state. */
+  private record Named(Epoch epoch, Committee committee) {}
+
+  private static final class Due {
+    final NextEpoch next;
+    final Instant since;
+    final Set<PeerId> peers = new LinkedHashSet<>();
+    @Nullable Ready own;
+    boolean signing;
+    long repeatNanos = FIRST_REPEAT_NANOS;
+
+    Due(NextEpoch next, Instant since) {
+      this.next = next;
+      this.since = since;
+      next.committee().members().forEach(member -> peers.add(member.key().toPeerId()));
+    }
+  }
+
+  public DueChange(
+      NodeContext node,
+      ReplicaLoop loop,
+      Forwarder forwarder,
+      SafetyGuard guard,
+      Supplier<AttestLane> attestLane,
+      NamedCommittee namedCommittee) {
+    this.node = node;
+    this.loop = loop;
+    this.forwarder = forwarder;
+    this.guard = guard;
+    this.attestLane = attestLane;
+    this.namedCommittee = namedCommittee;
+    this.book = newBook();
+  }
+
+  private ReadyBook newBook() {
+    return new ReadyBook(
+        node.epochs.current().membership(),
+        node.components.crypto().verifier(),
+        node.components.epochSettings().patience(),
+        node.scheduling::nanoTime);
+  }
+
+  /** Returns who is ready to end the replica's epoch. Any thread. */
+  public ReadyBook book() {
+    return book;
+  }
+
+  /** The application's state is that after this block. On the application lane. */
+  public void onApplied(Block block) {
+    Membership latest = node.epochs.history().latest();
+    if (EpochTable.after(block).equals(latest.epoch())) {
+      namedCommittee
+          .in(latest, StateRef.of(block.header().stateCommitment()))
+          .ifPresent(committee -> post(new Named(latest.epoch(), committee)));
+    }
+  }
+
+  private void post(Named now) {
+    if (!now.equals(posted)) {
+      posted = now;
+      loop.execute(
+          () -> {
+            named = now;
+            update();
+          });
+    }
+  }
+
+  /** The replica of another epoch has started. */
+  void onEpochBegun() {
+    book = newBook();
+    if (due != null) {
+      setDue(Optional.empty());
+    }
+    update();
+  }
+
+  private void update() {
+    EpochParts current = node.epochs.current();
+    Membership membership = current.membership();
+    int version =
+        Math.max(membership.protocolVersion(), node.components.epochSettings().allowedVersion());
+    Optional<NextEpoch> next =
+        Optional.ofNullable(named)
+            .filter(each -> each.epoch().equals(membership.epoch()) && current.isSupported())
+            .map(each -> NextEpoch.of(version, each.committee()))
+            .filter(each -> membership.objectionTo(each).isEmpty());
+    if (!next.equals(Optional.ofNullable(due).map(before -> before.next))) {
+      if (next.isEmpty()) {
+        node.reports.info("the change of members has been withdrawn");
+      }
+      setDue(next);
+    }
+  }
+
+  private void setDue(Optional<NextEpoch> next) {
+    Due now =
+        next.map(each -> new Due(each, Instant.ofEpochMilli(node.scheduling.wallMillis())))
+            .orElse(null);
+    due = now;
+    book.setDue(next);
+    next.ifPresent(each -> node.allowFramesOf(each.committee()));
+    node.members.setNamed(next.map(NextEpoch::committee));
+    loop.call((replica, nanos) -> replica.onNamed(nanos, now == null ? Set.of() : now.peers));
+    if (now != null) {
+      node.reports.changeDue(now.next);
+      check(now);
+      loop.timers().set(node.scheduling.nanoTime() + now.repeatNanos, () -> repeat(now));
+    }
+  }
+
+  /** Announces once this node is ready, and asks for blocks once a leader could end the epoch. */
+  private void check(Due change) {
+    if (!isCurrent(change)) {
+      return;
+    }
+    if (change.own == null
+        && !change.signing
+        && isConcerned(change)
+        && obstacle(change).isEmpty()) {
+      announce(change);
+    }
+    if (book.proposal(change.next.committee()).isPresent()) {
+      requestBlocks(1);
+    }
+    // A large committee takes longer to look through, and to get ready.
+    long pause = CHECK_NANOS * (1 + change.peers.size() / 256);
+    loop.timers().set(node.scheduling.nanoTime() + pause, () -> check(change));
+  }
+
+  private boolean isCurrent(Due change) {
+    return change.equals(due) && node.epochs.latest().equals(node.epochs.current().epoch());
+  }
+
+  private boolean isConcerned(Due change) {
+    return node.isMember() || change.peers.contains(node.components.self().toPeerId());
+  }
+
+  /** Returns why this node could not go along with the change yet. */
+  private Optional<String> obstacle(Due change) {
+    ReplicaStatus status = loop.status();
+    int frameBytes = node.components.wireLimits(change.next.committee()).frameBytes();
+    if (node.components.transport().maxFrameLength() < frameBytes) {
+      return Optional.of("its transport does not carry frames of " + frameBytes + " bytes");
+    }
+    if (!guard.maySignIn(node.epochs.current().epoch())) {
+      return Optional.of("it is waiting for reports from a quorum of the current members");
+    }
+    if (guard.record().floor().isAfter(status.record().highQc().view())) {
+      return Optional.of("the network has not passed its signing floor");
+    }
+    long behind = status.certifiedHeight().value() - status.decided().height().value();
+    return !loop.knowsCertifiedBlock() || behind > Lag.BEHIND_BLOCKS
+        ? Optional.of("it is catching up")
+        : Optional.empty();
+  }
+
+  private void announce(Due change) {
+    Hash committee = change.next.committeeHash();
+    int version = change.next.protocolVersion();
+    Statement statement = book.statement(committee, version);
+    change.signing = true;
+    attestLane
+        .get()
+        .signReady(
+            statement,
+            signature -> {
+              if (isCurrent(change)) {
+                var own = new Announcement(node.components.self(), committee, version, signature);
+                change.own = new Ready(statement.epoch(), List.of(own));
+                sendOwn(change, Recipients.EVERYONE);
+              }
+            },
+            failure -> node.reports.trouble("the signer failed to announce readiness: " + failure));
+  }
+
+  private void sendOwn(Due change, Recipients to) {
+    Ready own = change.own;
+    if (own != null) {
+      book.add(node.components.self().toPeerId(), own);
+      node.outbound.send(to, own);
+    }
+  }
+
+  private void repeat(Due change) {
+    if (!isCurrent(change)) {
+      return;
+    }
+    change.signing = false;
+    sendOwn(change, Recipients.EVERYONE);
+    if (change.repeatNanos >= 4 * FIRST_REPEAT_NANOS && isConcerned(change)) {
+      node.reports.changeWaits(
+          status(change).missing(), change.own == null ? obstacle(change) : Optional.empty());
+    }
+    change.repeatNanos = Math.min(2 * change.repeatNanos, LONGEST_REPEAT_NANOS);
+    loop.timers().set(node.scheduling.nanoTime() + change.repeatNanos, () -> repeat(change));
+  }
+
+  /** Takes announcements from a peer. */
+  void onReady(PeerId from, Ready ready) {
+    if (ready.next().equals(node.epochs.current().epoch().next()) && !book.add(from, ready)) {
+      node.rejections.add(from, "an announcement of readiness failed verification");
+    }
+  }
+
+  public void onPeer(PeerId peer, boolean present) {
+    Due change = due;
+    if (!present) {
+      book.onAbsent(peer);
+    } else if (change != null && isCurrent(change) && !node.strangers.include(peer)) {
+      sendOwn(change, Recipients.only(peer));
+    }
+  }
+
+  /** A peer is getting a signing floor, and is not ready until the network has passed that. */
+  void onReportRequest(PeerId from) {
+    if (due != null && !node.strangers.include(from)) {
+      loop.execute(() -> requestBlocks(BLOCKS_PAST_A_FLOOR));
+    }
+  }
+
+  /** Makes an idle network decide so many more blocks. Only a member can. */
+  public void requestBlocks(int count) {
+    if (loop.status().signs()) {
+      forwarder.requestUpTo(loop.status().decided().height().value() + count);
+    }
+  }
+
+  /** Returns the state of the change that is due, if any. Any thread. */
+  public Optional<EpochStatus.Change> status() {
+    return Optional.ofNullable(due).map(this::status);
+  }
+
+  private EpochStatus.Change status(Due change) {
+    Set<PublicKey> ready = book.announcements(change.next, true).keySet();
+    Map<Boolean, List<PublicKey>> byReadiness =
+        Stream.of(node.epochs.current().membership().committee(), change.next.committee())
+            .flatMap(committee -> committee.members().stream())
+            .map(Member::key)
+            .distinct()
+            .collect(Collectors.partitioningBy(ready::contains, Collectors.toUnmodifiableList()));
+    return new Pending(
+        change.next.committee(),
+        change.next.protocolVersion(),
+        change.since,
+        byReadiness.getOrDefault(true, List.of()),
+        byReadiness.getOrDefault(false, List.of()));
+  }
+
+  private record Pending(
+      Committee committee,
+      int protocolVersion,
+      Instant dueSince,
+      List<PublicKey> ready,
+      List<PublicKey> missing)
+      implements EpochStatus.Change {}
+}

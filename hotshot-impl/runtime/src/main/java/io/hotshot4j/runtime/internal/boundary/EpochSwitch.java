@@ -1,0 +1,273 @@
+package io.hotshot4j.runtime.internal.boundary;
+
+import io.hotshot4j.api.EpochStatus;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.core.Input;
+import io.hotshot4j.core.Recovered;
+import io.hotshot4j.core.Replica;
+import io.hotshot4j.core.ReplicaConfig;
+import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.runtime.internal.verify.EpochSink;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.transport.PeerId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/**
+ * Replaces the replica when the durable chain has reached another epoch, and passes on what peers
+ * say about epochs. On the replica thread unless stated otherwise.
+ */
+public final class EpochSwitch implements EpochSink {
+  private static final long FIRST_REPEAT_NANOS = 250_000_000L;
+  private static final long LONGEST_REPEAT_NANOS = 8_000_000_000L;
+
+  private final NodeContext node;
+  private final EpochTable epochs;
+  private final ReplicaLoop loop;
+  private final SafetyGuard guard;
+  private final DueChange change;
+  private final Consumer<EpochParts> parts;
+
+  /** The members that have sent a message about epochs. Any thread. */
+  private final Set<PeerId> supporters = ConcurrentHashMap.newKeySet();
+
+  private final AtomicBoolean polling = new AtomicBoolean();
+
+  /** The block of a snapshot from another epoch, until the chain begins there. */
+  private Optional<BlockHeight> jump = Optional.empty();
+
+  private boolean endsAdded;
+
+  /** Creates the switch; {@code parts} moves the node's other parts into an epoch. */
+  public EpochSwitch(
+      NodeContext node,
+      ReplicaLoop loop,
+      SafetyGuard guard,
+      DueChange change,
+      Consumer<EpochParts> parts) {
+    this.node = node;
+    this.epochs = node.epochs;
+    this.loop = loop;
+    this.guard = guard;
+    this.change = change;
+    this.parts = parts;
+    epochs.onEnd(end -> onEndAdded());
+  }
+
+  /** Creates the replica of the current epoch, which the guard has entered. */
+  public static Replica newReplica(NodeContext node, SafetyGuard guard, Recovered stored) {
+    NodeComponents components = node.components;
+    EpochParts current = node.epochs.current();
+    Membership membership = current.membership();
+    Recovered recovered = stored.in(membership, guard, node.scheduling::nonce);
+    current.certificates().trust(recovered.record().highQc());
+    return new Replica(
+        ReplicaConfig.of(
+            membership,
+            components.self(),
+            current.isSupported() && guard.maySignIn(membership.epoch()),
+            components.options().timing(),
+            components.crypto().quorums()),
+        membership,
+        recovered,
+        components.voteBroadcastLimit());
+  }
+
+  /** Gives the current replica its first inputs. */
+  public void start() {
+    EpochParts current = epochs.current();
+    if (!current.isSupported()) {
+      loop.retire();
+      node.reports.versionUnknown(current.membership());
+    } else {
+      passOnEnd();
+    }
+    // First, so that no peer gets a message of this epoch before it can know of the epoch.
+    repeatEnd(current.membership(), FIRST_REPEAT_NANOS);
+    loop.step(new Input.Started());
+  }
+
+  /** The chain is durable up to this block. */
+  public void onDurable(Block last, CommitProof proof) {
+    if (!EpochTable.after(last).equals(epochs.current().epoch())) {
+      loop.execute(() -> begin(last, proof));
+    }
+  }
+
+  /** The chain is about to begin anew at a block of a later epoch than the replica's. */
+  public void jumpTo(Block block) {
+    jump = Optional.of(block.height());
+    loop.retire();
+  }
+
+  /** Returns whether the replica is done and the next one has not begun. */
+  public boolean isSwitching() {
+    return jump.isPresent() || epochs.current().membership().isEndedBy(loop.status().decided());
+  }
+
+  private void begin(Block last, CommitProof proof) {
+    if (jump.filter(height -> height.isAfter(last.height())).isPresent()) {
+      return;
+    }
+    jump = Optional.empty();
+    EpochEnd.of(last, proof).ifPresent(epochs::addDecided);
+    epochs.enter(EpochTable.after(last));
+    EpochParts current = epochs.current();
+    guard.enter(current.membership(), epochs::endView);
+    var stored =
+        new Recovered(guard.record(), last, Optional.of(proof), List.of(), Optional.empty());
+    Replica previous = loop.replace(newReplica(node, guard, stored));
+    node.members.update();
+    node.reports.epochBegun(current.membership(), node.isMember());
+    parts.accept(current);
+    start();
+    for (PeerId member : current.peers()) {
+      if (node.peers.isPresent(member)) {
+        loop.step(new Input.PeerChanged(member, true));
+      }
+    }
+    loop.call((replica, now) -> replica.inherit(now, previous));
+    change.onEpochBegun();
+  }
+
+  /** Tells both committees about the previous end until a block of this epoch is certified. */
+  private void repeatEnd(Membership membership, long pauseNanos) {
+    Epoch ended = membership.root().leaf().epoch();
+    if (ended.equals(membership.epoch())
+        || !epochs.latest().equals(membership.epoch())
+        || hasCertified()) {
+      return;
+    }
+    PublicKey self = node.components.self();
+    if (node.isMember() || epochs.parts(ended).membership().committee().indexOf(self).isPresent()) {
+      node.ends.broadcast(ended);
+      loop.timers()
+          .set(
+              node.scheduling.nanoTime() + pauseNanos,
+              () -> repeatEnd(membership, Math.min(2 * pauseNanos, LONGEST_REPEAT_NANOS)));
+    }
+  }
+
+  /** Returns whether the committee of the replica's epoch has certified a block. Any thread. */
+  private boolean hasCertified() {
+    return loop.status().record().highQc().signers().size() > 0;
+  }
+
+  /** The replica may be in a step, and further ends may follow at once. */
+  private void onEndAdded() {
+    if (!endsAdded) {
+      endsAdded = true;
+      loop.execute(
+          () -> {
+            endsAdded = false;
+            passOnEnd();
+          });
+    }
+  }
+
+  private void passOnEnd() {
+    Committee latest = epochs.history().latest().committee();
+    epochs
+        .history()
+        .end(epochs.current().epoch())
+        .ifPresent(
+            end ->
+                loop.call((replica, now) -> replica.onEnd(now, end, latest, node.peers.present())));
+  }
+
+  @Override
+  public void onEpochSeen(PeerId from, Epoch epoch) {
+    node.ends.onEpochSeen(from, epoch);
+  }
+
+  @Override
+  public void onEpochMessage(PeerId from, EpochMessage message) {
+    if (epochs.latest().equals(Epoch.FIRST) && epochs.current().peers().contains(from)) {
+      supporters.add(from);
+    }
+    if (message instanceof EpochMessage.Ends ends) {
+      node.ends.onEnds(from, ends);
+    } else if (message instanceof EpochMessage.EndsRequest request) {
+      node.ends.onRequest(from, request);
+    } else if (message instanceof EpochMessage.Ready ready) {
+      node.ends.onEpochSeen(from, new Epoch(Math.max(0, ready.next().value() - 1)));
+      change.onReady(from, ready);
+    }
+  }
+
+  @Override
+  public void onReportRequest(PeerId from) {
+    change.onReportRequest(from);
+  }
+
+  /** The transport has reported a peer. */
+  public void onPeer(PeerId peer, boolean present) {
+    change.onPeer(peer, present);
+    if (present && !hasCertified()) {
+      node.probe(peer); // Otherwise the replica has greeted it with a certificate.
+    }
+  }
+
+  /** Implements {@link HotShotNode#pollEpochSupport}. Any thread. */
+  public Set<PublicKey> pollSupport() {
+    Membership latest = epochs.history().latest();
+    Set<PublicKey> known = new LinkedHashSet<>();
+    List<PeerId> unknown = new ArrayList<>();
+    for (Member member : latest.committee().members()) {
+      if (!latest.epoch().equals(Epoch.FIRST)
+          || member.key().equals(node.components.self())
+          || supporters.contains(member.key().toPeerId())) {
+        known.add(member.key());
+      } else {
+        unknown.add(member.key().toPeerId());
+      }
+    }
+    if (!unknown.isEmpty() && polling.compareAndSet(false, true)) {
+      loop.execute(
+          () -> {
+            polling.set(false);
+            unknown.forEach(node.ends::ask);
+          });
+    }
+    return Collections.unmodifiableSet(known);
+  }
+
+  /** Returns the status. Any thread. */
+  public EpochStatus status() {
+    QuorumCertificate highQc = loop.status().record().highQc();
+    EpochParts current = epochs.parts(highQc.epoch());
+    Optional<EpochStatus.Change> due = change.status();
+    PublicKey self = node.components.self();
+    boolean mayLeave =
+        current.epoch().equals(epochs.latest())
+            && highQc.signers().size() > 0
+            && current.membership().committee().indexOf(self).isEmpty()
+            && due.filter(each -> each.committee().indexOf(self).isPresent()).isEmpty();
+    return new Status(current.membership(), due, mayLeave, current.isSupported());
+  }
+
+  private record Status(
+      Membership membership, Optional<Change> change, boolean mayLeave, boolean isSupported)
+      implements EpochStatus {}
+}

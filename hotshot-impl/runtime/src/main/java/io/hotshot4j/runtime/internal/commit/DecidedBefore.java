@@ -1,0 +1,87 @@
+package io.hotshot4j.runtime.internal.commit;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.runtime.internal.context.Reports;
+import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import io.hotshot4j.runtime.internal.record.BlockLog;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Tells a new pool what was decided shortly before this start, so that a client's retry is still
+ * recognized as a duplicate. The limits bound the start time; doc/guide/transactions.md states
+ * them.
+ */
+public final class DecidedBefore {
+  private static final int MOST_BLOCKS = 2_048;
+  private static final long MOST_BYTES = 32 << 20;
+
+  /** A failing disk may take seconds for each. */
+  private static final int MOST_UNREADABLE = 64;
+
+  private final TransactionPool pool;
+  private final UnaryOperator<Payload> effective;
+
+  /** Newest first. */
+  private final Deque<Unreadable> unreadable = new ArrayDeque<>();
+
+  private record Unreadable(BlockHeight height, UncheckedIOException why) {}
+
+  public DecidedBefore(TransactionPool pool, UnaryOperator<Payload> effective) {
+    this.pool = pool;
+    this.effective = effective;
+  }
+
+  /** Reads the latest blocks, and skips those that are unreadable. */
+  public void read(BlockLog log, Reports reports) {
+    Deque<Payload> newestLast = new ArrayDeque<>();
+    int transactions = 0;
+    long bytes = 0;
+    for (long height = log.lastDecided().value();
+        height > 0
+            && newestLast.size() < MOST_BLOCKS
+            && bytes < MOST_BYTES
+            && transactions < pool.remembered()
+            && unreadable.size() < MOST_UNREADABLE;
+        height--) {
+      try {
+        Optional<BlockLog.Decided> decided = log.decided(new BlockHeight(height));
+        if (decided.isEmpty()) {
+          break;
+        }
+        Payload payload = BlockLog.payload(decided.get().record());
+        bytes += payload.encoded().length();
+        Payload counted = effective.apply(payload);
+        newestLast.addFirst(counted);
+        transactions += counted.transactions().size();
+      } catch (UncheckedIOException e) {
+        unreadable.add(new Unreadable(new BlockHeight(height), e));
+      }
+    }
+    if (!unreadable.isEmpty()) {
+      reports.warn(
+          "Transactions decided earlier may be accepted again: "
+              + unreadable.element().why().getMessage());
+    }
+    newestLast.forEach(pool::remember);
+  }
+
+  /** Fetches the skipped blocks in the background, newest first, until one is not available. */
+  public void fetchUnreadable(PeerRepair repair) {
+    Unreadable next = unreadable.poll();
+    if (next != null) {
+      var unused =
+          repair
+              .getIfAvailable(next.height(), next.why())
+              .thenAccept(
+                  block -> {
+                    block.payload().map(effective).ifPresent(pool::remember);
+                    fetchUnreadable(repair);
+                  });
+    }
+  }
+}

@@ -1,0 +1,377 @@
+package io.hotshot4j.runtime.internal.commit;
+
+import io.hotshot4j.api.ForkEvidence;
+import io.hotshot4j.api.ForkException;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.core.Effect;
+import io.hotshot4j.runtime.internal.apply.ApplicationLane;
+import io.hotshot4j.runtime.internal.apply.ApplyCursor;
+import io.hotshot4j.runtime.internal.apply.BlockRepair;
+import io.hotshot4j.runtime.internal.apply.FinalBlock;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.lane.InOrder;
+import io.hotshot4j.runtime.internal.lane.Stages;
+import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.runtime.internal.record.ProofRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes blocks to the log: known ones, which need not be durable at once, and final ones, which
+ * are durable before anybody is told. On the replica thread.
+ */
+public final class Decisions {
+  /** Pruning is asked for once in so many blocks or bytes, whatever comes first. */
+  private static final long PRUNE_INTERVAL = 32;
+
+  private static final long PRUNE_INTERVAL_BYTES = 4L << 20;
+
+  private final NodeContext node;
+  private final ConsensusStorage storage;
+  private final BlockLog log;
+  private final PayloadMemory memory;
+  private final ApplicationLane application;
+  private final ApplyCursor cursor;
+  private final BlockRepair repair;
+  private final Executor replicaThread;
+  private final LongSupplier keptFrom;
+
+  /** The writes that advance the decided chain, which must take effect in their order. */
+  private final InOrder chainWrites;
+
+  private final WriteBacklog backlog = new WriteBacklog();
+
+  /** Payloads of blocks that the storage has not written yet, which it holds in memory anyway. */
+  private final Map<Hash, Payload> unwritten = new HashMap<>();
+
+  /** Decisions in order; the first of them waits for a payload that cannot be read. */
+  private final ArrayDeque<Effect.Decide> waiting = new ArrayDeque<>();
+
+  /** Payloads of its blocks that others have given. */
+  private final Map<Hash, Payload> repaired = new HashMap<>();
+
+  private @Nullable UncheckedIOException misread;
+
+  private BiConsumer<Block, CommitProof> watcher = (block, proof) -> {};
+  private long nextPrune;
+  private long bytesSincePrune;
+
+  /** Prunes the log below the height that {@code keptFrom} gives. */
+  public Decisions(
+      NodeContext node,
+      BlockLog log,
+      PayloadMemory memory,
+      ApplicationLane application,
+      ApplyCursor cursor,
+      BlockRepair repair,
+      Executor replicaThread,
+      LongSupplier keptFrom) {
+    this.node = node;
+    this.storage = node.components.storage();
+    this.log = log;
+    this.memory = memory;
+    this.application = application;
+    this.cursor = cursor;
+    this.repair = repair;
+    this.replicaThread = replicaThread;
+    this.keptFrom = keptFrom;
+    this.chainWrites = new InOrder(replicaThread, node.onFailure);
+  }
+
+  /** Has a watcher told of the last block whenever the durable chain has grown. */
+  public void watch(BiConsumer<Block, CommitProof> newWatcher) {
+    watcher = newWatcher;
+  }
+
+  /** Hands a block to the log, with what this node keeps of its payload if that is held. */
+  public void store(Effect.StoreBlock effect) {
+    Hash leaf = effect.block().commitment();
+    Optional<Payload> held = effect.complete() ? inMemory(effect.block()) : Optional.empty();
+    held.ifPresent(payload -> unwritten.put(leaf, payload));
+    // It may have been stored without before, because it was certified.
+    append(
+        record(effect),
+        memory.custody().isDispersed() && effect.complete(),
+        () -> held.ifPresent(payload -> unwritten.remove(leaf)));
+  }
+
+  /**
+   * Keeps a block with its payload that was stored without; then the next start has it, too, unless
+   * power is lost before the next sync.
+   */
+  public void supplement(BlockRecord whole, Runnable then) {
+    append(whole, true, then);
+  }
+
+  private void append(BlockRecord record, boolean supersedes, Runnable then) {
+    Block block = record.block();
+    List<Bytes> parts = record.parts();
+    WriteBatch batch =
+        WriteBatch.ofBlock(
+            new WriteBatch.BlockRecord(block.commitment(), block.view(), parts, supersedes));
+    long length = parts.stream().mapToLong(Bytes::length).sum();
+    backlog.begin(length);
+    Stages.then(
+        storage.append(batch, Durability.BUFFERED),
+        replicaThread,
+        (done, failure) -> {
+          if (failure != null) {
+            node.onFailure.accept(failure);
+          } else {
+            backlog.end(length);
+            then.run();
+          }
+        });
+  }
+
+  /** With the payload where it is held: a member that keeps shares has those of its own blocks. */
+  private BlockRecord record(Effect.StoreBlock effect) {
+    Block block = effect.block();
+    if (!effect.complete()) {
+      return new BlockRecord(block, effect.justify(), Bytes.EMPTY);
+    }
+    Optional<Payload> payload = payload(block);
+    if (payload.isPresent()) {
+      return new BlockRecord(block, effect.justify(), payload.get().encoded());
+    }
+    Optional<BlockRecord> before = stored(block.commitment());
+    return before
+        .filter(BlockRecord::hasPayload) // It had to make room in memory, and is not given up here.
+        .or(
+            () ->
+                memory
+                    .share(block.header().vidCommitment())
+                    .or(() -> before.flatMap(BlockRecord::share))
+                    .map(
+                        own ->
+                            new BlockRecord(
+                                block, effect.justify(), Bytes.EMPTY, Optional.of(own))))
+        .orElseThrow(
+            () -> new IllegalStateException("No payload or share is in memory for " + block));
+  }
+
+  public void decide(Effect.Decide effect) {
+    waiting.add(effect);
+    if (waiting.size() == 1) {
+      decideWaiting();
+    }
+    if (!waiting.isEmpty()) {
+      application.decidedAhead(effect.blocks().get(effect.blocks().size() - 1).block());
+    }
+  }
+
+  private void decideWaiting() {
+    while (!waiting.isEmpty()) {
+      List<FinalBlock> blocks = new ArrayList<>();
+      for (Effect.Decided decided : waiting.element().blocks()) {
+        FinalBlock block = read(decided);
+        if (block.payload().isEmpty() && !memory.custody().isDispersed()) {
+          awaitRepair(decided);
+          return;
+        }
+        blocks.add(block);
+      }
+      waiting.remove();
+      repaired.clear();
+      decide(blocks);
+    }
+  }
+
+  private FinalBlock read(Effect.Decided decided) {
+    Block block = decided.block();
+    return new FinalBlock(
+        block,
+        decided.proof(),
+        Optional.ofNullable(repaired.get(block.commitment())).or(() -> payload(block)));
+  }
+
+  /** A final block cannot be taken back, so what follows it waits until its payload has come. */
+  private void awaitRepair(Effect.Decided decided) {
+    Block block = decided.block();
+    Effect.Decide first = waiting.element();
+    Throwable why =
+        misread != null
+            ? misread
+            : new IllegalStateException("No payload is available for decided " + block);
+    Stages.then(
+        repair.get(
+            block.height(), () -> Optional.of(read(decided)).filter(FinalBlock::isWhole), why),
+        replicaThread,
+        (found, failure) -> {
+          if (!first.equals(waiting.peek())) {
+            return; // The chain has begun anew above it.
+          }
+          if (failure != null) {
+            node.onFailure.accept(failure);
+          } else if (found != null) {
+            repaired.put(block.commitment(), found.payload().orElseThrow());
+            decideWaiting();
+          }
+        });
+  }
+
+  private void decide(List<FinalBlock> blocks) {
+    List<WriteBatch.DecidedRecord> records = new ArrayList<>();
+    for (FinalBlock each : blocks) {
+      Block block = each.block();
+      records.add(
+          new WriteBatch.DecidedRecord(
+              block.height(), block.commitment(), ProofRecord.encode(each.proof())));
+      node.strangers.onDecided(block.header().payloadLength());
+    }
+    Block last = blocks.get(blocks.size() - 1).block();
+    application.decided(blocks);
+    memory.prune(last.view());
+    long length = blocks.stream().mapToLong(FinalBlock::length).sum();
+    backlog.begin(length);
+    chainWrites.then(
+        storage.append(new WriteBatch(Optional.empty(), List.of(), records), Durability.SYNCED),
+        () -> {
+          backlog.end(length);
+          log.onDurable(last);
+          cursor.onDurable(blocks);
+          blocks.forEach(block -> node.reports.decided(block.block()));
+          prune(last, length);
+          watcher.accept(last, blocks.get(blocks.size() - 1).proof());
+        });
+  }
+
+  /**
+   * The chain goes on from the block of a snapshot, whose state the application has. What is
+   * decided from now on follows it.
+   *
+   * @param then run once that is durable
+   */
+  void beginAnew(SnapshotRecord record, Runnable then) {
+    Block block = record.block();
+    WriteBatch first = record.beginning();
+    forgetUpTo(block);
+    boolean othersWait = !waiting.isEmpty();
+    application.decided(List.of(new FinalBlock(block, record.proof(), Optional.empty())));
+    memory.prune(block.view());
+    chainWrites.then(
+        storage.beginAnew(first),
+        () -> {
+          log.onDurable(block);
+          watcher.accept(block, record.proof());
+          then.run();
+          if (othersWait) {
+            decideWaiting();
+          }
+        });
+  }
+
+  /** Drops the waiting decisions that a snapshot at this block makes needless. */
+  private void forgetUpTo(Block block) {
+    repaired.clear();
+    while (waitsAtOrBelow(block.height())) {
+      List<Effect.Decided> above = new ArrayList<>();
+      for (Effect.Decided each : waiting.remove().blocks()) {
+        Block own = each.block();
+        if (own.height().isAfter(block.height())) {
+          above.add(each);
+        } else if (own.height().equals(block.height())
+            && !own.commitment().equals(block.commitment())) {
+          throw new ForkException(
+              new ForkEvidence(block + " has a commit proof but conflicts with " + own, List.of()));
+        }
+      }
+      if (!above.isEmpty()) {
+        waiting.addFirst(new Effect.Decide(above));
+      }
+    }
+  }
+
+  /** Whether a decision is not in the log, because a payload is missing. */
+  public boolean isWaiting() {
+    return !waiting.isEmpty();
+  }
+
+  /** Whether a decision at or below this height is not in the log, because a payload is missing. */
+  public boolean waitsAtOrBelow(BlockHeight height) {
+    Effect.Decide first = waiting.peek();
+    return first != null && !first.blocks().get(0).block().height().isAfter(height);
+  }
+
+  /** Stores a block that a member has supplied in place of a record that cannot be read. */
+  public void rewrite(FinalBlock supplied) {
+    Block block = supplied.block();
+    if (supplied.isWhole() && !log.hasPayload(block)) {
+      Bytes payload = supplied.payload().orElseThrow().encoded();
+      supplement(new BlockRecord(block, Optional.empty(), payload), () -> {});
+    }
+  }
+
+  /** Whether more waits for the storage than may. */
+  public boolean isFull() {
+    return backlog.isFull();
+  }
+
+  /**
+   * Runs what leads to more blocks once the storage has written most of those before.
+   *
+   * @param kind only the latest of each kind is run
+   */
+  public void whenWritten(Object kind, Runnable request) {
+    backlog.whenSmall(kind, request);
+  }
+
+  /** The payload of a block, from memory or else from the log of those who keep payloads. */
+  public Optional<Payload> payload(Block block) {
+    Optional<Payload> inMemory = inMemory(block);
+    return inMemory.isPresent() || !memory.custody().storesPayloads()
+        ? inMemory
+        : ifReadable(() -> log.payload(block));
+  }
+
+  private Optional<BlockRecord> stored(Hash leaf) {
+    return ifReadable(() -> log.block(leaf));
+  }
+
+  /** What cannot be read is not held: others have it. */
+  private <T> Optional<T> ifReadable(Supplier<Optional<T>> read) {
+    try {
+      return read.get();
+    } catch (UncheckedIOException e) {
+      misread = e;
+      node.reports.trouble("cannot read a stored block: " + e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Payload> inMemory(Block block) {
+    return memory
+        .find(block.header())
+        .or(() -> Optional.ofNullable(unwritten.get(block.commitment())));
+  }
+
+  private void prune(Block decided, long length) {
+    bytesSincePrune += length;
+    if (decided.height().value() >= nextPrune || bytesSincePrune >= PRUNE_INTERVAL_BYTES) {
+      bytesSincePrune = 0;
+      nextPrune = decided.height().value() + PRUNE_INTERVAL;
+      storage.prune(decided.view(), new BlockHeight(keptFrom.getAsLong()));
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package io.hotshot4j.runtime.internal.commit;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.core.Input;
+import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.runtime.internal.apply.BlockRepair;
+import io.hotshot4j.runtime.internal.apply.FinalBlock;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.repair.BlockSearches;
+import io.hotshot4j.transport.PeerId;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gets decided blocks that the storage cannot read from other members, or has a snapshot take their
+ * place if the members have pruned them. On the replica thread unless stated otherwise.
+ */
+public final class PeerRepair implements BlockRepair {
+  private final NodeContext node;
+  private final ReplicaLoop loop;
+  private final BlockSearches searches;
+  private final List<Request> requests = new ArrayList<>();
+  private final CompletableFuture<Void> needed = new CompletableFuture<>();
+  private @Nullable SnapshotSync snapshots;
+  private Consumer<FinalBlock> rewrite = block -> {};
+
+  /** The last range that was supplied, because damage often covers consecutive blocks. */
+  private @Nullable RangeResponse latest;
+
+  /** The node cannot continue without a block that is {@code essential}. */
+  private record Request(
+      BlockSearches.Search search,
+      Supplier<Optional<FinalBlock>> again,
+      Throwable why,
+      boolean essential,
+      CompletableFuture<FinalBlock> found) {}
+
+  public PeerRepair(NodeContext node, ReplicaLoop loop) {
+    this.node = node;
+    this.loop = loop;
+    this.searches = BlockSearches.of(node);
+  }
+
+  /**
+   * Completes the wiring, before the node starts.
+   *
+   * @param rewrite stores a block that a member has supplied
+   */
+  public void use(SnapshotSync snapshots, Consumer<FinalBlock> rewrite) {
+    this.snapshots = snapshots;
+    this.rewrite = rewrite;
+  }
+
+  /** Completes when the node first waits for a block, which needs the replica thread to run. */
+  public CompletableFuture<Void> needed() {
+    return needed;
+  }
+
+  @Override
+  public CompletableFuture<FinalBlock> get(
+      BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why) {
+    node.reports.trouble(
+        "cannot read the block at height " + height + "; requesting it from peers: " + why);
+    CompletableFuture<FinalBlock> found = request(height, again, why, true);
+    needed.complete(null);
+    return found;
+  }
+
+  /** Requests a block that the node can do without. Any thread. */
+  CompletableFuture<FinalBlock> getIfAvailable(BlockHeight height, Throwable why) {
+    return request(height, Optional::empty, why, false);
+  }
+
+  private CompletableFuture<FinalBlock> request(
+      BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why, boolean essential) {
+    CompletableFuture<FinalBlock> found = new CompletableFuture<>();
+    loop.execute(
+        () -> {
+          BlockSearches.Search search = searches.begin(height, node.scheduling.nanoTime());
+          Request request = new Request(search, again, why, essential, found);
+          requests.add(request);
+          round(request);
+        });
+    return found;
+  }
+
+  private void round(Request request) {
+    if (request.found().isDone()) {
+      return;
+    }
+    SnapshotSync sync = Objects.requireNonNull(snapshots);
+    BlockSearches.Search search = request.search();
+    if (!search.height.isAfter(sync.restoredHeight())) {
+      requests.remove(request); // Whoever waited has continued from the snapshot.
+      return;
+    }
+    Optional<FinalBlock> block = read(request).or(() -> supplied(search.height));
+    if (block.isPresent()) {
+      complete(request, block.get());
+      return;
+    }
+    long now = node.scheduling.nanoTime();
+    if (request.essential() && search.isSnapshotDue(now)) {
+      sync.replace(search.height, request.found());
+    }
+    if (search.isOverdue(now) && !(request.essential() && sync.isUnderway())) {
+      requests.remove(request);
+      request.found().completeExceptionally(search.failure(request.why()));
+    } else {
+      loop.timers().set(search.round(now), () -> round(request));
+    }
+  }
+
+  private void complete(Request request, FinalBlock block) {
+    requests.remove(request);
+    request.found().complete(block);
+  }
+
+  private static Optional<FinalBlock> read(Request request) {
+    try {
+      return request.again().get();
+    } catch (UncheckedIOException e) {
+      return Optional.empty(); // The first failure has been reported.
+    }
+  }
+
+  /** Whether a request has outlasted its time limit, and waits only for a snapshot. */
+  public boolean isOverdue() {
+    return !requests.isEmpty()
+        && requests.stream()
+            .anyMatch(
+                request ->
+                    request.essential() && request.search().isOverdue(node.scheduling.nanoTime()));
+  }
+
+  /** Returns whether an input supplies a requested block, and is therefore consumed. */
+  public boolean takes(Input input) {
+    if (requests.isEmpty()
+        || !(input instanceof Input.Received received)
+        || !(received.message().message() instanceof RangeResponse range)) {
+      return false;
+    }
+    PeerId from = received.message().from();
+    if (range.blocks().isEmpty()) {
+      requests.forEach(request -> request.search().onEmpty(from, range.decided()));
+      return false; // It does not say which request it answers, and may be for the replica.
+    }
+    BlockHeight height = range.blocks().get(0).block().height();
+    List<Request> answered =
+        requests.stream().filter(request -> request.search().height.equals(height)).toList();
+    if (answered.isEmpty()) {
+      return false;
+    }
+    searches.onSupplied(from);
+    latest = range;
+    FinalBlock block = supplied(height).orElseThrow();
+    answered.forEach(request -> complete(request, block));
+    return true;
+  }
+
+  /** Takes a block from the latest range, and stores it again. */
+  private Optional<FinalBlock> supplied(BlockHeight height) {
+    RangeResponse range = latest;
+    if (range == null) {
+      return Optional.empty();
+    }
+    long index = height.value() - range.blocks().get(0).block().height().value();
+    if (index < 0 || index >= range.blocks().size()) {
+      return Optional.empty();
+    }
+    RangeResponse.Entry entry = range.blocks().get((int) index);
+    FinalBlock block =
+        new FinalBlock(
+            entry.block(),
+            BlockSearches.proofOf(range, (int) index),
+            node.components.custody().isDispersed()
+                ? Optional.empty()
+                : Optional.of(entry.verifiedPayload()));
+    rewrite.accept(block);
+    return Optional.of(block);
+  }
+}

@@ -1,0 +1,294 @@
+package io.hotshot4j.runtime.internal.commit;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.core.Input;
+import io.hotshot4j.runtime.internal.apply.ApplicationLane;
+import io.hotshot4j.runtime.internal.apply.ApplyCursor;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.snapshot.Restorer;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
+import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.start.Startup;
+import io.hotshot4j.transport.PeerId;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a running node go on that needs blocks which nobody keeps any more: it takes the
+ * application's state after a later one from another member, and its chain begins anew there. The
+ * record of what it has signed stays.
+ *
+ * <p>The snapshot is stored first, the application restored next, and last the chain begins. After
+ * a crash in between the next start finds a snapshot above its chain and does the rest ({@code
+ * Joining}).
+ */
+public final class SnapshotSync {
+  /** How long a search that found nothing is not repeated. */
+  private static final long AGAIN_NANOS = 30_000_000_000L;
+
+  /** How long a restore waits for running builds and validations, which may never complete. */
+  private static final long RUNNING_CALLS_NANOS = 5_000_000_000L;
+
+  private final Optional<String> objection;
+  private final NodeContext node;
+  private final Startup startup;
+  private final Snapshots snapshots;
+  private final ApplicationLane application;
+  private final Consumer<Block> validateAgain;
+  private final ApplyCursor cursor;
+  private final Decisions decisions;
+  private final ReplicaLoop loop;
+  private final Consumer<Block> jumpTo;
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private volatile @Nullable SnapshotFetch fetch;
+
+  // On the replica thread.
+  private boolean underway;
+  private BlockHeight restoredHeight = BlockHeight.GENESIS;
+  private long notBeforeNanos;
+  private Optional<BlockHeight> sought = Optional.empty();
+  private Optional<BlockHeight> told = Optional.empty();
+
+  /**
+   * Of one node.
+   *
+   * @param validateAgain has an undecided block validated; called on the replica thread
+   * @param jumpTo retires the replica, because the chain begins anew in a later epoch
+   */
+  public SnapshotSync(
+      NodeContext node,
+      Startup startup,
+      Snapshots snapshots,
+      ApplicationLane application,
+      Consumer<Block> validateAgain,
+      ApplyCursor cursor,
+      Decisions decisions,
+      ReplicaLoop loop,
+      Consumer<Block> jumpTo) {
+    this.jumpTo = jumpTo;
+    this.node = node;
+    this.objection = node.components.objectionToSnapshots();
+    this.startup = startup;
+    this.snapshots = snapshots;
+    this.application = application;
+    this.validateAgain = validateAgain;
+    this.cursor = cursor;
+    this.decisions = decisions;
+    this.loop = loop;
+  }
+
+  /** Nobody has the blocks above a height. On the replica thread. */
+  public void seek(BlockHeight decided) {
+    Optional<Restorer> restorer = startup.restorer();
+    if (objection.isPresent() || restorer.isEmpty()) {
+      if (sought.equals(Optional.of(decided))) { // Else some come, if slowly.
+        tell(decided, "cannot continue from a snapshot: " + objection.orElse(""));
+      }
+      sought = Optional.of(decided);
+    } else if (!underway && node.scheduling.nanoTime() >= notBeforeNanos) {
+      begin(decided, restorer.get(), new CompletableFuture<>());
+    }
+  }
+
+  /**
+   * Looks for a snapshot at or above a decided block that neither the storage nor a member
+   * supplies, unless a search is under way or the node cannot use one. On the replica thread.
+   *
+   * @param repaired ends the search if it completes first
+   */
+  void replace(BlockHeight unreadable, CompletableFuture<?> repaired) {
+    if (objection.isEmpty() && !underway) {
+      begin(new BlockHeight(unreadable.value() - 1), startup.restorer().orElseThrow(), repaired);
+    }
+  }
+
+  private void begin(BlockHeight above, Restorer restorer, CompletableFuture<?> needless) {
+    underway = true;
+    node.scheduling.detach("snapshot-sync", () -> run(above, restorer, needless));
+  }
+
+  /** On the replica thread. */
+  boolean isUnderway() {
+    return underway;
+  }
+
+  /** The height of the last snapshot that was restored, or genesis. On the replica thread. */
+  BlockHeight restoredHeight() {
+    return restoredHeight;
+  }
+
+  /** Once for each height. */
+  private void tell(BlockHeight decided, String why) {
+    if (!told.equals(Optional.of(decided))) {
+      told = Optional.of(decided);
+      node.reports.trouble(
+          "no reachable member retains the blocks above height %s, and this node %s"
+              .formatted(decided, why));
+    }
+  }
+
+  private void ended(BlockHeight decided, boolean found) {
+    underway = false;
+    if (!found) {
+      notBeforeNanos = node.scheduling.nanoTime() + AGAIN_NANOS;
+      tell(decided, "has not obtained a later snapshot; it will keep trying");
+    }
+  }
+
+  /** Whether a frame is part of a snapshot that is awaited, and taken. Any thread. */
+  public boolean takes(PeerId from, Bytes frame) {
+    SnapshotFetch waiting = fetch;
+    if (waiting == null) {
+      return false;
+    }
+    waiting.onFrame(from, frame);
+    return true;
+  }
+
+  /** Ends a search. Any thread. */
+  public void close() {
+    closed.completeExceptionally(new IllegalStateException("closed"));
+  }
+
+  // ---------------------------------------------------------------- on a thread of its own
+
+  private void run(BlockHeight decided, Restorer restorer, CompletableFuture<?> needless) {
+    SnapshotFetch search = startup.fetch(decided, false);
+    fetch = search;
+    boolean found = false;
+    try {
+      search.start();
+      Optional<SnapshotRecord> own = own(decided);
+      found = own.isPresent() && take(own.get(), decided, restorer);
+      while (!found) {
+        CompletableFuture<Optional<SnapshotRecord>> next = search.next();
+        await(CompletableFuture.anyOf(next, needless));
+        if (!needless.isDone() && next.join().isEmpty()) {
+          break;
+        }
+        found = needless.isDone() || take(next.join().orElseThrow(), decided, restorer);
+      }
+    } catch (IOException | RuntimeException e) {
+      // Failure policy: a storage that cannot keep a snapshot may be good for everything else.
+      if (!closed.isDone()) {
+        node.reports.trouble("cannot use another member's snapshot: " + e);
+      }
+    } finally {
+      fetch = null;
+      search.close();
+    }
+    boolean done = found;
+    loop.execute(() -> ended(decided, done));
+  }
+
+  /** The stored snapshot, if it covers a block in the node's own chain above this height. */
+  private Optional<SnapshotRecord> own(BlockHeight above) {
+    BlockHeight decided = loop.status().decided().height();
+    return !decided.isAfter(above)
+        ? Optional.empty()
+        : snapshots
+            .load()
+            .filter(record -> record.block().height().isAfter(above))
+            .filter(record -> !record.block().height().isAfter(decided));
+  }
+
+  /** Whether the node can go on now. */
+  private boolean take(SnapshotRecord record, BlockHeight decided, Restorer restorer)
+      throws IOException {
+    BlockHeight height = record.block().height();
+    if (isFork(record)) {
+      loop.execute(() -> restored(record));
+      return true; // The replica stops on it, and nothing of the own chain is given up.
+    }
+    BlockHeight applied = await(cursor.pause());
+    if (!height.isAfter(applied)) {
+      cursor.goOn(applied); // The blocks have come after all.
+      return true;
+    }
+    Optional<SnapshotRecord> own;
+    try {
+      own = snapshots.replaceBy(record);
+    } catch (IOException | RuntimeException e) {
+      cursor.goOn(applied);
+      throw e;
+    }
+    await(suspended());
+    if (!await(restorer.restored(record))) {
+      try {
+        snapshots.putBack(own); // Before the application takes one that is newer.
+      } finally {
+        cursor.goOn(applied);
+        application.resume();
+      }
+      return false;
+    }
+    await(begun(record));
+    snapshots.onBegun(height);
+    application.onRestored(block -> loop.execute(() -> validateAgain.accept(block)));
+    cursor.onStateAfter(record.block());
+    cursor.goOn(height);
+    application.resume();
+    node.reports.info(
+        "continuing from the snapshot at height %s: no member retains the blocks above %s"
+            .formatted(height, decided));
+    return true;
+  }
+
+  /** Completes once nothing reads the application's state, or has done so for too long. */
+  private CompletableFuture<Void> suspended() {
+    CompletableFuture<Void> idle = application.suspend();
+    long latest = node.scheduling.nanoTime() + RUNNING_CALLS_NANOS;
+    loop.execute(() -> loop.timers().set(latest, () -> idle.complete(null)));
+    return idle;
+  }
+
+  /** Completes once the chain has begun anew, and that is durable. */
+  private CompletableFuture<Void> begun(SnapshotRecord record) {
+    CompletableFuture<Void> begun = new CompletableFuture<>();
+    loop.execute(
+        () -> {
+          BlockHeight height = record.block().height();
+          restoredHeight = height;
+          if (height.isAfter(loop.status().decided().height())) {
+            if (!isFork(record)) {
+              if (!record.block().leaf().epoch().equals(node.epochs.current().epoch())) {
+                jumpTo.accept(record.block());
+              }
+              decisions.beginAnew(record, () -> begun.complete(null));
+            }
+            restored(record);
+          } else if (decisions.waitsAtOrBelow(height)) {
+            decisions.beginAnew(record, () -> begun.complete(null));
+          } else {
+            begun.complete(null); // The log has the block already.
+          }
+        });
+    return begun;
+  }
+
+  /**
+   * Whether the own last block is final and cannot be below that of the snapshot, which is, too.
+   */
+  private boolean isFork(SnapshotRecord record) {
+    Block decided = loop.status().decided();
+    return record.block().height().isAfter(decided.height())
+        && !record.block().view().isAfter(decided.view());
+  }
+
+  private void restored(SnapshotRecord record) {
+    loop.step(new Input.SnapshotRestored(record.block(), record.proof()));
+  }
+
+  /** Waits for a step, unless the node ends. */
+  private <T> T await(CompletableFuture<T> step) {
+    node.scheduling.await(CompletableFuture.anyOf(step, closed));
+    return step.join();
+  }
+}

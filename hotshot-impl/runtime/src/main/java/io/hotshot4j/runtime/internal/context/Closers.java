@@ -1,0 +1,50 @@
+package io.hotshot4j.runtime.internal.context;
+
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What has to be closed, the latest first. Any thread. */
+public final class Closers {
+  private static final Logger LOG = LoggerFactory.getLogger(Closers.class);
+
+  private final Consumer<CompletableFuture<Void>> await;
+  private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
+  private final AtomicReference<CompletableFuture<Void>> lastCall =
+      new AtomicReference<>(CompletableFuture.completedFuture(null));
+
+  /** Waits with {@code await} instead of a lock, which a simulated scheduler could not release. */
+  public Closers(Consumer<CompletableFuture<Void>> await) {
+    this.await = await;
+  }
+
+  public void add(Runnable closer) {
+    closers.push(closer);
+  }
+
+  /** Closes everything once; whoever comes second waits for the first. */
+  public void closeAll() {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    try {
+      await.accept(lastCall.getAndSet(done));
+      for (Runnable next = closers.poll(); next != null; next = closers.poll()) {
+        close(next);
+      }
+    } finally {
+      done.complete(null);
+    }
+  }
+
+  private static void close(Runnable closer) {
+    try {
+      closer.run();
+    } catch (RuntimeException | Error e) {
+      // Failure policy: the rest has to be closed all the same, or threads and locks stay behind.
+      LOG.warn("Failed to close a component of the node", e);
+    }
+  }
+}

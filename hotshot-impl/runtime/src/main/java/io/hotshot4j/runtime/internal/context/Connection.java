@@ -1,0 +1,102 @@
+package io.hotshot4j.runtime.internal.context;
+
+import io.hotshot4j.api.NodeEvent;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.runtime.internal.event.EventStream;
+import io.hotshot4j.transport.PeerId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Whether the members within reach weigh a quorum, as far as the transport knows, and what it says
+ * about why not. Changes go to the log and to subscribers. Any thread.
+ */
+public final class Connection {
+  private final PeerId self;
+  private final EventStream events;
+  private final Reports reports;
+
+  // Guarded by this.
+  private final Map<PeerId, Long> stakes = new HashMap<>();
+  private long quorum;
+  private long weight;
+  private boolean connected;
+  private Optional<String> problem = Optional.empty();
+
+  /** Of a node that reaches nobody yet. */
+  Connection(Committee committee, PublicKey self, EventStream events, Reports reports) {
+    this.self = self.toPeerId();
+    this.events = events;
+    this.reports = reports;
+    count(committee, Set.of());
+    this.connected = weight >= quorum;
+  }
+
+  /** The network has another committee, and these peers are present. */
+  public synchronized void setCommittee(Committee committee, Set<PeerId> present) {
+    count(committee, present);
+    update(problem);
+  }
+
+  private void count(Committee committee, Set<PeerId> present) {
+    stakes.clear();
+    committee.members().forEach(member -> stakes.put(member.key().toPeerId(), member.stake()));
+    quorum = committee.quorum();
+    weight = stakes.getOrDefault(self, 0L);
+    stakes.remove(self);
+    weight += present.stream().mapToLong(peer -> stakes.getOrDefault(peer, 0L)).sum();
+  }
+
+  /** A peer came that was absent, or went that was present. */
+  public synchronized void onPeer(PeerId peer, boolean isPresent) {
+    Long stake = stakes.get(peer);
+    if (stake != null) {
+      weight += isPresent ? stake : -stake;
+      update(problem);
+    }
+  }
+
+  /** What the transport says is wrong. */
+  public synchronized void onProblem(Optional<String> what) {
+    update(what);
+  }
+
+  private void update(Optional<String> what) {
+    boolean now = weight >= quorum;
+    if (now == connected && what.equals(problem)) {
+      return;
+    }
+    boolean worthALine = now != connected || !now && what.isPresent();
+    connected = now;
+    problem = what;
+    if (worthALine) {
+      tell();
+    }
+    events.publish(number -> new NodeEvent.ConnectionChanged(number, now, what));
+  }
+
+  private void tell() {
+    String stake = "members with a total stake of " + weight + " are reachable";
+    if (connected) {
+      reports.info("connected: " + stake);
+    } else {
+      reports.warn(
+          "not connected: "
+              + stake
+              + ", but a quorum needs "
+              + quorum
+              + problem.map(why -> "; " + why).orElse(""));
+    }
+  }
+
+  public synchronized boolean isConnected() {
+    return connected;
+  }
+
+  public synchronized Optional<String> problem() {
+    return problem;
+  }
+}

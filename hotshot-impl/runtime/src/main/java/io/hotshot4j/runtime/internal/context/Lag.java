@@ -1,0 +1,45 @@
+package io.hotshot4j.runtime.internal.context;
+
+/**
+ * Tracks whether the application keeps up with the network. A busy network is always some blocks
+ * ahead, so lag is measured as the time that the application takes to reach a height that the
+ * network had. Catching up has stricter limits than falling behind, so the answer does not flap.
+ * Not thread-safe.
+ */
+public final class Lag {
+  /** The application is behind once it exceeds both of these. */
+  private static final long BEHIND_NANOS = 3_000_000_000L;
+
+  public static final long BEHIND_BLOCKS = 8;
+
+  /** It has caught up once it reaches the target within one of these. */
+  private static final long CAUGHT_UP_NANOS = 1_000_000_000L;
+
+  private static final long CAUGHT_UP_BLOCKS = 4;
+
+  private long target;
+  private long sinceNanos;
+  private boolean behind = true;
+
+  /** Starts behind a network that is at this height. */
+  Lag(long network, long nowNanos) {
+    target = network;
+    sinceNanos = nowNanos;
+  }
+
+  void observe(long applied, long network, long nowNanos) {
+    long blocks = network - applied;
+    long nanos = nowNanos - sinceNanos;
+    if (blocks > BEHIND_BLOCKS && nanos > BEHIND_NANOS && applied < target) {
+      behind = true;
+    } else if (applied >= target) {
+      behind &= blocks > CAUGHT_UP_BLOCKS && nanos > CAUGHT_UP_NANOS;
+      target = network;
+      sinceNanos = nowNanos;
+    }
+  }
+
+  boolean isBehind() {
+    return behind;
+  }
+}

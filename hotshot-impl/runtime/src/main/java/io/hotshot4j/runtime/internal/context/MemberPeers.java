@@ -1,0 +1,55 @@
+package io.hotshot4j.runtime.internal.context;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.transport.PeerId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The peers that get a member's share of this node's queues and bandwidth: the members of the
+ * replica's epoch and of the latest known one, and those named as the next. One thread at a time.
+ */
+public final class MemberPeers {
+  private final EpochTable epochs;
+  private final List<Consumer<List<PeerId>>> listeners = new ArrayList<>();
+  private List<PeerId> peers;
+  private Optional<Committee> named = Optional.empty();
+
+  MemberPeers(EpochTable epochs) {
+    this.epochs = epochs;
+    this.peers = epochs.current().peers();
+  }
+
+  /** Calls the listener now, and whenever the peers change. */
+  public void follow(Consumer<List<PeerId>> listener) {
+    listeners.add(listener);
+    listener.accept(peers);
+  }
+
+  public void setNamed(Optional<Committee> committee) {
+    named = committee;
+    update();
+  }
+
+  /** Must be called when the replica's epoch or the latest one has changed. */
+  public void update() {
+    Stream<Committee> known =
+        Stream.of(epochs.current().membership(), epochs.history().latest())
+            .map(Membership::committee);
+    List<PeerId> now =
+        Stream.concat(known, named.stream())
+            .flatMap(committee -> committee.members().stream())
+            .map(member -> member.key().toPeerId())
+            .distinct()
+            .toList();
+    if (!now.equals(peers)) {
+      peers = now;
+      listeners.forEach(listener -> listener.accept(now));
+    }
+  }
+}

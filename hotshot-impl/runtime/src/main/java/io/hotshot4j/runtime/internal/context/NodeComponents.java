@@ -1,0 +1,222 @@
+package io.hotshot4j.runtime.internal.context;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.core.Limits;
+import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.runtime.internal.wire.WireLimits;
+import io.hotshot4j.transport.Transport;
+import java.util.Optional;
+
+/**
+ * Everything a node is made of.
+ *
+ * @param genesis the network
+ * @param crypto signs and verifies
+ * @param transport moves frames; the node's from now on
+ * @param storage remembers; the node's from now on
+ * @param application the replicated state machine
+ * @param options the node's own settings
+ * @param custody what it keeps of payloads in the first epoch
+ * @param voteBroadcastLimit the largest committee in which it sends its votes to every member
+ * @param forcesRejoin whether it rejoins without reports
+ * @param epochSettings how it takes part in changes of members and protocol version
+ */
+public record NodeComponents(
+    Genesis genesis,
+    CryptoSuite crypto,
+    Transport transport,
+    ConsensusStorage storage,
+    Application application,
+    NodeOptions options,
+    Custody custody,
+    int voteBroadcastLimit,
+    boolean forcesRejoin,
+    EpochSettings epochSettings) {
+  /** With the default limit for broadcasting votes. */
+  public NodeComponents(
+      Genesis genesis,
+      CryptoSuite crypto,
+      Transport transport,
+      ConsensusStorage storage,
+      Application application,
+      NodeOptions options,
+      Custody custody) {
+    this(
+        genesis,
+        crypto,
+        transport,
+        storage,
+        application,
+        options,
+        custody,
+        Limits.VOTE_TO_EVERYONE_MEMBERS,
+        false,
+        EpochSettings.defaults());
+  }
+
+  /** With the custody that the genesis asks for. */
+  public NodeComponents(
+      Genesis genesis,
+      CryptoSuite crypto,
+      Transport transport,
+      ConsensusStorage storage,
+      Application application,
+      NodeOptions options) {
+    this(
+        genesis,
+        crypto,
+        transport,
+        storage,
+        application,
+        options,
+        Custody.of(genesis, crypto.signer().publicKey()));
+  }
+
+  /** Returns a copy with this limit for broadcasting votes. */
+  public NodeComponents withVoteBroadcastLimit(int members) {
+    return new NodeComponents(
+        genesis,
+        crypto,
+        transport,
+        storage,
+        application,
+        options,
+        custody,
+        members,
+        forcesRejoin,
+        epochSettings);
+  }
+
+  /** Returns a copy that does or does not rejoin without reports. */
+  public NodeComponents withForcedRejoin(boolean forced) {
+    return new NodeComponents(
+        genesis,
+        crypto,
+        transport,
+        storage,
+        application,
+        options,
+        custody,
+        voteBroadcastLimit,
+        forced,
+        epochSettings);
+  }
+
+  /** Returns a copy with these settings for epochs. */
+  public NodeComponents withEpochSettings(EpochSettings settings) {
+    return new NodeComponents(
+        genesis,
+        crypto,
+        transport,
+        storage,
+        application,
+        options,
+        custody,
+        voteBroadcastLimit,
+        forcesRejoin,
+        settings);
+  }
+
+  public PublicKey self() {
+    return crypto.signer().publicKey();
+  }
+
+  public WireLimits wireLimits() {
+    return WireLimits.of(genesis, crypto.quorums());
+  }
+
+  /** The limits once an epoch may end with this committee. */
+  public WireLimits wireLimits(Committee next) {
+    return WireLimits.of(
+        genesis, crypto.quorums(), Math.max(next.size(), genesis.committee().size()));
+  }
+
+  /** An empty pool. */
+  public TransactionPool newPool(EpochParts current) {
+    return new TransactionPool(
+        options.pool(),
+        genesis,
+        current.peers(),
+        application::quotaKey,
+        application::objectionTo,
+        current.custody().storesPayloads(),
+        options.retrieval());
+  }
+
+  /** Why the node cannot continue its chain from a later snapshot, if so. */
+  public Optional<String> objectionToSnapshots() {
+    if (!(application instanceof SnapshotApplication)) {
+      return Optional.of("its application does not support snapshots");
+    }
+    if (custody.isDispersed()) {
+      return Optional.of("snapshots are not supported with dispersed payloads");
+    }
+    if (!storage.canBeginAnew()) {
+      return Optional.of("its storage does not support beginAnew");
+    }
+    return options.retainedBlocks() == NodeOptions.RETAIN_ALL
+        ? Optional.of("it is configured to retain all blocks")
+        : Optional.empty();
+  }
+
+  /** Fails if the parts do not go together. */
+  public void check() {
+    for (Member member : genesis.committee().members()) {
+      if (!crypto.verifier().isValidKey(member.key())) {
+        throw new HotShotException(
+            "The genesis committee contains "
+                + member.key()
+                + ", which is not a valid key for this crypto suite. All members of a network"
+                + " must use the same suite");
+      }
+    }
+    if (options.snapshotEvery() > 0 && !(application instanceof SnapshotApplication)) {
+      throw new HotShotException(
+          "NodeOptions.withSnapshotEvery is "
+              + options.snapshotEvery()
+              + ", but the application is not a SnapshotApplication. Implement it, or use 0");
+    }
+    if (genesis.availability().isDispersed()) {
+      checkDispersed();
+    }
+    int needed = wireLimits().frameBytes();
+    if (transport.maxFrameLength() < needed) {
+      throw new HotShotException(
+          "The transport carries frames of up to %d bytes, but this genesis needs %d (for blocks of %d bytes). Use another transport or smaller blocks"
+              .formatted(transport.maxFrameLength(), needed, genesis.maxBlockBytes()));
+    }
+  }
+
+  private void checkDispersed() {
+    if (!(application instanceof DispersedApplication)) {
+      throw new HotShotException(
+          "The genesis specifies availability "
+              + genesis.availability()
+              + ", where members decide blocks without their payloads, but the application is"
+              + " not a DispersedApplication. Implement it, or use availability "
+              + Availability.ALL);
+    }
+    if (options.snapshotEvery() > 0) {
+      throw new HotShotException(
+          "NodeOptions.withSnapshotEvery is "
+              + options.snapshotEvery()
+              + ", but the genesis specifies availability "
+              + genesis.availability()
+              + ". Snapshots contain payloads, which not every member has in that mode. Use 0");
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.hotshot4j.runtime.internal.context;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.Report;
+import io.hotshot4j.core.message.ViewMessage;
+import io.hotshot4j.transport.PeerId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * How far each member said it was when it was first heard after connecting. The claims are not
+ * verified. One counts only when this node's own certificates reach as far, so a member that
+ * exaggerates merely withholds its stake. Any thread.
+ */
+public final class PeerPositions {
+  private final PublicKey self;
+  private final Map<PeerId, Position> positions = new ConcurrentHashMap<>();
+  private volatile Map<PeerId, Long> stakes = Map.of();
+  private volatile long needed;
+
+  /** The member has left every view below this one, and has decided this height. */
+  private record Position(long view, long height) {}
+
+  public PeerPositions(Committee committee, PublicKey self) {
+    this.self = self;
+    setCommittee(committee);
+  }
+
+  /** Counts the members of this committee from now on. */
+  public void setCommittee(Committee committee) {
+    Map<PeerId, Long> others = new HashMap<>();
+    committee.members().forEach(member -> others.put(member.key().toPeerId(), member.stake()));
+    Long own = others.remove(self.toPeerId());
+    needed = Math.min(committee.oneHonest(), committee.quorum() - (own == null ? 0 : own));
+    stakes = others;
+    positions.keySet().retainAll(others.keySet());
+  }
+
+  public void onMessage(PeerId from, Message message) {
+    if (positions.containsKey(from) || !stakes.containsKey(from)) {
+      return;
+    }
+    if (message instanceof ViewMessage current) {
+      positions.put(from, new Position(current.view().value(), 0));
+    } else if (message instanceof Certificates certificates) {
+      positions.put(from, new Position(certificates.highQc().view().value() + 1, 0));
+    } else if (message instanceof Report report) {
+      positions.put(from, new Position(report.highQc().view().value() + 1, 0));
+    } else if (message instanceof RangeResponse range) {
+      positions.put(from, new Position(0, range.decided().value()));
+    }
+  }
+
+  void forget(PeerId absent) {
+    positions.remove(absent);
+  }
+
+  /**
+   * Returns whether this view and certified height cover the positions of other members that
+   * include an honest one, or that form a quorum with this node.
+   */
+  boolean areCoveredBy(View view, BlockHeight certified) {
+    long stake = 0;
+    for (Map.Entry<PeerId, Position> each : positions.entrySet()) {
+      if (each.getValue().view() <= view.value() && each.getValue().height() <= certified.value()) {
+        stake += stakes.getOrDefault(each.getKey(), 0L);
+      }
+    }
+    return stake >= needed;
+  }
+}

@@ -1,0 +1,74 @@
+package io.hotshot4j.runtime.internal.context;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.core.Input;
+import io.hotshot4j.transport.PeerId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Which peers the transport believes to be there. Bounded, whatever it believes. Any thread. */
+public final class PeerTable {
+  private static final int MAX_PEERS = 8192;
+
+  private final Connection connection;
+
+  // Guarded by this.
+  private final Set<PeerId> present = new LinkedHashSet<>();
+  private final Map<PeerId, Boolean> changes = new LinkedHashMap<>();
+  private volatile boolean changed;
+
+  PeerTable(Connection connection) {
+    this.connection = connection;
+  }
+
+  /** The latest belief replaces the one before. */
+  public synchronized void note(PeerId peer, boolean isPresent) {
+    if (isPresent ? present.size() < MAX_PEERS && present.add(peer) : present.remove(peer)) {
+      connection.onPeer(peer, isPresent);
+    }
+    changes.remove(peer);
+    if (changes.size() < MAX_PEERS) {
+      changes.put(peer, isPresent);
+      changed = true;
+    }
+  }
+
+  /** What has changed since the last call. */
+  public List<Input.PeerChanged> takeChanges() {
+    if (!changed) {
+      return List.of();
+    }
+    synchronized (this) {
+      List<Input.PeerChanged> taken = new ArrayList<>();
+      changes.forEach((peer, isPresent) -> taken.add(new Input.PeerChanged(peer, isPresent)));
+      changes.clear();
+      changed = false;
+      return taken;
+    }
+  }
+
+  public boolean hasChanges() {
+    return changed;
+  }
+
+  public synchronized boolean isPresent(PeerId peer) {
+    return present.contains(peer);
+  }
+
+  public synchronized Set<PeerId> present() {
+    return new LinkedHashSet<>(present);
+  }
+
+  /** The connection is to this committee from now on. */
+  public synchronized void setCommittee(Committee committee) {
+    connection.setCommittee(committee, present);
+  }
+
+  public synchronized int count() {
+    return present.size();
+  }
+}

@@ -1,0 +1,151 @@
+package io.hotshot4j.runtime.internal.context;
+
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.NodeReadiness.Reason;
+import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.ReplicaStatus;
+import io.hotshot4j.transport.PeerId;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines a node's readiness. The network's height comes from verified certificates only, so no
+ * member can make this node appear to be behind. Any thread.
+ */
+public final class ReadinessTracker {
+  /** The number of failed views that a node may have missed, for example during a restart. */
+  private static final long UNSEEN_FAILURES = 8;
+
+  private final PeerPositions positions;
+  private final Supplier<BlockHeight> applied;
+  private final Supplier<Optional<String>> doubt;
+  private final LongSupplier nanoClock;
+
+  // Guarded by this.
+  private @Nullable ReplicaStatus replica;
+  private boolean knowsCertifiedBlock;
+  private long leastHeight;
+  private long requiredHeight;
+
+  /** Null until the node has learned how far the network is. */
+  private @Nullable Lag lag;
+
+  public ReadinessTracker(
+      PeerPositions positions,
+      Supplier<BlockHeight> applied,
+      Supplier<Optional<String>> doubt,
+      LongSupplier nanoClock) {
+    this.positions = positions;
+    this.applied = applied;
+    this.doubt = doubt;
+    this.nanoClock = nanoClock;
+  }
+
+  /** Records the replica's status, and whether it has the block of its highest certificate. */
+  public synchronized void onReplica(ReplicaStatus status, boolean hasBlock) {
+    replica = status;
+    knowsCertifiedBlock = hasBlock;
+    update();
+  }
+
+  /** Records a height that the network has decided, according to the end of an epoch. */
+  public synchronized void onDecidedElsewhere(BlockHeight height) {
+    leastHeight = Math.max(leastHeight, height.value());
+  }
+
+  /** The node is not ready before it has confirmed its checkpoint at this height. */
+  public synchronized void require(BlockHeight checkpoint) {
+    requiredHeight = checkpoint.value();
+  }
+
+  /** Records that a peer is gone. Without a quorum in reach, the network may advance unseen. */
+  public synchronized void onAbsent(PeerId peer, boolean stillConnected) {
+    positions.forget(peer);
+    if (!stillConnected) {
+      lag = null;
+    }
+  }
+
+  public synchronized NodeReadiness readiness(NodeStatus status) {
+    NodeReadiness answer = NodeReadiness.ignoringLag(status);
+    if (answer.reason() == Reason.REJOINING && needsForce()) {
+      return NodeReadiness.of(
+          Reason.REJOINING,
+          "joining: %s; the other members are not a quorum, so restart once with a forced rejoin"
+              .formatted(status.rejoining().orElseThrow()));
+    }
+    if (!answer.isReady()) {
+      return answer;
+    }
+    if (status.decidedHeight().value() < requiredHeight) {
+      return NodeReadiness.of(
+          Reason.CATCHING_UP,
+          "catching up: at height "
+              + status.appliedHeight()
+              + ", below the checkpoint at "
+              + requiredHeight);
+    }
+    update();
+    long trailing = status.decidedHeight().value() - status.appliedHeight().value();
+    if (lag == null && trailing <= Lag.BEHIND_BLOCKS) {
+      return NodeReadiness.of(
+          Reason.PROGRESS_UNKNOWN,
+          "just started or reconnected, asking the other nodes for their progress; at height "
+              + status.appliedHeight());
+    }
+    if (lag == null || lag.isBehind()) {
+      return NodeReadiness.of(
+          Reason.CATCHING_UP,
+          "catching up: at height "
+              + status.appliedHeight()
+              + " of "
+              + Math.max(leastHeight, status.certifiedHeight().value()));
+    }
+    return doubt.get().map(why -> NodeReadiness.of(Reason.STATE_UNCONFIRMED, why)).orElse(answer);
+  }
+
+  /** A member that is known to have lost its record has a floor, and founds no network. */
+  private boolean needsForce() {
+    ReplicaStatus status = replica;
+    return status != null
+        && status.record().floor().isAfter(View.GENESIS)
+        && status
+            .homecoming()
+            .filter(way -> way.floor().isEmpty() && way.reachable() < way.quorum())
+            .isPresent();
+  }
+
+  private void update() {
+    ReplicaStatus status = replica;
+    if (status == null) {
+      return;
+    }
+    long now = nanoClock.getAsLong();
+    long network = Math.max(leastHeight, decidedByNetwork(status));
+    if (lag == null
+        && knowsCertifiedBlock
+        && positions.areCoveredBy(status.view(), status.certifiedHeight())) {
+      lag = new Lag(network, now);
+    }
+    if (lag != null) {
+      lag.observe(applied.get().value(), network, now);
+    }
+  }
+
+  /**
+   * Estimates the height that the network has decided. The highest certified block is not decided
+   * yet, and each failed view can leave one more undecided: faulty leaders cause those, and they
+   * are no lag.
+   */
+  private static long decidedByNetwork(ReplicaStatus status) {
+    long decided = status.decided().height().value();
+    long certified = status.certifiedHeight().value();
+    long views = status.record().highQc().view().value() - status.decided().view().value();
+    long failed = Math.min(views - (certified - decided), status.failedViews() + UNSEEN_FAILURES);
+    return Math.max(decided, certified - 1 - Math.max(0, failed));
+  }
+}

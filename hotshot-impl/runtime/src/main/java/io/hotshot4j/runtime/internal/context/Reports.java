@@ -1,0 +1,212 @@
+package io.hotshot4j.runtime.internal.context;
+
+import io.hotshot4j.api.ForkException;
+import io.hotshot4j.api.NodeEvent;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Homecoming;
+import io.hotshot4j.core.TraceEvent;
+import io.hotshot4j.runtime.internal.event.EventStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells subscribers and the log what happens. Any thread. */
+public final class Reports {
+  private static final Logger LOG = LoggerFactory.getLogger("io.hotshot4j.runtime.HotShot");
+
+  private static final int MISSING_NAMED = 10;
+  private static final View FIRST = View.GENESIS.next();
+
+  private final String node;
+  private volatile Committee committee;
+  private final EventStream events;
+  private final AtomicLong viewsTimedOut = new AtomicLong();
+
+  /** Latest view a member's contradiction was logged for: it may make thousands of each view. */
+  private final Map<Integer, View> warned = new ConcurrentHashMap<>();
+
+  Reports(String node, Committee committee, EventStream events) {
+    this.node = node;
+    this.committee = committee;
+    this.events = events;
+  }
+
+  public void trace(TraceEvent event) {
+    if (event instanceof TraceEvent.ViewEntered entered) {
+      LOG.debug("{} entered view {} ({})", node, entered.view(), entered.reason());
+      String reason = entered.reason().name().toLowerCase(Locale.ROOT);
+      events.publish(
+          number ->
+              new NodeEvent.ViewEntered(
+                  number, entered.view(), committee.member(entered.leader()).key(), reason));
+    } else if (event instanceof TraceEvent.ViewTimedOut timedOut) {
+      viewsTimedOut.incrementAndGet();
+      LOG.debug("{} timed out in view {}", node, timedOut.view());
+      events.publish(number -> new NodeEvent.ViewTimedOut(number, timedOut.view()));
+    } else if (event instanceof TraceEvent.Equivocation equivocation) {
+      reportEquivocation(equivocation);
+    } else if (event instanceof TraceEvent.NotVoted notVoted) {
+      LOG.debug("{} did not vote in view {}: {}", node, notVoted.view(), notVoted.why());
+    } else if (event instanceof TraceEvent.ReportsAwaited awaited) {
+      reportHomecoming(awaited.progress());
+    } else if (event instanceof TraceEvent.Returned returned) {
+      // Whoever comes back to a network that has begun has a higher floor.
+      boolean isNew = returned.floor().equals(FIRST);
+      LOG.info(
+          isNew
+              ? "{} joined a new network and signs in views above {}"
+              : "{} rejoined and signs again in views above {}",
+          node,
+          returned.floor());
+    }
+  }
+
+  private void reportHomecoming(Homecoming progress) {
+    List<Integer> silent = new ArrayList<>();
+    for (int member = 0; member < committee.size(); member++) {
+      if (!progress.reported().contains(member)
+          && !progress.unaware().contains(member)
+          && !committee.member(member).key().toPeerId().toString().equals(node)) {
+        silent.add(member);
+      }
+    }
+    // The only member of a new network does not wait for reports.
+    boolean hasBegun = !progress.reported().isEmpty() || progress.reachable() == 0;
+    if (hasBegun && progress.reachable() < progress.quorum()) {
+      LOG.warn(
+          "{} cannot rejoin without its safety record: the other members have a total"
+              + " stake of {}, but reports from a stake of {} are needed. Restart it once with a"
+              + " forced rejoin",
+          node,
+          progress.reachable(),
+          progress.quorum());
+      return;
+    }
+    LOG.info(
+        "{} has no safety record and is not signing yet: reports cover a stake of {},"
+            + " {} needed; also without a record: {}; no answer yet from {}",
+        node,
+        progress.weight(),
+        progress.quorum(),
+        names(progress.unaware()),
+        names(silent));
+  }
+
+  private String names(List<Integer> members) {
+    return names(members.stream().map(member -> committee.member(member).key()), members.size());
+  }
+
+  private static String names(Stream<PublicKey> keys, int count) {
+    String named =
+        keys.limit(MISSING_NAMED).map(PublicKey::toString).collect(Collectors.joining(", "));
+    return count == 0 ? "none" : count > MISSING_NAMED ? named + " and others" : named;
+  }
+
+  private void reportEquivocation(TraceEvent.Equivocation equivocation) {
+    var culprit = committee.member(equivocation.member()).key();
+    String what = equivocation.first() + " and " + equivocation.second();
+    View view = equivocation.view();
+    if (view.isAfter(warned.getOrDefault(equivocation.member(), View.GENESIS))) {
+      warned.put(equivocation.member(), view);
+      LOG.warn("{} detected equivocation by member {}: {}", node, culprit, what);
+    }
+    events.publish(number -> new NodeEvent.Equivocation(number, culprit, view, what));
+  }
+
+  public void decided(Block block) {
+    LOG.debug("{} decided height {} (view {})", node, block.height(), block.view());
+    events.publish(
+        number ->
+            new NodeEvent.BlockDecided(
+                number,
+                block.height(),
+                block.view(),
+                block.commitment(),
+                block.header().transactionCount()));
+  }
+
+  /** Member indices refer to this committee from now on. */
+  public void setCommittee(Committee next) {
+    committee = next;
+    warned.clear();
+  }
+
+  public void epochBegun(Membership membership, boolean isMember) {
+    BlockHeight first = membership.root().height().next();
+    info(
+        "%s begins at height %s; this node is %s"
+            .formatted(membership, first, isMember ? "a member" : "an observer"));
+    events.publish(
+        number ->
+            new NodeEvent.EpochBegun(
+                number,
+                membership.epoch(),
+                first,
+                membership.committee(),
+                membership.protocolVersion()));
+  }
+
+  public void versionUnknown(Membership membership) {
+    LOG.error(
+        "{} cannot follow epoch {}, which uses protocol version {}. Upgrade this node; until then it only serves the blocks that it has",
+        node,
+        membership.epoch(),
+        membership.protocolVersion());
+    events.publish(
+        number ->
+            new NodeEvent.VersionUnknown(number, membership.epoch(), membership.protocolVersion()));
+  }
+
+  public void changeDue(NextEpoch next) {
+    info("a change is due: " + next);
+    events.publish(
+        number -> new NodeEvent.ChangeDue(number, next.committee(), next.protocolVersion()));
+  }
+
+  /** {@code obstacle} is why this node is not ready itself, if it is not. */
+  public void changeWaits(List<PublicKey> missing, Optional<String> obstacle) {
+    info(
+        "the change is waiting; not ready: "
+            + names(missing.stream(), missing.size())
+            + obstacle.map(why -> "; this node is not ready because " + why).orElse(""));
+  }
+
+  /** An error the node can live with. */
+  public void trouble(String what) {
+    LOG.warn("{}: {}", node, what);
+    events.publish(number -> new NodeEvent.Trouble(number, what));
+  }
+
+  public void warn(String what) {
+    LOG.warn("{}: {}", node, what);
+  }
+
+  public void info(String what) {
+    LOG.info("{}: {}", node, what);
+  }
+
+  public void failed(Throwable cause) {
+    LOG.error("{} is stopping: {}", node, cause, cause);
+    if (cause instanceof ForkException fork) {
+      events.publish(number -> new NodeEvent.ForkSeen(number, fork.evidence()));
+    }
+  }
+
+  public long viewsTimedOut() {
+    return viewsTimedOut.get();
+  }
+}

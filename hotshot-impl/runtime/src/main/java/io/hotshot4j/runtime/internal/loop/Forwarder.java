@@ -1,0 +1,165 @@
+package io.hotshot4j.runtime.internal.loop;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Input;
+import io.hotshot4j.core.message.TransactionForward;
+import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.transport.PeerId;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Between the pool and the replica: tells it when there is enough to propose, and sends what
+ * another node will propose sooner. What the pool's users do wakes the replica only if one of the
+ * two is due.
+ */
+public final class Forwarder {
+  private static final long REPEAT_NANOS = 1_000_000_000L;
+
+  /** What comes so soon after a forward waits for company: a frame costs the proposer a turn. */
+  static final long GATHER_NANOS = 1_000_000L;
+
+  private final TransactionPool pool;
+  private final BiConsumer<PeerId, TransactionForward> network;
+  private final ForwardCopies copies;
+  private final PeerId self;
+  private final int minTransactions;
+  private final LongSupplier nanoTime;
+  private final Runnable repeated;
+  private View open = View.GENESIS;
+  private PeerId proposer;
+  private boolean repeating;
+  private Timers.@Nullable Timer gathered;
+  private volatile boolean gathering;
+  private volatile int announced;
+
+  /** Blocks are wanted until this height is decided, as if transactions were waiting. */
+  private long requestedHeight;
+
+  private volatile boolean requesting;
+
+  /**
+   * Begins with nothing on its way.
+   *
+   * @param network sends to a peer
+   * @param minTransactions how many are enough to propose
+   * @param repeated told, once a second at most, that what a proposer has had goes out again
+   */
+  public Forwarder(
+      Membership membership,
+      TransactionPool pool,
+      BiConsumer<PeerId, TransactionForward> network,
+      PeerId self,
+      int minTransactions,
+      LongSupplier nanoTime,
+      Runnable repeated) {
+    this.pool = pool;
+    this.network = network;
+    this.copies = new ForwardCopies(membership, self, pool, network, nanoTime);
+    this.self = self;
+    this.minTransactions = minTransactions;
+    this.nanoTime = nanoTime;
+    this.repeated = repeated;
+    this.proposer = self;
+  }
+
+  /** On the replica thread. */
+  public void onNextProposer(View view, PeerId leader) {
+    gathering = gathering && leader.equals(proposer);
+    open = view;
+    proposer = leader;
+    pool.onNextProposer(view, !leader.equals(self));
+  }
+
+  /** On the replica thread. */
+  public void onViewsFailed(View first, View next) {
+    pool.onViewFailed(first);
+    pool.onViewFailed(new View(next.value() - 1)); // Those between are known to nobody here.
+  }
+
+  /** The replica of another epoch takes over, and knows nothing of the pool. On its thread. */
+  public void onEpoch(EpochParts next) {
+    copies.onEpoch(next.membership());
+    pool.onEpoch(next.membership(), next.custody().storesPayloads());
+    announced = 0;
+    proposer = self;
+  }
+
+  /** Asks for blocks up to a height, even if there are no transactions. On the replica thread. */
+  public void requestUpTo(long height) {
+    requestedHeight = Math.max(requestedHeight, height);
+  }
+
+  /** Records the decided height, which ends a request. On the replica thread. */
+  public void onDecided(BlockHeight height) {
+    if (requesting != (height.value() < requestedHeight)) {
+      requesting = !requesting;
+    }
+  }
+
+  /** A block without transactions is known. On the replica thread. */
+  public void onEmptyBlock(View view) {
+    pool.onEmptyBlock(view);
+  }
+
+  /** Whether the replica thread has to look at the pool. Any thread. */
+  public boolean isDue() {
+    return (pool.hasForwards() && !gathering) || enough() != announced;
+  }
+
+  /** More than enough is enough: the replica only compares with the minimum. */
+  private int enough() {
+    return requesting ? minTransactions : Math.min(pool.proposable(), minTransactions);
+  }
+
+  /** Does what is due. On the replica thread, outside of a step. */
+  public void flush(Consumer<Input> replica, Timers timers) {
+    // Looked at again after each change: who submits meanwhile compares with the old number.
+    for (int now = enough(); now != announced; now = enough()) {
+      announced = now;
+      replica.accept(new Input.PoolChanged(now));
+    }
+    if (!gathering && pool.hasForwards()) {
+      List<Transaction> transactions = pool.takeForwards();
+      if (!transactions.isEmpty()) {
+        network.accept(proposer, new TransactionForward(Payload.of(transactions).encoded()));
+        copies.add(proposer, transactions);
+        gather(timers);
+        repeatLater(timers);
+      }
+    }
+    copies.flush(open, timers);
+  }
+
+  /** Every turn of the replica's loop ends with a flush, the one that this timer causes, too. */
+  private void gather(Timers timers) {
+    Timers.Timer before = gathered;
+    if (before != null) {
+      timers.cancel(before);
+    }
+    gathering = true;
+    gathered = timers.set(nanoTime.getAsLong() + GATHER_NANOS, () -> gathering = false);
+  }
+
+  /** An idle view can last half a minute: a transaction that was lost must not wait for its end. */
+  private void repeatLater(Timers timers) {
+    if (!repeating) {
+      repeating = true;
+      timers.set(
+          nanoTime.getAsLong() + REPEAT_NANOS,
+          () -> {
+            repeating = false;
+            pool.repeatForwards();
+            repeated.run();
+          });
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package io.hotshot4j.runtime.internal.repair;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.verify.MessageVerifier;
+import io.hotshot4j.core.verify.Verification;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.lane.Loop;
+import io.hotshot4j.runtime.internal.lane.Turn;
+import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.transport.PeerId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Gets the last decided block from other members if the storage cannot read it. The replica resumes
+ * from that block, so this runs before it exists, on a loop of its own.
+ */
+public final class LastBlockRepair {
+  /** Completes with the block, or empty at the time limit. */
+  public final CompletableFuture<Optional<BlockLog.Decided>> ended = new CompletableFuture<>();
+
+  /** Completes when the members seem to have pruned the block. */
+  public final CompletableFuture<Void> pruned = new CompletableFuture<>();
+
+  public final BlockSearches.Search search;
+
+  private final NodeContext node;
+  private final BlockLog log;
+  private final MessageVerifier verifier;
+  private final Set<PeerId> members;
+  private final Loop loop;
+
+  /** The latest range of each member. Any thread. */
+  private final Map<PeerId, Bytes> frames = new ConcurrentHashMap<>();
+
+  private long roundNanos;
+
+  public LastBlockRepair(
+      NodeContext node, BlockLog log, BlockHeight height, MessageVerifier verifier) {
+    this.node = node;
+    this.log = log;
+    this.verifier = verifier;
+    this.members = node.sources().members();
+    this.search = BlockSearches.of(node).begin(height, node.scheduling.nanoTime());
+    this.loop = node.scheduling.loop("repair", this::turn, ended::completeExceptionally);
+  }
+
+  public void start() {
+    loop.start();
+  }
+
+  public void close() {
+    ended.complete(Optional.empty());
+    loop.close();
+    frames.clear();
+  }
+
+  /** Any thread. */
+  public void onFrame(PeerId from, Bytes frame) {
+    if (!ended.isDone() && members.contains(from) && WireCodec.isRangeResponse(frame)) {
+      frames.put(from, frame);
+      loop.wake();
+    }
+  }
+
+  private long turn() {
+    for (PeerId member : members) {
+      Bytes frame = frames.remove(member);
+      if (frame != null && !ended.isDone()) {
+        take(member, frame);
+      }
+    }
+    long now = node.scheduling.nanoTime();
+    if (!ended.isDone() && now >= roundNanos) {
+      Optional<BlockLog.Decided> own = log.readable(search.height);
+      if (own.isPresent() || search.isOverdue(now)) {
+        ended.complete(own);
+      } else {
+        roundNanos = search.round(now);
+      }
+    }
+    if (search.isSnapshotDue(now)) {
+      pruned.complete(null);
+    }
+    return ended.isDone() ? Turn.IDLE : roundNanos - now;
+  }
+
+  private void take(PeerId from, Bytes frame) {
+    Verification verification;
+    try {
+      verification = verifier.check(from, node.codec.decode(frame));
+    } catch (DecodeException e) {
+      node.rejections.add(from, String.valueOf(e.getMessage()));
+      return;
+    }
+    if (verification instanceof Verification.Failed failed) {
+      node.rejections.add(from, failed.rejection().reason());
+    } else if (verification instanceof Verification.Passed passed
+        && passed.message().message() instanceof RangeResponse range) {
+      take(from, range);
+    }
+  }
+
+  private void take(PeerId from, RangeResponse range) {
+    if (range.blocks().isEmpty()) {
+      search.onEmpty(from, range.decided());
+      return;
+    }
+    RangeResponse.Entry first = range.blocks().get(0);
+    if (first.block().height().equals(search.height)) {
+      BlockRecord record = new BlockRecord(first.block(), Optional.empty(), first.payload());
+      ended.complete(Optional.of(new BlockLog.Decided(record, BlockSearches.proofOf(range, 0))));
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package io.hotshot4j.runtime.internal.start;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.core.internal.MessageEpoch;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.lane.Loop;
+import io.hotshot4j.runtime.internal.lane.Turn;
+import io.hotshot4j.runtime.internal.wire.EpochFrames;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.transport.PeerId;
+import java.util.HashSet;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches the ends of past epochs while a starting node looks for a snapshot, which it can verify
+ * only with them. This runs before the replica exists, on a loop of its own.
+ */
+final class EarlyEnds {
+  /** How long the node waits for an end that a peer has hinted at. */
+  private static final long PATIENCE_NANOS = 3_000_000_000L;
+
+  private static final int MOST_FRAMES = 32;
+
+  private final NodeContext node;
+  private final Loop loop;
+  private final Queue<Received> frames = new ArrayBlockingQueue<>(MOST_FRAMES);
+  private final Set<PeerId> probed = new HashSet<>();
+  private volatile @Nullable CompletableFuture<Void> settled;
+  private volatile @Nullable Throwable failure;
+  private Epoch claimed = Epoch.FIRST;
+  private OptionalLong untilNanos = OptionalLong.empty();
+
+  private record Received(PeerId from, Bytes frame) {}
+
+  EarlyEnds(NodeContext node) {
+    this.node = node;
+    this.loop = node.scheduling.loop("ends", this::turn, this::fail);
+  }
+
+  void start() {
+    loop.start();
+  }
+
+  void close() {
+    loop.close();
+  }
+
+  /** Takes ends, and snapshot offers, which show the epoch of their sender. Any thread. */
+  void onFrame(PeerId from, Bytes frame) {
+    boolean isOffer =
+        WireCodec.isSnapshotResponse(frame) && frame.length() <= node.codec.limits().controlBytes();
+    if ((isOffer || EpochFrames.holdsOne(frame)) && frames.offer(new Received(from, frame))) {
+      loop.wake();
+    }
+  }
+
+  /** The transport has reported a peer. Any thread. */
+  void onPeer() {
+    loop.wake();
+  }
+
+  /** Waits until no further end is expected, and returns the latest known epoch. */
+  Epoch settle() {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    settled = done;
+    Throwable failed = failure;
+    if (failed != null) {
+      done.completeExceptionally(failed);
+    }
+    loop.wake();
+    node.await(done, "Cannot fetch the ends of past epochs");
+    return node.epochs.latest();
+  }
+
+  private void fail(Throwable cause) {
+    failure = cause;
+    CompletableFuture<Void> done = settled;
+    if (done != null) {
+      done.completeExceptionally(cause);
+    }
+  }
+
+  private long turn() {
+    Set<PeerId> present = node.peers.present();
+    probed.retainAll(present);
+    present.stream().filter(probed::add).forEach(node::probe);
+    Epoch before = node.epochs.latest();
+    for (Received next = frames.poll(); next != null; next = frames.poll()) {
+      take(next.from(), next.frame());
+    }
+    long now = node.scheduling.nanoTime();
+    boolean isBehind = claimed.compareTo(node.epochs.latest()) > 0;
+    if (isBehind && (untilNanos.isEmpty() || !before.equals(node.epochs.latest()))) {
+      untilNanos = OptionalLong.of(now + PATIENCE_NANOS);
+    }
+    long left = isBehind ? untilNanos.getAsLong() - now : 0;
+    CompletableFuture<Void> done = settled;
+    if (done != null && left <= 0) {
+      done.complete(null);
+    }
+    return left > 0 ? left : Turn.IDLE;
+  }
+
+  private void take(PeerId from, Bytes frame) {
+    try {
+      Epoch epoch = Epoch.FIRST;
+      if (!EpochFrames.holdsOne(frame)) {
+        epoch = MessageEpoch.of(node.codec.decode(frame), epoch);
+        if (epoch.compareTo(node.epochs.latest()) > 0) {
+          node.ends.ask(from);
+        }
+      } else if (EpochFrames.decode(frame) instanceof EpochMessage.Ends ends) {
+        epoch = ends.latest();
+        node.ends.onEnds(from, ends);
+      }
+      claimed = epoch.compareTo(claimed) > 0 ? epoch : claimed;
+    } catch (DecodeException e) {
+      node.rejections.add(from, String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package io.hotshot4j.runtime.internal.start;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Recovered;
+import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.record.BlockLog;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Makes a new safety record for a member that cannot rejoin through reports, because the other
+ * members are not a quorum. The record says that the member has timed out in a view far above any
+ * that the network has used. The others follow it there (L7c).
+ */
+final class ForcedRejoin {
+  /** Covers the views since a backup was taken if the clock is behind. */
+  private static final long JUMP_WITHOUT_CLOCK = 1_000_000_000L;
+
+  private final NodeComponents components;
+  private final Membership membership;
+
+  /**
+   * Checks that this node may be forced, before its record is discarded.
+   *
+   * @throws HotShotException if it may not
+   */
+  ForcedRejoin(NodeComponents components, Membership membership) {
+    this.components = components;
+    this.membership = membership;
+    Committee committee = membership.committee();
+    if (committee.indexOf(components.self()).isEmpty()) {
+      throw new HotShotException(
+          "Cannot force a rejoin: the key "
+              + components.self()
+              + " is not a member's. Start the node with the member's key");
+    }
+    if (components.options().startMode() != StartMode.REJOINING) {
+      throw new HotShotException("A forced rejoin needs StartMode.REJOINING");
+    }
+    int self = committee.indexOf(components.self()).getAsInt();
+    if (!committee.isInEveryQuorum(self)) {
+      throw new HotShotException(
+          "Cannot force a rejoin: the other members are a quorum, so they would not follow this"
+              + " one. Rejoin without force");
+    }
+  }
+
+  /**
+   * Returns the new record.
+   *
+   * @param proof the proof of the last decided block, unless that ended the previous epoch
+   * @param certificates all stored certificates of the member's epoch
+   * @throws HotShotException if the member could not continue the stored chain
+   */
+  SafetyRecord record(
+      BlockLog log,
+      Optional<CommitProof> proof,
+      List<Recovered.Undecided> undecided,
+      List<QuorumCertificate> certificates,
+      long wallMillis) {
+    SafetyRecord record = SafetyRecord.initial(membership.rootCertificate());
+    for (QuorumCertificate certificate : certificates) {
+      record = record.learning(certificate);
+    }
+    View floor = floor(record.highQc().view(), wallMillis);
+    boolean atBoundary = proof.isEmpty() && !membership.epoch().equals(Epoch.FIRST);
+    if (decidesAlone(components, membership)
+        && !proof.map(last -> hasChild(undecided, last)).orElse(atBoundary)) {
+      record =
+          SafetyRecord.initial(
+              proof.flatMap(last -> subjectQc(log, last)).orElseThrow(() -> lacks(proof)));
+    }
+    return record.withFloor(floor).withTimeout(floor.next());
+  }
+
+  /**
+   * Views take longer than a microsecond, so the clock stays above the views that follow an earlier
+   * forced rejoin. A floor ahead of the clock would break that for the next one, so it is used only
+   * if the clock is known to be behind.
+   */
+  private static View floor(View stored, long wallMillis) {
+    long micros = 1000 * wallMillis;
+    return new View(micros > stored.value() ? micros : stored.value() + JUMP_WITHOUT_CLOCK);
+  }
+
+  /**
+   * Returns whether a forced rejoin has chosen to build on the last decided block itself, and
+   * nothing has been certified since. The replica must not learn the proof's certificate then: it
+   * would wait forever for that block.
+   */
+  static boolean abandonsChild(
+      NodeComponents components, Membership membership, SafetyRecord record, CommitProof proof) {
+    return decidesAlone(components, membership)
+        && record.floor().isAfter(proof.childQc().view())
+        && proof.isAbout(record.highQc().leaf());
+  }
+
+  private static boolean decidesAlone(NodeComponents components, Membership membership) {
+    Committee committee = membership.committee();
+    return committee.indexOf(components.self()).stream()
+        .anyMatch(self -> committee.member(self).stake() >= committee.quorum());
+  }
+
+  private static boolean hasChild(List<Recovered.Undecided> undecided, CommitProof proof) {
+    Hash child = proof.childQc().leaf();
+    return undecided.stream()
+        .anyMatch(stored -> stored.available() && stored.block().commitment().equals(child));
+  }
+
+  /**
+   * Returns the certificate of the last decided block, from the proof of its parent. There is none
+   * to build on if the proof makes later blocks final too.
+   */
+  private static Optional<QuorumCertificate> subjectQc(BlockLog log, CommitProof proof) {
+    long height = log.lastDecided().value();
+    if (height < 2 || proof.path().size() > 1 || !proof.isAbout(log.last().commitment())) {
+      return Optional.empty();
+    }
+    return log.readable(new BlockHeight(height - 1))
+        .map(parent -> parent.proof().childQc())
+        .filter(qc -> proof.isAbout(qc.leaf()) && qc.epoch().equals(proof.childQc().epoch()));
+  }
+
+  private static HotShotException lacks(Optional<CommitProof> proof) {
+    return new HotShotException(
+        "Cannot force a rejoin: this member decides alone, and its storage lacks "
+            + proof
+                .map(last -> "block " + last.child().height() + ", which it has certified")
+                .orElse("the chain")
+            + ". Restore another backup of this node or of an observer");
+  }
+}

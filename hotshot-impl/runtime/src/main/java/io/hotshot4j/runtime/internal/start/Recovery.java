@@ -1,0 +1,320 @@
+package io.hotshot4j.runtime.internal.start;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.RecoveredState;
+import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.core.Recovered;
+import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.runtime.internal.record.StoredSafety;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds out from the storage where a node resumes and whether it may sign. */
+public final class Recovery {
+  private final NodeContext node;
+  private final NodeComponents components;
+  private final Genesis genesis;
+  private final ConsensusStorage storage;
+  private final Startup startup;
+
+  /**
+   * Where a node resumes.
+   *
+   * @param guard has the safety record, and has entered the epoch of the decided chain
+   * @param stored the stored chain, of which the replica takes what belongs to that epoch
+   * @param log the decided chain
+   */
+  public record Resume(SafetyGuard guard, Recovered stored, BlockLog log) {}
+
+  /** For one start. */
+  public Recovery(NodeContext node, Startup startup) {
+    this.node = node;
+    this.components = node.components;
+    this.genesis = components.genesis();
+    this.storage = components.storage();
+    this.startup = startup;
+  }
+
+  /**
+   * Opens the storage.
+   *
+   * @throws HotShotException if the node must not start on it
+   */
+  public Resume resume() {
+    try {
+      if (discardsRecord()) {
+        storage.discardSafetyRecord();
+      }
+      RecoveredState state = storage.recover();
+      state.notes().forEach(node.reports::warn);
+      node.epochs.load();
+      BlockHeight last = state.lastDecided().orElse(BlockHeight.GENESIS);
+      if (components.forcesRejoin()) {
+        BlockLog log = new BlockLog(storage, genesis.block());
+        log.readable(last)
+            .ifPresent(stored -> new StoredEnds(node.epochs, log).addUpTo(stored.record().block()));
+      }
+      enter(node.epochs.history().at(last.next()).epoch());
+      Optional<ForcedRejoin> forced =
+          components.forcesRejoin()
+              ? Optional.of(new ForcedRejoin(components, node.epochs.current().membership()))
+              : Optional.empty();
+      StoredSafety safety = safety(state);
+      return resume(begun(state, safety), safety, forced);
+    } catch (IOException e) {
+      throw new HotShotException("The storage cannot be used: " + e.getMessage(), e);
+    } catch (UncheckedIOException | DecodeException e) {
+      throw new HotShotException(
+          "The storage contains data that this version cannot read: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Who has no blocks and has never signed may begin with a snapshot in place of genesis, and who
+   * has ended on the way to one goes on to it.
+   */
+  private RecoveredState begun(RecoveredState state, StoredSafety safety) {
+    boolean isNew = safety.record().isEmpty() && state.lastDecided().isEmpty();
+    BlockHeight last = state.lastDecided().orElse(BlockHeight.GENESIS);
+    if (!isNew && !startup.isOnTheWay(last)) {
+      return state;
+    }
+    return startup
+        .begin(last, true)
+        .map(
+            height ->
+                new RecoveredState(
+                    state.safetyRecord(), state.undecided(), Optional.of(height), state.notes()))
+        .orElse(state);
+  }
+
+  private Resume resume(RecoveredState state, StoredSafety found, Optional<ForcedRejoin> forced) {
+
+    Block decided = genesis.block();
+    Optional<CommitProof> proof = Optional.empty();
+    Optional<BlockHeight> height = state.lastDecided();
+    BlockLog log = new BlockLog(storage, decided);
+    if (height.isPresent() && height.get().isAfter(BlockHeight.GENESIS)) {
+      BlockLog.Decided last;
+      try {
+        last = read(log, height.get());
+        log = new BlockLog(storage, last.record().block());
+      } catch (UncheckedIOException e) {
+        last = startup.repairLast(log, height.get(), e);
+        log = new BlockLog(storage, last);
+      }
+      decided = last.record().block();
+      proof = Optional.of(last.proof());
+    }
+    new StoredEnds(node.epochs, log).addUpTo(decided);
+    enter(EpochTable.after(decided));
+    requireCheckpoint(log);
+    Membership membership = node.epochs.current().membership();
+    List<QuorumCertificate> certificates = new ArrayList<>();
+    proof.ifPresent(last -> certificates.add(last.childQc()));
+    proof = proof.filter(last -> last.childQc().epoch().equals(membership.epoch()));
+    List<Recovered.Undecided> undecided = new ArrayList<>();
+    for (BlockRecord stored : readable(state.undecided())) {
+      if (stored.justify().isPresent()
+          && stored.block().view().isAfter(decided.view())
+          && stored.block().leaf().epoch().equals(membership.epoch())) {
+        boolean complete = stored.hasPayload() || stored.share().isPresent();
+        undecided.add(new Recovered.Undecided(stored.block(), stored.justify().get(), complete));
+        certificates.add(stored.justify().get());
+      }
+    }
+    StoredSafety safety = found;
+    if (forced.isPresent()) {
+      long now = node.scheduling.wallMillis();
+      List<QuorumCertificate> ofEpoch =
+          certificates.stream().filter(qc -> qc.epoch().equals(membership.epoch())).toList();
+      safety = begin(Optional.of(forced.get().record(log, proof, undecided, ofEpoch, now)));
+      node.reports.warn(
+          "was forced to rejoin and moves the network past view "
+              + safety.record().orElseThrow().floor()
+              + ". Do not force the next start");
+    }
+    SafetyGuard guard = guard(safety);
+    checkRollback(guard, certificates);
+    guard.enter(membership, node.epochs::endView);
+    checkRollback(guard, certificates);
+    SafetyRecord record = guard.record();
+    return new Resume(
+        guard,
+        new Recovered(
+            record,
+            decided,
+            proof.filter(last -> !ForcedRejoin.abandonsChild(components, membership, record, last)),
+            undecided,
+            Optional.empty()),
+        log);
+  }
+
+  private void enter(Epoch epoch) {
+    node.epochs.enter(epoch);
+    node.members.update();
+    node.reports.setCommittee(node.epochs.current().membership().committee());
+  }
+
+  private void requireCheckpoint(BlockLog log) {
+    components
+        .epochSettings()
+        .checkpoint()
+        .ifPresent(
+            checkpoint -> {
+              checkpoint.require(genesis.block());
+              log.readable(checkpoint.height())
+                  .ifPresent(stored -> checkpoint.require(stored.record().block()));
+            });
+  }
+
+  /**
+   * A node that is not in the genesis stores no record before it needs one, so that it can still
+   * start from a snapshot. If its host says that it has never signed, the initial record is true.
+   */
+  private SafetyGuard guard(StoredSafety safety) {
+    QuorumCertificate first = genesis.quorumCertificate();
+    if (safety.lost()) {
+      return SafetyGuard.withoutRecord(SafetyRecord.lost(first));
+    }
+    boolean neverSigned = !isFounder() && components.options().startMode() == StartMode.FOUNDING;
+    SafetyRecord record = safety.record().orElse(SafetyRecord.initial(first));
+    return safety.record().isPresent() || neverSigned
+        ? new SafetyGuard(record)
+        : SafetyGuard.withoutRecord(record);
+  }
+
+  private boolean isFounder() {
+    return genesis.committee().indexOf(components.self()).isPresent();
+  }
+
+  /** Compares the guard's record with the stored certificates of the same epoch. */
+  private void checkRollback(SafetyGuard guard, List<QuorumCertificate> certificates) {
+    for (QuorumCertificate qc : certificates) {
+      int self = guard.maySignIn(qc.epoch()) ? node.epochs.parts(qc.epoch()).custody().self() : -1;
+      if (self >= 0) {
+        new Rollback(guard.record(), self).check(qc);
+      }
+    }
+  }
+
+  private BlockLog.Decided read(BlockLog log, BlockHeight last) {
+    return log.decided(last)
+        .orElseThrow(
+            () ->
+                new HotShotException(
+                    "The storage records height "
+                        + last
+                        + " as decided but lacks that block. Restore the storage"));
+  }
+
+  /** The replica fetches a block that it needs and was not given. */
+  private List<BlockRecord> readable(List<Bytes> undecided) {
+    List<BlockRecord> records = new ArrayList<>();
+    for (Bytes encoded : undecided) {
+      try {
+        records.add(BlockRecord.decode(encoded));
+      } catch (DecodeException e) {
+        node.reports.trouble("cannot read a stored block: " + e.getMessage());
+      }
+    }
+    return records;
+  }
+
+  private boolean discardsRecord() {
+    return components.options().startMode() == StartMode.REJOINING;
+  }
+
+  private StoredSafety safety(RecoveredState state) throws DecodeException {
+    boolean discards = discardsRecord();
+    if (state.safetyRecord().isPresent()) {
+      StoredSafety stored;
+      try {
+        stored = StoredSafety.decode(state.safetyRecord().get());
+      } catch (DecodeException e) {
+        if (discards) {
+          return begin(Optional.empty());
+        }
+        throw e;
+      }
+      check(stored);
+      if (discards && !stored.lost()) {
+        return begin(Optional.empty());
+      }
+      if (stored.record().isEmpty() && node.isMember()) {
+        comesBack("has no safety record");
+      }
+      return stored;
+    }
+    boolean empty = state.lastDecided().isEmpty() && state.undecided().isEmpty();
+    if (!empty && !discards) {
+      throw new HotShotException(
+          "The storage has blocks but no safety record, so it is unknown what this node"
+              + " has signed. Restore the record, or start the node with StartMode.REJOINING: it"
+              + " keeps the blocks and resumes signing once a quorum of the other members has"
+              + " reported their latest views. Rejoin only one member at a time");
+    }
+    boolean founds = isFounder() && components.options().startMode() == StartMode.FOUNDING;
+    return begin(
+        founds ? Optional.of(SafetyRecord.initial(genesis.quorumCertificate())) : Optional.empty());
+  }
+
+  private void check(StoredSafety stored) {
+    if (!stored.genesis().equals(genesis.hash())) {
+      throw new HotShotException(
+          "The storage belongs to the network with genesis hash "
+              + stored.genesis()
+              + ", but this node is configured for "
+              + genesis.hash()
+              + ". Use the genesis that the storage was created with, or a different storage");
+    }
+    if (stored.record().isPresent() && !stored.key().equals(components.self())) {
+      throw new HotShotException(
+          "The storage belongs to the key "
+              + stored.key()
+              + ", but this node is configured with the key "
+              + components.self()
+              + ". Each member needs its own storage");
+    }
+  }
+
+  /** What is durable from now on decides about every later start. */
+  private StoredSafety begin(Optional<SafetyRecord> record) {
+    if (record.isEmpty() && node.isMember() && !components.forcesRejoin()) {
+      comesBack(discardsRecord() ? "is discarding its safety record" : "has empty storage");
+    }
+    boolean lost = record.isEmpty() && discardsRecord();
+    StoredSafety first = new StoredSafety(genesis.hash(), components.self(), record, lost);
+    WriteBatch batch = WriteBatch.ofSafetyRecord(first.encoded());
+    node.await(storage.append(batch, Durability.SYNCED), "Cannot write to the storage");
+    return first;
+  }
+
+  private void comesBack(String why) {
+    node.reports.info(
+        "this member "
+            + why
+            + ": it will not sign until a quorum of members has reported their latest views");
+  }
+}

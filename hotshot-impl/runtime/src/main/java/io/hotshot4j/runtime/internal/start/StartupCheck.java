@@ -1,0 +1,113 @@
+package io.hotshot4j.runtime.internal.start;
+
+import io.hotshot4j.api.DivergenceException;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.runtime.internal.apply.DivergenceCheck;
+import io.hotshot4j.runtime.internal.apply.LateValidations;
+import io.hotshot4j.runtime.internal.apply.Resumption;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.record.BlockLog;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Compares the application's state with the stored chain. On the thread that starts the node. */
+public final class StartupCheck {
+  private final NodeContext node;
+  private final NodeComponents components;
+  private final BlockLog log;
+
+  public StartupCheck(NodeContext node, BlockLog log) {
+    this.node = node;
+    this.components = node.components;
+    this.log = log;
+  }
+
+  /**
+   * Returns the setting in which later blocks are checked.
+   *
+   * @param applied the height at which the application resumes
+   * @throws DivergenceException if the application reports the commitment to another state
+   */
+  public DivergenceCheck.Setting run(BlockHeight applied, Lane applicationLane) {
+    CompletableFuture<Optional<Hash>> asked =
+        CompletableFuture.supplyAsync(
+            () -> Objects.requireNonNull(components.application().stateCommitmentAtStart()),
+            applicationLane::execute);
+    Resumption resumption =
+        node.await(asked, "The application failed in stateCommitmentAtStart")
+            .flatMap(reported -> verify(applied, reported))
+            .orElseGet(this::unverified);
+    LateValidations validations = new LateValidations(node.scheduling, node.onFailure);
+    node.closers.add(validations::close);
+    return new DivergenceCheck.Setting(
+        node.isMember(),
+        components.genesis().initialState(),
+        resumption,
+        this::block,
+        validations,
+        node.reports::trouble,
+        node.onFailure);
+  }
+
+  /** Returns empty if there is nothing to compare the commitment with. */
+  private Optional<Resumption> verify(BlockHeight applied, Hash reported) {
+    // A4 allows a state that includes the next block.
+    BlockHeight next = applied.next();
+    Optional<Hash> after = commitment(next);
+    if (after.equals(Optional.of(reported))) {
+      return Optional.of(Resumption.verified(next));
+    }
+    Optional<Hash> expected = commitment(applied);
+    if (expected.equals(Optional.of(reported))) {
+      return Optional.of(Resumption.verified(applied));
+    }
+    boolean undeclared =
+        applied.equals(BlockHeight.GENESIS) && expected.equals(Optional.of(Hash.ZERO));
+    boolean nextUnreadable = after.isEmpty() && log.lastDecided().isAfter(applied);
+    if (expected.isEmpty() || undeclared || nextUnreadable) {
+      return Optional.empty();
+    }
+    throw new DivergenceException(
+        ("The application's state does not belong to this chain: it resumes at height %s with"
+                + " state commitment %s, but the chain has %s at that height. %s")
+            .formatted(applied, reported, expected.get(), DivergenceCheck.REMEDY),
+        applied,
+        expected.get(),
+        Optional.of(reported));
+  }
+
+  private Resumption unverified() {
+    BlockHeight stored = log.lastDecided();
+    return stored.equals(BlockHeight.GENESIS)
+            || components.options().startMode() == StartMode.REJOINING
+        ? Resumption.onReplacedStorage(stored, node.scheduling.wallMillis())
+        : Resumption.onIntactStorage(stored);
+  }
+
+  private Optional<Hash> commitment(BlockHeight height) {
+    return block(height).map(block -> block.header().stateCommitment());
+  }
+
+  /** Returns a decided block, unless it is pruned or unreadable. Any thread. */
+  private Optional<Block> block(BlockHeight height) {
+    if (height.equals(BlockHeight.GENESIS)) {
+      return Optional.of(components.genesis().block());
+    }
+    Block last = log.last();
+    if (!last.height().isAfter(height)) {
+      return Optional.of(last).filter(block -> block.height().equals(height));
+    }
+    try {
+      return log.decided(height).map(stored -> stored.record().block());
+    } catch (UncheckedIOException e) {
+      return Optional.empty(); // The next block is checked instead.
+    }
+  }
+}

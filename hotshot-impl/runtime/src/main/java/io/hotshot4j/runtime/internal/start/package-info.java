@@ -1,0 +1,9 @@
+/**
+ * What a node does once before it runs: recovery, rejoining and the start from a snapshot.
+ *
+ * <p>Threads: the thread that starts the node, unless a class says otherwise.
+ */
+@NullMarked
+package io.hotshot4j.runtime.internal.start;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,33 @@
+package io.hotshot4j.runtime.internal.context;
+
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.runtime.internal.NoApplication;
+import io.hotshot4j.runtime.internal.lane.SystemScheduling;
+import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** The surroundings of a part that is tested alone. */
+public final class Contexts {
+  private Contexts() {}
+
+  public static NodeContext of(
+      Genesis genesis, KeyPair key, ConsensusStorage storage, Consumer<Throwable> onFailure) {
+    Transport transport = MemoryNetwork.create().endpoint(key.publicKey().toPeerId());
+    NodeComponents components =
+        new NodeComponents(
+            genesis,
+            Ed25519.suite(key),
+            transport,
+            storage,
+            new NoApplication(),
+            NodeOptions.defaults());
+    return new NodeContext(
+        components, new SystemScheduling("test"), new Closers(CompletableFuture::join), onFailure);
+  }
+}

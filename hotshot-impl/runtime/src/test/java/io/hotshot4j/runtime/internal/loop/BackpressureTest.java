@@ -1,0 +1,44 @@
+package io.hotshot4j.runtime.internal.loop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** a node that is stuck takes no more, and says so once. */
+class BackpressureTest {
+  private int statements;
+  private final List<String> troubles = new ArrayList<>();
+  private final Backpressure backpressure =
+      new Backpressure(() -> Backpressure.objection(false, statements, 0), troubles::add);
+
+  @Test
+  void statementsThatWaitCloseIt() {
+    statements = Backpressure.MAX_STATEMENTS;
+    assertTrue(backpressure.isOpen());
+    statements++;
+    assertFalse(backpressure.isOpen());
+    assertFalse(backpressure.isOpen());
+    assertEquals(
+        List.of(
+            "129 statements are waiting for the storage or the signer:"
+                + " pausing message processing"),
+        troubles);
+    statements = 0;
+    assertTrue(backpressure.isOpen());
+    statements = Backpressure.MAX_STATEMENTS + 1;
+    assertFalse(backpressure.isOpen());
+    assertEquals(2, troubles.size());
+  }
+
+  @Test
+  void soDoBlocksThatAreNotWrittenAndCallsThatAreNotMade() {
+    assertTrue(Backpressure.objection(true, 0, 0).isPresent());
+    assertEquals(Optional.empty(), Backpressure.objection(false, 0, Backpressure.MAX_CALLS));
+    assertTrue(Backpressure.objection(false, 0, Backpressure.MAX_CALLS + 1).isPresent());
+  }
+}
