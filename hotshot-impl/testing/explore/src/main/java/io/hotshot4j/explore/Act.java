@@ -32,7 +32,7 @@ final class Act {
   /** Another member's report arrives; {@code other} says whose. */
   static final int REPORT = 1;
 
-  /** A quorum of reports is there. Across a boundary, {@code other} has the reporters' seats. */
+  /** A quorum of reports is there. Across a boundary, {@code other} has the reporters. */
   static final int RETURN = 2;
 
   /** Nobody knows of a start of the network. */

@@ -1,6 +1,7 @@
 package io.hotshot4j.explore;
 
 import io.hotshot4j.api.types.NextEpoch;
+import java.util.stream.IntStream;
 
 /**
  * The second epoch of an exploration. Honest nodes 0 to 2 are in the first committee, and the three
@@ -44,7 +45,8 @@ public record Change(int views, int replaced, boolean fresh, boolean live) {
 
   /** Returns what an ending block declares. */
   NextEpoch next() {
-    return NextEpoch.of(replaced == 0 ? 2 : 1, Evidence.committee(replaced));
+    return NextEpoch.of(
+        replaced == 0 ? 2 : 1, Evidence.committee(IntStream.range(replaced, nodes())));
   }
 
   /** Returns the number of honest nodes in either committee. */

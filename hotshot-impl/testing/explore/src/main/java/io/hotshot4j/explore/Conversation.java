@@ -66,6 +66,13 @@ final class Conversation {
     Membership membership = evidence.membership;
     guard = evidence.mutant.guard(durable, membership);
     record = guard.record();
+    Recovered recovered = evidence.mutant.recovered(membership, guard, stored);
+    for (Recovered.Undecided each : recovered.undecided()) {
+      if (!each.block().leaf().epoch().equals(membership.epoch())
+          && evidence.mutant == Mutant.NONE) {
+        complaints.add("a replica resumes with a block of another epoch: " + each.block());
+      }
+    }
     replica =
         new Replica(
             new ReplicaConfig(
@@ -77,7 +84,7 @@ final class Conversation {
                 any -> Evidence.BYZANTINE,
                 evidence.crypto),
             membership,
-            evidence.mutant.recovered(membership, guard, stored),
+            recovered,
             Limits.VOTE_TO_EVERYONE_MEMBERS);
   }
 

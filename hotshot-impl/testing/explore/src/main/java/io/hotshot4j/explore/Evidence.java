@@ -82,7 +82,9 @@ final class Evidence {
 
   /** Returns the first epoch of a network whose ending blocks, if any, declare {@code next}. */
   static Evidence first(Mutant mutant, Optional<NextEpoch> next) {
-    Genesis genesis = Genesis.of(committee(0));
+    // If only node 0 is replaced, the signers of every certificate keep their seats, so that
+    // nothing but its epoch makes an old certificate invalid. In the other changes, seats move.
+    Genesis genesis = Genesis.of(committee(IntStream.of(1, 2, 0)));
     Leaves leaves = new Leaves(genesis, mutant, next);
     return new Evidence(mutant, Membership.of(genesis), Leaves.GENESIS, leaves, Optional.empty());
   }
@@ -93,11 +95,11 @@ final class Evidence {
         mutant, membership.next(leaves.asRoot(end)), end, leaves, Optional.of(this));
   }
 
-  /** Returns three honest nodes from this number on, and the Byzantine member. */
-  static Committee committee(int first) {
+  /** Returns the committee of three honest nodes, in this order, and the Byzantine member. */
+  static Committee committee(IntStream nodes) {
     return Committee.ofEqualStake(
         Stream.concat(
-                IntStream.range(first, first + HONEST).mapToObj(Evidence::nodeKey),
+                nodes.mapToObj(Evidence::nodeKey),
                 Stream.of(new PublicKey(Bytes.ofUtf8("byzantine"))))
             .toList());
   }
