@@ -4,6 +4,7 @@ import io.hotshot4j.crypto.KeyFilesFuzz;
 import io.hotshot4j.crypto.KeyTableFuzz;
 import io.hotshot4j.examples.sequencer.cli.OptionsFuzz;
 import io.hotshot4j.examples.sequencer.http.HttpFuzz;
+import io.hotshot4j.examples.sequencer.members.ChangesFuzz;
 import io.hotshot4j.examples.sequencer.node.GenesisFileFuzz;
 import io.hotshot4j.storage.internal.EndsFileFuzz;
 import io.hotshot4j.storage.internal.SnapshotFileFuzz;
@@ -37,6 +38,7 @@ enum Target {
   CDN_CLIENT(CdnClientFuzz.class, CdnClientFuzz::fuzzerTestOneInput, CdnClientFuzz::seeds),
   HTTP(HttpFuzz.class, HttpFuzz::fuzzerTestOneInput, HttpFuzz::seeds),
   GENESIS_FILE(GenesisFileFuzz.class, GenesisFileFuzz::fuzzerTestOneInput, GenesisFileFuzz::seeds),
+  CHANGES(ChangesFuzz.class, ChangesFuzz::fuzzerTestOneInput, ChangesFuzz::seeds),
   OPTIONS(OptionsFuzz.class, OptionsFuzz::fuzzerTestOneInput, OptionsFuzz::seeds),
   NAMESPACES(NamespacesFuzz.class, NamespacesFuzz::fuzzerTestOneInput, NamespacesFuzz::seeds),
   PROOFS(ProofsFuzz.class, ProofsFuzz::fuzzerTestOneInput, ProofsFuzz::seeds),

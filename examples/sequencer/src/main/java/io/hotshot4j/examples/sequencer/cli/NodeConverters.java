@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Durations;
 import io.hotshot4j.examples.sequencer.text.JsonFields;
@@ -62,21 +63,48 @@ final class NodeConverters {
     }
   }
 
-  /** A duration from a second to a year, which may be written in days. */
+  /** A protocol version that this release implements. */
+  static final class ProtocolVersion implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String value) {
+      long version = Converters.number(value, SigningDomain.PROTOCOL_VERSION, Integer.MAX_VALUE);
+      if (version > SigningDomain.highestVersion()) {
+        throw new TypeConversionException(
+            "version %d needs a newer release; the highest that this one implements is %d"
+                .formatted(version, SigningDomain.highestVersion()));
+      }
+      return (int) version;
+    }
+  }
+
+  /** A duration from a second to a year. */
   static final class Lifetime implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
-      try {
-        Duration duration = withDays(value.strip());
-        if (duration.toSeconds() >= 1 && duration.compareTo(Duration.ofDays(365)) <= 0) {
-          return duration;
-        }
-      } catch (IllegalArgumentException e) {
-        // Said below.
-      }
-      throw new TypeConversionException(
-          "'" + value + "' is not a duration from 1s to 365d, such as 30s, 10m, 12h or 7d");
+      return upToAYear(value, Duration.ofSeconds(1));
     }
+  }
+
+  /** A duration of up to a year. */
+  static final class Patience implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String value) {
+      return upToAYear(value, Duration.ZERO);
+    }
+  }
+
+  private static Duration upToAYear(String value, Duration least) {
+    try {
+      Duration duration = withDays(value.strip());
+      if (duration.compareTo(least) >= 0 && duration.compareTo(Duration.ofDays(365)) <= 0) {
+        return duration;
+      }
+    } catch (IllegalArgumentException e) {
+      // Said below.
+    }
+    throw new TypeConversionException(
+        "'%s' is not a duration from %s to 365d, such as 30s, 10m, 12h or 7d"
+            .formatted(value, Durations.format(least)));
   }
 
   private static Duration withDays(String text) {

@@ -7,6 +7,7 @@ import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Storage;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.query.internal.db.Retention;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +49,9 @@ final class SequencerArguments {
               Map.entry("--spin-wait", "ESPRESSO_SEQUENCER_SPIN_WAIT"),
               Map.entry("--vote-broadcast-limit", "ESPRESSO_SEQUENCER_VOTE_BROADCAST_LIMIT"),
               Map.entry("--retain", "ESPRESSO_SEQUENCER_RETAIN"),
+              Map.entry("--protocol-version", "ESPRESSO_SEQUENCER_PROTOCOL_VERSION"),
+              Map.entry("--change-patience", "ESPRESSO_SEQUENCER_CHANGE_PATIENCE"),
+              Map.entry("--checkpoint", "ESPRESSO_SEQUENCER_CHECKPOINT"),
               Map.entry("--query-db", "ESPRESSO_SEQUENCER_QUERY_DB")));
 
   @Option(
@@ -217,6 +221,38 @@ final class SequencerArguments {
               + ". Sequencers of the same network can share a database. [default: an embedded"
               + " database in the storage directory]")
   @Nullable String queryDb;
+
+  @Option(
+      names = "--protocol-version",
+      defaultValue = "1",
+      paramLabel = "N",
+      converter = NodeConverters.ProtocolVersion.class,
+      description =
+          "Highest protocol version to which this member lets the network move. The version rises"
+              + " once all members allow it, or a quorum does and --change-patience has passed. It"
+              + " never falls. [default: the version in force]")
+  int protocolVersion;
+
+  @Option(
+      names = "--change-patience",
+      defaultValue = "10m",
+      paramLabel = "DURATION",
+      converter = NodeConverters.Patience.class,
+      description =
+          "How long a change of members or protocol version waits for all of the next members to"
+              + " be ready, up to 365d. After that, a quorum of them is enough. Use the same value"
+              + " on all members. [default: 10m]")
+  Duration changePatience = Duration.ZERO;
+
+  @Option(
+      names = "--checkpoint",
+      paramLabel = "HEIGHT:LEAF",
+      converter = ImportProgram.ToCheckpoint.class,
+      description =
+          "Block that the chain must contain, as 'sequencer members status' prints it on a node"
+              + " that you trust. It protects a new node from a chain that former members have"
+              + " forged. [default: none]")
+  @Nullable Checkpoint checkpoint;
 
   /** Where the state is kept; absent if in memory. */
   Optional<Path> storageDirectory() {

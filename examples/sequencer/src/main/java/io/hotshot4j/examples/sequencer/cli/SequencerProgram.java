@@ -6,6 +6,7 @@ import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.ServiceArguments;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.common.file.Directories;
+import io.hotshot4j.examples.sequencer.node.EpochOptions;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.query.QueryException;
@@ -155,7 +156,11 @@ public final class SequencerProgram implements Callable<Integer> {
         arguments.voteBroadcastLimit,
         arguments.retention,
         Version.current(),
-        Optional.ofNullable(arguments.queryDb).map(this::queryServer));
+        Optional.ofNullable(arguments.queryDb).map(this::queryServer),
+        new EpochOptions(
+            arguments.protocolVersion,
+            arguments.changePatience,
+            Optional.ofNullable(arguments.checkpoint)));
   }
 
   private DatabaseAddress queryServer(String url) {

@@ -16,6 +16,7 @@ import io.hotshot4j.api.types.PublicKey;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -62,7 +63,16 @@ public final class Members {
   }
 
   void applied(EpochHistory epochs, MembersState state, long timeMillis) {
+    Applied before = applied;
     applied = new Applied(epochs, state, timeMillis);
+    Membership now = state.membership();
+    if (!now.epoch().equals(before == null ? Epoch.FIRST : before.state().membership().epoch())) {
+      OptionalInt index = now.committee().indexOf(self);
+      LOG.info(
+          "this node is {} in {}",
+          index.isPresent() ? "member " + index.getAsInt() : "an observer",
+          now);
+    }
     advance();
   }
 
@@ -88,7 +98,7 @@ public final class Members {
       return Optional.of(now.state().roster());
     }
     if (membership.epoch().equals(Epoch.FIRST)) {
-      return Optional.of(Roster.of(membership.genesis()));
+      return Optional.of(now.state().base().first().get());
     }
     try {
       HeaderPart.Ending ending = HeaderPart.Ending.of(membership.root());

@@ -31,10 +31,15 @@ final class MembersState {
   /**
    * What is fixed during an epoch.
    *
-   * @param roster computed on demand, because the addresses in a genesis take long to verify
+   * @param first the roster of the genesis, computed on demand because its proofs take long to
+   *     verify
    * @param unlisted the rosters that ending headers name only by their hash, oldest first
    */
-  record Base(Membership membership, Supplier<Roster> roster, List<Roster> unlisted) {}
+  record Base(
+      Membership membership,
+      Supplier<Roster> roster,
+      Supplier<Roster> first,
+      List<Roster> unlisted) {}
 
   private final Base base;
   private final long number;
@@ -55,8 +60,8 @@ final class MembersState {
   }
 
   static MembersState of(Genesis genesis) {
-    Base base =
-        new Base(Membership.of(genesis), Suppliers.memoize(() -> Roster.of(genesis)), List.of());
+    Supplier<Roster> first = Suppliers.memoize(() -> Roster.of(genesis));
+    Base base = new Base(Membership.of(genesis), first, first, List.of());
     return new MembersState(base, 0, 0, Optional.empty(), Transfer.NONE);
   }
 
@@ -226,7 +231,7 @@ final class MembersState {
       unlisted.add(next);
     }
     return new MembersState(
-        new Base(membership().next(ending), () -> next, List.copyOf(unlisted)),
+        new Base(membership().next(ending), () -> next, base.first(), List.copyOf(unlisted)),
         lastNumber,
         ending.height().value(),
         Optional.empty(),

@@ -140,7 +140,11 @@ public final class Roster {
     for (Member member : committee.members()) {
       seats.add(Seat.readAddress(reader, member));
     }
-    return new Roster(seats);
+    try {
+      return new Roster(seats);
+    } catch (ChangeException e) {
+      throw new DecodeException(String.valueOf(e.getMessage()));
+    }
   }
 
   @Override

@@ -158,7 +158,9 @@ final class Participation implements AutoCloseable {
     Optional<Backlog> backlog = settings.queryServer().map(server -> backlog(storage));
     HotShotNode node =
         parts.add(
-            HotShot.node(genesis)
+            settings
+                .epochs()
+                .applyTo(HotShot.node(genesis))
                 .crypto(Ed25519.suite(identity.key()))
                 .transport(new WatchedTransport(handovers.transport(), gateway.activity()::onPeer))
                 .storage(storage)

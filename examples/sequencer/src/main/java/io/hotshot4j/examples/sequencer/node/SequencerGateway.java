@@ -189,6 +189,11 @@ public final class SequencerGateway implements NodeGateway {
     return members().flatMap(members -> members.status(obstaclesToLeaving()));
   }
 
+  @Override
+  public boolean mayLeave() {
+    return NodeGateway.super.mayLeave() && obstaclesToLeaving().isEmpty();
+  }
+
   /** Returns why a node that the engine no longer needs must keep running. */
   private List<String> obstaclesToLeaving() {
     List<String> obstacles = new ArrayList<>();

@@ -35,6 +35,7 @@ import java.util.OptionalLong;
  * @param retention which blocks to keep
  * @param version the program's version
  * @param queryServer an external query database; empty for one in the storage directory
+ * @param epochs the settings for changes of members and protocol version
  */
 public record SequencerSettings(
     OptionalLong chainId,
@@ -55,7 +56,8 @@ public record SequencerSettings(
     int voteBroadcastLimit,
     Retention retention,
     String version,
-    Optional<DatabaseAddress> queryServer) {
+    Optional<DatabaseAddress> queryServer,
+    EpochOptions epochs) {
   /** Creates settings with plain HTTP, no submission tokens and an embedded query database. */
   public SequencerSettings(
       long chainId,
@@ -91,7 +93,8 @@ public record SequencerSettings(
         NodeBuilder.DEFAULT_VOTE_BROADCAST_LIMIT,
         retention,
         version,
-        Optional.empty());
+        Optional.empty(),
+        EpochOptions.DEFAULTS);
   }
 
   /** The same for a later start of the node in the same process. */
@@ -115,7 +118,8 @@ public record SequencerSettings(
         voteBroadcastLimit,
         retention,
         version,
-        queryServer);
+        queryServer,
+        epochs);
   }
 
   /** What the API is told. */

@@ -36,6 +36,12 @@ class GuideCommandsTest {
   @Test
   void sequencerTakesItsOptions() throws Exception {
     for (List<String> call : Guides.calls("sequencer")) {
+      if (call.get(0).equals("members")) {
+        parse(
+            MembersProgram.commandLine(call.get(1), Map.of()).orElseThrow(),
+            call.subList(2, call.size()));
+        continue;
+      }
       StatePrograms.commandLine(
               call.get(0), Map.of(), InputStream.nullInputStream(), OutputStream.nullOutputStream())
           .ifPresentOrElse(

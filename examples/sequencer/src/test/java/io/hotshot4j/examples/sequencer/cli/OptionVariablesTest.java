@@ -39,6 +39,8 @@ class OptionVariablesTest {
           Map.entry("--cdn-url", List.of("tcp://a:1", "tcp://b:2")),
           Map.entry("--chain-id", List.of("7", "8")),
           Map.entry("--checkpoint", List.of("7:0x" + "7".repeat(64), "8:0x" + "8".repeat(64))),
+          Map.entry("--change-patience", List.of("7s", "8d")),
+          Map.entry("--protocol-version", List.of("1", "01")),
           Map.entry("--da-committee", List.of("1", "2")),
           Map.entry("--ends", List.of("a", "b")),
           Map.entry("--genesis", List.of("a", "b")),

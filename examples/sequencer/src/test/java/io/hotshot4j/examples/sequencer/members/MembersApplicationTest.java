@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Lists;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
@@ -197,7 +198,10 @@ class MembersApplicationTest {
     Installment rest = Installment.of(large, List.of(), arrived);
     assertRejected(
         node,
-        carrying(node, 1, new Installment(large.terms(), List.of(), List.of(seat(7)), rest.rest())),
+        carrying(
+            node,
+            1,
+            new Installment(large.terms(), List.of(), Lists.reverse(rest.seats()), rest.rest())),
         "not those that were approved");
     assertRejected(
         node, carrying(node, 1, Installment.of(large, large.approvals(), 0)), "members only");
