@@ -90,13 +90,18 @@ public final class SampleChain {
 
   /** The next block, with these transactions. */
   public DecidedBlock next(Transaction... transactions) {
-    return decide(epochs.latest(), Optional.empty(), transactions);
+    return decide(epochs.latest(), Optional.empty(), Bytes.EMPTY, transactions);
   }
 
   /** The next block, which hands over to members with these keys and equal stake. */
   public DecidedBlock ending(List<KeyPair> next, Transaction... transactions) {
+    return ending(next, Bytes.EMPTY, transactions);
+  }
+
+  /** The same, with application data in its header. */
+  public DecidedBlock ending(List<KeyPair> next, Bytes application, Transaction... transactions) {
     NextEpoch declared = NextEpoch.of(1, Committee.ofEqualStake(Ed25519.publicKeys(next)));
-    DecidedBlock last = decide(epochs.latest(), Optional.of(declared), transactions);
+    DecidedBlock last = decide(epochs.latest(), Optional.of(declared), application, transactions);
     epochs.addVerified(EpochEnd.of(last.block(), last.proof()).orElseThrow());
     committees.add(next);
     return last;
@@ -104,10 +109,11 @@ public final class SampleChain {
 
   /** The next block, as the committee of an epoch that has ended could forge it. */
   public DecidedBlock forgedBy(Epoch former) {
-    return decide(epochs.membership(former).orElseThrow(), Optional.empty());
+    return decide(epochs.membership(former).orElseThrow(), Optional.empty(), Bytes.EMPTY);
   }
 
-  private DecidedBlock decide(Membership by, Optional<NextEpoch> end, Transaction... transactions) {
+  private DecidedBlock decide(
+      Membership by, Optional<NextEpoch> end, Bytes application, Transaction... transactions) {
     Payload payload = Payload.of(List.of(transactions));
     tree = tree.append(tip.commitment());
     BlockHeader plain =
@@ -118,7 +124,7 @@ public final class SampleChain {
             vidCommitment(payload),
             1_700_000_000_123L + tip.height().value(),
             tree.root(),
-            Bytes.EMPTY);
+            application);
     Block block =
         Block.extending(tip, tip.view().next(), by.epoch(), end.map(plain::ending).orElse(plain));
     tip = block.leaf();

@@ -23,6 +23,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.examples.sequencer.members.SampleEndings;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.SampleChain;
@@ -54,8 +55,8 @@ class ChangedMembersTest {
     for (int height = 1; height <= count; height++) {
       blocks.add(
           switch (height) {
-            case 3 -> chain.ending(keys(4, 9), transaction(1, "the last one"));
-            case 6 -> chain.ending(keys(8, 10));
+            case 3 -> SampleEndings.ending(chain, keys(4, 9), transaction(1, "the last one"));
+            case 6 -> SampleEndings.ending(chain, keys(8, 10));
             default -> chain.next(transaction(1, "in block " + height));
           });
     }

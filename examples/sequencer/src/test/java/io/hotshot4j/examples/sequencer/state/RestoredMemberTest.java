@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
@@ -38,21 +41,21 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member goes on from a backup, after it has signed more than the backup can know. */
 @Timeout(120)
 @Tag("slow")
 class RestoredMemberTest {
-  private static final List<KeyPair> KEYS =
-      IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
-  private static final Genesis GENESIS =
-      Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(KEYS)));
+  private static final List<KeyPair> KEYS = SampleChain.keys(0, 5);
+  private static final Genesis GENESIS = SampleChain.GENESIS;
+  private static final Progress QUIET = (what, done, total) -> {};
 
   /** Blocks come by themselves. */
   private static final Timing QUICK =
@@ -63,6 +66,11 @@ class RestoredMemberTest {
   @TempDir private Path temporary = Path.of(".");
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<AutoCloseable> open = new ArrayList<>();
+
+  private final List<QueryDatabase> databases = new ArrayList<>();
+
+  /** The committee that the application names. */
+  private Optional<Committee> named = Optional.empty();
 
   /** What a key has signed, whichever process it was. */
   private static final class Witness implements Signer {
@@ -84,7 +92,7 @@ class RestoredMemberTest {
     public CompletionStage<Signature> sign(Statement statement) {
       StatementType type = statement.type();
       if (type == StatementType.VOTE || type == StatementType.PROPOSAL) {
-        String what = type + " in view " + statement.view();
+        String what = type + " in epoch " + statement.epoch() + ", view " + statement.view();
         Bytes before = signed.putIfAbsent(what, statement.body());
         if (before != null && !before.equals(statement.body())) {
           twice.add(what);
@@ -98,16 +106,32 @@ class RestoredMemberTest {
   }
 
   private HotShotNode start(CryptoSuite suite, Path consensus) throws IOException {
+    return start(suite, consensus, false);
+  }
+
+  private HotShotNode start(CryptoSuite suite, Path consensus, boolean force) throws IOException {
     QueryDatabase database = QueryDatabase.inMemory();
     open.add(database);
+    databases.add(database);
     database.bind(GENESIS);
     HotShotNode node =
         HotShot.node(GENESIS)
             .crypto(suite)
             .transport(network.endpoint(suite.signer().publicKey().toPeerId()))
             .storage(FileStorage.open(consensus))
-            .application(new SequencerApplication(database))
-            .options(NodeOptions.defaults().withTiming(QUICK))
+            .application(
+                new SequencerApplication(database) {
+                  @Override
+                  public Optional<Committee> committee(StateRef after) {
+                    return named;
+                  }
+                })
+            .forceRejoin(force)
+            .options(
+                NodeOptions.defaults()
+                    .withTiming(QUICK)
+                    .withStartMode(
+                        force ? StartMode.REJOINING : NodeOptions.defaults().startMode()))
             .start();
     open.add(node);
     return node;
@@ -120,11 +144,20 @@ class RestoredMemberTest {
     }
   }
 
-  @Test
-  void whatTheOriginalHasSignedSinceIsNotSignedAgain() throws Exception {
-    Witness witness = new Witness(Ed25519.signer(KEYS.get(0)));
+  private void name(List<KeyPair> keys) {
+    named = Optional.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)));
+  }
+
+  /** Key 0 is in the genesis; key 4 replaces it. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 4})
+  void whatTheOriginalHasSignedSinceIsNotSignedAgain(int key) throws Exception {
+    if (key > 0) {
+      name(KEYS.subList(1, 5));
+    }
+    Witness witness = new Witness(Ed25519.signer(KEYS.get(key)));
     CryptoSuite suite = new CryptoSuite(witness, Ed25519.verifier(), Ed25519.quorumScheme());
-    for (int i = 1; i < 4; i++) {
+    for (int i = key == 0 ? 1 : 0; i < 4; i++) {
       start(Ed25519.suite(KEYS.get(i)), temporary.resolve("node" + i));
     }
     Path backup = temporary.resolve("backup");
@@ -133,11 +166,12 @@ class RestoredMemberTest {
     // Kept open, as a sequencer does: so the state is seen to be in use.
     try (StateDirectory directory = StateDirectory.open(original)) {
       directory.store(GENESIS);
-      KeyFiles.write(directory.key(), KEYS.get(0), Optional.empty());
+      KeyFiles.write(directory.key(), KEYS.get(key), Optional.empty());
       HotShotNode node = start(suite, directory.consensus());
       node.submit(SampleChain.transaction(1, "a")).toCompletableFuture().join();
       Eventually.until("blocks", () -> node.status().decidedHeight().value() > 20);
-      known = StateBackup.write(original, backup, true, (what, done, total) -> {}).last();
+      Eventually.until("votes", () -> witness.signed.size() > 5);
+      known = StateBackup.write(original, backup, true, QUIET).last();
       long vote = witness.lastVote.get();
       Eventually.until("later votes", () -> witness.lastVote.get() > vote + 20);
       node.close();
@@ -145,7 +179,9 @@ class RestoredMemberTest {
     assertTrue(known >= 20, "blocks up to " + known);
 
     Path restored = temporary.resolve("restored");
-    StateBackup.restore(backup, restored, (what, done, total) -> {});
+    assertEquals(
+        key == 0 ? 1 : 2, StateBackup.restore(backup, restored, QUIET).present().epoch().value());
+    assertTrue(StateCheck.run(original, QUIET).last() > known);
     assertEquals(-1, Files.mismatch(original.resolve("key.pem"), restored.resolve("key.pem")));
     long last = witness.lastVote.get();
     HotShotNode node = start(suite, restored.resolve("consensus"));
@@ -155,5 +191,35 @@ class RestoredMemberTest {
     Eventually.until("it votes again", () -> witness.lastVote.get() > last + 20);
     assertEquals(List.of(), List.copyOf(witness.twice));
     assertTrue(node.status().decidedHeight().value() > known);
+    QueryDatabase rebuilt = databases.get(databases.size() - 1);
+    Eventually.until("the query database is rebuilt", () -> rebuilt.height() > known);
+    assertEquals(node.epochs().ends(Epoch.FIRST, 2), rebuilt.reader().ends(Epoch.FIRST, 2));
+  }
+
+  @Test
+  void theOnlyMemberOfALaterEpochContinuesFromItsBackup() throws Exception {
+    name(KEYS.subList(4, 5));
+    List<HotShotNode> nodes = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      nodes.add(start(Ed25519.suite(KEYS.get(i)), temporary.resolve(i + "/consensus")));
+    }
+    HotShotNode heir = nodes.get(4);
+    Eventually.until("the change", () -> heir.epochs().end(Epoch.FIRST).isPresent());
+    long end = heir.epochs().latest().root().height().value();
+    Eventually.until("later blocks", () -> heir.status().decidedHeight().value() > end + 2);
+    nodes.forEach(HotShotNode::close);
+    Path original = temporary.resolve("4");
+    try (StateDirectory directory = StateDirectory.open(original)) {
+      directory.store(GENESIS);
+    }
+    long known = StateBackup.write(original, temporary.resolve("backup"), false, QUIET).last();
+
+    Path restored = temporary.resolve("restored");
+    assertTrue(StateBackup.restore(temporary.resolve("backup"), restored, QUIET).needsForce());
+    HotShotNode node = start(Ed25519.suite(KEYS.get(4)), restored.resolve("consensus"), true);
+    node.submit(SampleChain.transaction(1, "a")).toCompletableFuture().join();
+    Eventually.until("new blocks", () -> node.status().decidedHeight().value() > known + 2);
+    node.close();
+    assertTrue(StateCheck.run(restored, QUIET).last() > known + 2);
   }
 }
