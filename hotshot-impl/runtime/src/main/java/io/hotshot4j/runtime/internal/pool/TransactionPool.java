@@ -13,7 +13,6 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,12 +45,6 @@ public final class TransactionPool {
 
   private static final int RECENT_PER_TRANSACTION = 2;
 
-  /** So a peer's quota can hold any transaction. */
-  private static final int LEAST_FORWARD_BYTES = PoolLimits.MAX_TRANSACTION_BYTES + 65_536;
-
-  private static final int LEAST_FORWARD_COUNT = 64;
-
-  private final PoolLimits limits;
   private final int maxLength;
   private final ToLongFunction<Transaction> senders;
   private final Function<Transaction, Optional<String>> objections;
@@ -66,8 +59,7 @@ public final class TransactionPool {
   private final UndecidedChain undecided = new UndecidedChain();
   private final RecentHashes recent;
   private final Quota own;
-  private final Map<PeerId, Quota> forwarding = new HashMap<>();
-  private final Quota strangers;
+  private final ForwardQuotas forwarding;
   private final ForwardQueue forwards;
   private boolean seesPayloads;
   private int inBlocks;
@@ -99,21 +91,12 @@ public final class TransactionPool {
     own = new Quota(limits.transactions(), limits.bytes(), false);
     forwards = new ForwardQueue();
     onEpoch(Membership.of(genesis), seesPayloads);
-    this.limits = limits;
-    strangers = forwardQuota(memberPeers.size());
-    setMembers(memberPeers);
-  }
-
-  private Quota forwardQuota(int members) {
-    int count = Math.max(LEAST_FORWARD_COUNT, limits.transactions() / 4 / (members + 1));
-    return new Quota(
-        count, Math.max(LEAST_FORWARD_BYTES, limits.bytes() / 4 / (members + 1)), true);
+    forwarding = new ForwardQuotas(limits, memberPeers);
   }
 
   /** Replaces the peers whose forwards have a quota of their own. */
   public synchronized void setMembers(Collection<PeerId> peers) {
-    forwarding.keySet().retainAll(Set.copyOf(peers));
-    peers.forEach(peer -> forwarding.computeIfAbsent(peer, key -> forwardQuota(peers.size())));
+    forwarding.setMembers(peers);
   }
 
   /** Forwards to the leaders of an epoch, in which this node does or does not receive payloads. */
@@ -214,8 +197,8 @@ public final class TransactionPool {
   }
 
   private synchronized void addWanted(PeerId from, List<Transaction> transactions) {
-    Quota quota = forwarding.getOrDefault(from, strangers);
-    long sender = forwarding.containsKey(from) ? 0 : SenderQuotas.of(from);
+    Quota quota = forwarding.of(from);
+    long sender = forwarding.sender(from);
     for (Transaction transaction : transactions) {
       int length = transaction.bytes().length();
       if (!isKnown(transaction.hash())) {

@@ -1,0 +1,48 @@
+package io.hotshot4j.runtime.internal.pool;
+
+import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.transport.PeerId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The room for forwarded transactions: a quarter of the pool's limits, in one part for each member
+ * and one for all other peers together. Not thread-safe.
+ */
+final class ForwardQuotas {
+  /** Room for the largest transaction and a frame of small ones. */
+  private static final int LEAST_BYTES = PoolLimits.MAX_TRANSACTION_BYTES + 65_536;
+
+  private static final int LEAST_COUNT = 64;
+
+  private final PoolLimits limits;
+  private final Map<PeerId, Quota> members = new HashMap<>();
+  private final Quota strangers;
+
+  ForwardQuotas(PoolLimits limits, Collection<PeerId> memberPeers) {
+    this.limits = limits;
+    this.strangers = part(memberPeers.size());
+    setMembers(memberPeers);
+  }
+
+  void setMembers(Collection<PeerId> peers) {
+    members.keySet().retainAll(Set.copyOf(peers));
+    peers.forEach(peer -> members.computeIfAbsent(peer, key -> part(peers.size())));
+  }
+
+  private Quota part(int memberCount) {
+    int count = Math.max(LEAST_COUNT, limits.transactions() / 4 / (memberCount + 1));
+    return new Quota(count, Math.max(LEAST_BYTES, limits.bytes() / 4 / (memberCount + 1)), true);
+  }
+
+  Quota of(PeerId peer) {
+    return members.getOrDefault(peer, strangers);
+  }
+
+  /** Returns the sender that a peer counts as within its quota. */
+  long sender(PeerId peer) {
+    return members.containsKey(peer) ? 0 : SenderQuotas.of(peer);
+  }
+}
