@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole nodes change their members and their protocol version. */
+/** HS-28, T-15: whole nodes change their members and their protocol version. */
 class EpochChangeTest {
   private static final Duration PATIENT = EpochSettings.PATIENCE;
 

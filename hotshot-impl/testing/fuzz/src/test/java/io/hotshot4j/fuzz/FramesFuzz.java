@@ -1,10 +1,17 @@
 package io.hotshot4j.fuzz;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.runtime.internal.wire.EpochFrames;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** B-15, B-28, B-34, R-10: frames of the engine, every kind of message. */
 public final class FramesFuzz {
@@ -14,6 +21,7 @@ public final class FramesFuzz {
 
   /** One execution. Protobuf has several encodings of a message, so only ours is unique. */
   public static void fuzzerTestOneInput(byte[] data) {
+    Laws.canonical(data, 64, EpochFrames::decode, EpochFrames::encode);
     Laws.stable(data, 64, CODEC::decode, CODEC::encode)
         .ifPresent(
             message ->
@@ -30,8 +38,25 @@ public final class FramesFuzz {
         .forEach((name, message) -> seeds.put(name, CODEC.encode(message).toByteArray()));
     // groups inside groups, which protobuf would follow as deep as it is allowed to.
     seeds.put("nested-groups", nested());
-    seeds.put("kind-of-a-later-release", new byte[] {1, 19, 0, 0, 0, 0});
+    epochMessages()
+        .forEach((name, message) -> seeds.put(name, EpochFrames.encode(message).toByteArray()));
     return seeds;
+  }
+
+  private static Map<String, EpochMessage> epochMessages() {
+    EpochEnd end = EndSamples.END;
+    Epoch next = end.epoch().next();
+    var announcement =
+        new EpochMessage.Announcement(
+            end.next().committee().member(0).key(),
+            end.next().committeeHash(),
+            1,
+            new Signature(Bytes.ofUtf8("signature")));
+    var piece = new EpochMessage.Piece(end.certificate(), end.closing(), Optional.of(end.block()));
+    return Map.of(
+        "ready", new EpochMessage.Ready(next, List.of(announcement)),
+        "ends-request", new EpochMessage.EndsRequest(next, end.block().height()),
+        "ends", new EpochMessage.Ends(next, List.of(piece)));
   }
 
   private static byte[] nested() {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The bytes on the wire. A change here is a new frame version. */
 class GoldenFramesTest {
@@ -24,5 +25,13 @@ class GoldenFramesTest {
     Message message = java.util.Objects.requireNonNull(Samples.messages().get(name));
     Golden.assertGolden("frames/" + name, codec.encode(message));
     assertEquals(message, codec.decode(Golden.bytes("frames/" + name)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ready", "ends-request", "ends"})
+  void framesAboutEpochsHaveTheBytesOnRecord(String name) throws IOException, DecodeException {
+    EpochMessage message = java.util.Objects.requireNonNull(Samples.epochMessages().get(name));
+    Golden.assertGolden("frames/" + name, EpochFrames.encode(message));
+    assertEquals(message, EpochFrames.decode(Golden.bytes("frames/" + name)));
   }
 }

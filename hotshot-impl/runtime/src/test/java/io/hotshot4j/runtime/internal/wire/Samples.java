@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
@@ -155,5 +156,18 @@ public final class Samples {
     byte[] bytes = new byte[Hash.LENGTH];
     java.util.Arrays.fill(bytes, (byte) seed);
     return Hash.of(bytes);
+  }
+
+  /** One of each kind of message about epochs. */
+  public static Map<String, EpochMessage> epochMessages() {
+    Epoch next = new Epoch(2);
+    var announcement =
+        new EpochMessage.Announcement(new PublicKey(Bytes.ofUtf8("key")), hash(1), 3, SIGNATURE);
+    var part = new EpochMessage.Piece(QC, List.of(BLOCK.leaf()), Optional.empty());
+    var whole = new EpochMessage.Piece(QC, List.of(BLOCK.leaf()), Optional.of(BLOCK));
+    return Map.of(
+        "ready", new EpochMessage.Ready(next, List.of(announcement)),
+        "ends-request", new EpochMessage.EndsRequest(next, new BlockHeight(5)),
+        "ends", new EpochMessage.Ends(next, List.of(whole, part)));
   }
 }

@@ -1,0 +1,176 @@
+package io.hotshot4j.runtime.internal.epoch;
+
+import static io.hotshot4j.runtime.internal.epoch.Chains.FIRST;
+import static io.hotshot4j.runtime.internal.epoch.Chains.GENESIS;
+import static io.hotshot4j.runtime.internal.epoch.Chains.committee;
+import static io.hotshot4j.runtime.internal.epoch.Chains.key;
+import static io.hotshot4j.runtime.internal.epoch.Chains.peer;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Rule V7, and the part of V5 that asks the application. */
+class ReadinessRuleTest {
+  private static final Committee NAMED = committee(2, 3, 4, 5);
+  private static final NextEpoch NEXT = NextEpoch.of(1, NAMED);
+  private static final Duration PATIENCE = Duration.ofSeconds(100);
+  private static final StateRef STATE = StateRef.of(Hash.ZERO);
+
+  private long now;
+  private final ReadyBook book =
+      new ReadyBook(FIRST, Chains.CRYPTO.verifier(), PATIENCE, () -> now);
+  private final List<EpochMessage> broadcast = new ArrayList<>();
+  private final EndingBlocks rules =
+      new EndingBlocks(
+          new Epochs(GENESIS, Chains.CRYPTO.quorums()),
+          new NamedCommittee(new Naming(), Chains.CRYPTO.verifier(), trouble -> {}),
+          () -> book,
+          broadcast::add);
+
+  private static final class Naming implements Application {
+    @Override
+    public Optional<Committee> committee(StateRef after) {
+      return after.equals(STATE) ? Optional.of(NAMED) : Optional.empty();
+    }
+
+    @Override
+    public CompletionStage<Verdict> validate(ProposedBlock block) {
+      throw new AssertionError();
+    }
+
+    @Override
+    public CompletionStage<Void> onDecide(DecidedBlock block) {
+      throw new AssertionError();
+    }
+  }
+
+  ReadinessRuleTest() {
+    book.setDue(Optional.of(NEXT));
+  }
+
+  private Ready ready(int member, NextEpoch next) {
+    Hash hash = next.committeeHash();
+    Signature signature = Chains.sign(key(member), book.statement(hash, next.protocolVersion()));
+    return new Ready(
+        new Epoch(2),
+        List.of(new Announcement(key(member), hash, next.protocolVersion(), signature)));
+  }
+
+  private void announce(NextEpoch next, int... members) {
+    Arrays.stream(members)
+        .forEach(member -> assertTrue(book.add(peer(member), ready(member, next))));
+  }
+
+  private String objection(NextEpoch next) {
+    return book.objection(next).orElse("none");
+  }
+
+  @Test
+  void itNeedsAQuorumOfTheCurrentMembersAndAllOfTheNext() {
+    announce(NEXT, 2, 3, 4, 5);
+    assertEquals("V7: no quorum of the current members is ready", objection(NEXT));
+    announce(NextEpoch.of(1, committee(2, 3, 4)), 0);
+    assertEquals("V7: no quorum of the current members is ready", objection(NEXT));
+    announce(NEXT, 0);
+    assertEquals("none", objection(NEXT));
+  }
+
+  @Test
+  void afterThePatienceAQuorumOfTheNextIsEnough() {
+    announce(NEXT, 0, 2, 3);
+    now = PATIENCE.toNanos();
+    assertEquals("V7: no quorum of the next members is ready", objection(NEXT));
+    announce(NEXT, 4);
+    assertEquals("none", objection(NEXT));
+    now--;
+    assertEquals("V7: not all of the next members are ready", objection(NEXT));
+  }
+
+  @Test
+  void b44_aVersionCountsForLowerOnesAndCannotBeForged() {
+    book.setDue(Optional.of(NextEpoch.of(3, NAMED)));
+    announce(NextEpoch.of(3, NAMED), 0, 2, 3, 4);
+    announce(NextEpoch.of(2, NAMED), 5);
+    Announcement own = ready(5, NEXT).announcements().get(0);
+    var raised = new Announcement(own.signer(), own.committee(), 3, own.signature());
+    assertFalse(book.add(peer(0), new Ready(new Epoch(2), List.of(raised))));
+    assertTrue(book.add(peer(0), ready(5, NEXT))); // A replay does not lower it either.
+    assertEquals(Optional.of(NextEpoch.of(2, NAMED)), book.proposal(NAMED));
+  }
+
+  @Test
+  void thePatienceForAVersionRunsOnlyWhereItIsAllowed() {
+    announce(NextEpoch.of(2, NAMED), 0, 2, 3, 4);
+    now = PATIENCE.toNanos();
+    assertEquals("V7: not all of the next members are ready", objection(NextEpoch.of(2, NAMED)));
+  }
+
+  @Test
+  void aLeaderDoesNotCountOnMembersThatHaveGone() {
+    announce(NEXT, 0, 2, 3, 4, 5);
+    book.onAbsent(peer(5));
+    book.add(peer(0), ready(5, NEXT));
+    assertEquals(Optional.empty(), book.proposal(NAMED));
+    assertEquals("none", objection(NEXT));
+
+    announce(NEXT, 5);
+    assertEquals(Optional.of(NEXT), book.proposal(NAMED));
+    now = Duration.ofSeconds(150).toNanos();
+    assertEquals(Optional.empty(), book.proposal(NAMED));
+  }
+
+  @Test
+  void strangersAreNotRecordedAndOtherCommitteesDoNotDisplaceTheDueOne() {
+    announce(NEXT, 0, 7);
+    IntStream.range(0, 8).forEach(other -> announce(NextEpoch.of(1, committee(other)), 0));
+    assertEquals(Set.of(key(0)), book.announcements(NEXT, false).keySet());
+    assertEquals(Set.of(), book.announcements(NextEpoch.of(1, committee(0)), false).keySet());
+  }
+
+  @Test
+  void aVoterAcceptsOnlyTheCommitteeThatTheParentsStateNames() {
+    announce(NEXT, 0, 2, 3, 4, 5);
+    Block ending = Chains.child(FIRST, FIRST.root(), 1, GENESIS.header().ending(NEXT));
+    assertEquals(Optional.empty(), rules.objectionToEnd(ending, STATE));
+    assertTrue(
+        rules.objectionToEnd(ending, StateRef.of(GENESIS.hash())).orElse("").startsWith("V5"));
+  }
+
+  @Test
+  void aLeaderRepeatsWhatItHeardAndBacksOffIfTheEpochDoesNotEnd() {
+    assertEquals(Optional.empty(), rules.endToPropose(Epoch.FIRST, STATE));
+    announce(NEXT, 0, 2, 3, 4, 5);
+    List<Integer> ending =
+        IntStream.range(0, 16)
+            .filter(turn -> rules.endToPropose(Epoch.FIRST, STATE).isPresent())
+            .boxed()
+            .toList();
+    assertEquals(List.of(0, 2, 6, 14), ending);
+    assertEquals(5, ((Ready) broadcast.get(0)).announcements().size());
+  }
+}
