@@ -27,7 +27,11 @@ import picocli.CommandLine.Parameters;
             + " the change, and it is safe to run it again.")
 final class SubmitProgram extends StateProgram {
   private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final Duration REPEAT = Duration.ofSeconds(10);
+
+  /** How soon a line of progress follows another that differs, or one that is the same. */
+  private static final Duration NEWS = Duration.ofSeconds(2);
+
+  private static final Duration REPEAT = Duration.ofSeconds(15);
 
   @Parameters(
       paramLabel = "FILE",
@@ -65,7 +69,7 @@ final class SubmitProgram extends StateProgram {
             "stopped waiting after %s, but the change may still take effect: %s"
                 .formatted(Durations.format(timeout), step.text()));
       }
-      if (!step.text().equals(told) || now - toldAt > REPEAT.toNanos()) {
+      if (told.isEmpty() || now - toldAt > (step.text().equals(told) ? REPEAT : NEWS).toNanos()) {
         told = step.text();
         toldAt = now;
         tell("[%d s] %s".formatted(Duration.ofNanos(now - begun).toSeconds(), told));

@@ -27,8 +27,11 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,6 +51,15 @@ public final class ChangeFile {
           "current",
           "members",
           "approvals");
+
+  /** ISO 8601, with an offset in any of its forms. */
+  private static final DateTimeFormatter TIME =
+      new DateTimeFormatterBuilder()
+          .parseCaseInsensitive()
+          .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+          .parseLenient()
+          .appendOffset("+HH", "Z")
+          .toFormatter(Locale.ROOT);
 
   private ChangeFile() {}
 
@@ -112,7 +124,7 @@ public final class ChangeFile {
       if (!text.startsWith("{")) {
         // The parser would quote the text, which may be a private key or a password.
         throw new IllegalArgumentException(
-            text.isEmpty() ? "it is empty" : "it does not begin with '{'");
+            text.isEmpty() ? "it is empty" : "it does not begin with '{', as a JSON object must");
       }
       return parser.apply(StrictJson.tree(text.getBytes(StandardCharsets.UTF_8)));
     } catch (IOException e) {
@@ -163,7 +175,7 @@ public final class ChangeFile {
 
   private static Instant expiry(String text) {
     try {
-      long millis = OffsetDateTime.parse(text).toInstant().toEpochMilli();
+      long millis = OffsetDateTime.parse(text.replace(' ', 'T'), TIME).toInstant().toEpochMilli();
       if (millis >= 0 && millis <= View.MAX_VALUE) {
         return Instant.ofEpochMilli(millis);
       }

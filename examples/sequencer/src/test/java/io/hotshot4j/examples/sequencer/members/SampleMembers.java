@@ -45,7 +45,8 @@ public final class SampleMembers {
                 seed < 250 ? Optional.of(MemberAddress.of(key(seed))) : Optional.empty()));
   }
 
-  static Roster roster(int from, int until) {
+  /** Returns the seats with these seeds. */
+  public static Roster roster(int from, int until) {
     return new Roster(IntStream.range(from, until).mapToObj(SampleMembers::seat).toList());
   }
 
@@ -61,7 +62,7 @@ public final class SampleMembers {
   }
 
   /** Returns a change that the smallest quorum has approved. */
-  static Change approved(Membership in, long number, Roster next) {
+  public static Change approved(Membership in, long number, Roster next) {
     return approved(proposed(in, number, next), (int) in.committee().quorum());
   }
 

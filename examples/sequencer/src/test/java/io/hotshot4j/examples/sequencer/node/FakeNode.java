@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.node;
 
 import static io.hotshot4j.query.SampleChain.GENESIS;
 
+import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeReadiness;
@@ -14,6 +15,7 @@ import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import java.util.ArrayList;
@@ -43,6 +45,17 @@ final class FakeNode implements HotShotNode {
 
   /** Replaces the answer that follows from the status. */
   Optional<NodeReadiness> readiness = Optional.empty();
+
+  /** Whether the network no longer needs it. */
+  boolean mayLeave;
+
+  @Override
+  public EpochStatus epochStatus() {
+    record Status(
+        Membership membership, Optional<Change> change, boolean mayLeave, boolean isSupported)
+        implements EpochStatus {}
+    return new Status(Membership.of(GENESIS), Optional.empty(), mayLeave, true);
+  }
 
   /** A view ends with a decision. */
   void decide() {

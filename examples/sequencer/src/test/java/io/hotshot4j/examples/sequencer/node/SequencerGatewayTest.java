@@ -49,6 +49,16 @@ class SequencerGatewayTest {
     return transaction(1, "x".repeat(bytes - 8));
   }
 
+  @Test
+  void aNodeMayLeaveOnlyWithoutPendingTransactions() {
+    start();
+    assertFalse(gateway.mayLeave());
+    node.mayLeave = true;
+    assertTrue(gateway.mayLeave());
+    node.waiting = 1;
+    assertFalse(gateway.mayLeave());
+  }
+
   /** A database that is behind would not know which of them are decided already. */
   @Test
   void storedTransactionsAreResubmittedOnlyWhenTheDatabaseHasCaughtUp(@TempDir Path directory) {
