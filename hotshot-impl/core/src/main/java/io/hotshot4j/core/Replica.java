@@ -119,7 +119,7 @@ public final class Replica implements Input.Visitor {
     return run(nowNanos, () -> schedule.inherit(previous.schedule));
   }
 
-  /** Returns the end of this epoch, once the replica knows it. */
+  /** Returns the epoch's end once it is known. The caller must pass it to {@link #onEnd} too. */
   public Optional<EpochEnd> end() {
     return state.ending.end();
   }

@@ -88,8 +88,8 @@ final class BlockWork {
 
   /**
    * Stands in for the members' statements that they are ready. It asks only what the proof needs:
-   * the named members that never fail, which are a quorum, have a record whose floor is passed.
-   * They may be offline or many epochs behind.
+   * the named members that never fail, which are a quorum, have begun this epoch and have a record
+   * whose floor is passed. They may be offline or far behind.
    */
   private boolean isReady(NextEpoch next, View view) {
     return world.config.mutant() == Mutant.READINESS_UNCHECKED
@@ -98,6 +98,8 @@ final class BlockWork {
                 each -> !world.byzantine.get(each.index) && !world.scenario.doomed.get(each.index))
             .allMatch(
                 each ->
-                    !each.disk.isRecordLost() && view.isAfter(each.disk.durableRecord().floor()));
+                    each.epoch.compareTo(handover.membership().epoch()) >= 0
+                        && !each.disk.isRecordLost()
+                        && view.isAfter(each.disk.durableRecord().floor()));
   }
 }

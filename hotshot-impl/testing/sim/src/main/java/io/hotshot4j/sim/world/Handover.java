@@ -114,6 +114,7 @@ final class Handover {
   /** Creates the replica for the epoch that follows the stored chain. */
   Replica replica(Recovered stored) {
     membership = epochs.at(stored.decided().height().next());
+    node.epoch = membership.epoch();
     named = false;
     boolean resets =
         guard.hasRecord()
@@ -191,7 +192,9 @@ final class Handover {
             && incarnation.status().record().highQc().equals(membership.rootCertificate());
   }
 
-  /** Stores a verified end, unless it is stored already. */
+  /**
+   * Stores a verified end unless it is known. The replica then learns whom else to ask for blocks.
+   */
   void keep(EpochEnd end) {
     if (epochs.end(end.epoch()).isEmpty()) {
       world.onEnd(node, end);
@@ -199,6 +202,7 @@ final class Handover {
       if (mutant != Mutant.END_NOT_STORED) {
         persistence.write(disk -> disk.append(end));
       }
+      world.time.after(0, () -> incarnation.whenAwake(this::passEnd));
     }
   }
 
@@ -232,7 +236,7 @@ final class Handover {
 
   /** Verifies and stores the ends that a peer has sent. */
   void onEnds(SimNode from, List<EpochEnd> ends) {
-    Membership before = epochs.latest();
+
     for (EpochEnd end : ends) {
       int order = end.epoch().compareTo(epochs.latest().epoch());
       if (order > 0) {
@@ -247,9 +251,6 @@ final class Handover {
           keep(end);
         }
       }
-    }
-    if (!epochs.latest().equals(before)) {
-      passEnd();
     }
   }
 

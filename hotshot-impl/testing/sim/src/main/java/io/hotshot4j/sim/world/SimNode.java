@@ -1,5 +1,6 @@
 package io.hotshot4j.sim.world;
 
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.sim.disk.SimDisk;
 import io.hotshot4j.transport.PeerId;
@@ -13,6 +14,9 @@ public final class SimNode {
   public final SimDisk disk;
   private @Nullable Incarnation running;
   private long wallOffsetMillis;
+
+  /** The epoch of the latest replica, whose root is durable here unless the disk has failed. */
+  Epoch epoch = Epoch.FIRST;
 
   public SimNode(int index, PublicKey key, SimDisk disk) {
     this.index = index;
