@@ -10,8 +10,10 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.api.types.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -198,5 +200,15 @@ public final class Epochs implements EpochHistory {
       found.add(next.get());
     }
     return found;
+  }
+
+  @Override
+  public Proposer leader(Epoch epoch, View view) {
+    return membership(epoch)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "epoch " + epoch + " is not known; the latest is " + latest().epoch()))
+        .leader(view);
   }
 }

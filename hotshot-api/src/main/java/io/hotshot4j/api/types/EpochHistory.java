@@ -34,14 +34,4 @@ public interface EpochHistory extends ProposerSchedule {
    * subject must not be above its end, so a former committee cannot extend its chain.
    */
   Optional<String> objectionTo(CommitProof proof);
-
-  @Override
-  default Proposer leader(Epoch epoch, View view) {
-    return membership(epoch)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "epoch " + epoch + " is not known; the latest is " + latest().epoch()))
-        .leader(view);
-  }
 }

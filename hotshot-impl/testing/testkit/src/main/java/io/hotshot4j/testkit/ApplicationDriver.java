@@ -8,6 +8,8 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.crypto.SignatureList;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
@@ -18,6 +20,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.PublicKey;
@@ -37,7 +40,7 @@ import java.util.stream.IntStream;
 
 /** Drives an application through a chain, as an engine would. */
 final class ApplicationDriver {
-  private static final Genesis GENESIS =
+  static final Genesis GENESIS =
       Genesis.of(
           Committee.ofEqualStake(
               IntStream.range(0, 4)
@@ -61,6 +64,7 @@ final class ApplicationDriver {
   private final Waiting waiting;
   private Block parent;
   private StateRef state;
+  private Optional<NextEpoch> end = Optional.empty();
   private long views = 1;
   private long millis = 1_000;
 
@@ -76,9 +80,11 @@ final class ApplicationDriver {
     application.onStart(BlockHeight.GENESIS);
   }
 
-  /** Gives an application the proposer schedule, as a node does before any other call. */
+  /** Gives an application the proposers and epochs, as a node does before any other call. */
   static <A extends Application> A scheduled(A application) {
     application.setProposerSchedule(PROPOSERS);
+    application.setEpochHistory(
+        new Epochs(GENESIS, new SignatureList(1, (key, message, signature) -> false)));
     return application;
   }
 
@@ -86,6 +92,11 @@ final class ApplicationDriver {
   void pace(long viewsApart, long millisApart) {
     views = viewsApart;
     millis = millisApart;
+  }
+
+  /** The blocks that are built from now on end the epoch. */
+  void endEpochWith(NextEpoch next) {
+    end = Optional.of(next);
   }
 
   private View view() {
@@ -127,7 +138,7 @@ final class ApplicationDriver {
     BuildContext context =
         new BuildContext(
             view(), parent, state, pending, maxTransactions, maxBytes, Duration.ofSeconds(10));
-    BlockStamp stamp = BlockStamp.of(timestampMillis(), PROPOSERS.leader(Epoch.FIRST, view()));
+    BlockStamp stamp = BlockStamp.of(timestampMillis(), PROPOSERS.leader(Epoch.FIRST, view()), end);
     return result("build", subject(pending), () -> application.build(context, stamp));
   }
 
@@ -143,7 +154,8 @@ final class ApplicationDriver {
             timestampMillis(),
             draft.stateCommitment(),
             draft.header());
-    Block block = Block.extending(parent.leaf(), view(), Epoch.FIRST, header);
+    Block block =
+        Block.extending(parent.leaf(), view(), Epoch.FIRST, end.map(header::ending).orElse(header));
     return new Step(block, payload, state, this);
   }
 
