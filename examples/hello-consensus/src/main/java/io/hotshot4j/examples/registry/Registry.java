@@ -3,11 +3,14 @@ package io.hotshot4j.examples.registry;
 import static java.util.Objects.requireNonNull;
 
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
@@ -82,6 +85,13 @@ public final class Registry implements Application {
   }
 
   // end:committee
+
+  @Override
+  public CompletionStage<BlockDraft> build(BuildContext context) {
+    Payload payload = Payload.of(context.pending());
+    Hash after = execute(stateOf(context.parentState()), payload).commitment();
+    return CompletableFuture.completedStage(new BlockDraft(payload, after, Bytes.EMPTY));
+  }
 
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock block) {

@@ -144,6 +144,10 @@ public final class DueChange {
   private void update() {
     EpochParts current = node.epochs.current();
     Membership membership = current.membership();
+    if (named != null && named.epoch().compareTo(membership.epoch()) > 0) {
+      return; // The application has applied the ending block, and the next replica is about to
+      // begin.
+    }
     int version =
         Math.max(membership.protocolVersion(), node.components.epochSettings().allowedVersion());
     Optional<NextEpoch> next =
