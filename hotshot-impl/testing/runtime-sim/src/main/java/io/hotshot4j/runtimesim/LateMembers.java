@@ -1,14 +1,19 @@
 package io.hotshot4j.runtimesim;
 
+import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.runtimesim.check.Watch;
 import io.hotshot4j.runtimesim.node.Host;
+import io.hotshot4j.runtimesim.node.Incarnation;
 import io.hotshot4j.runtimesim.node.World;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
- * The operator of members that came too late. The network began without them, so they cannot tell
+ * The operator of members that came too late. The epoch began without them, so they cannot tell
  * themselves from wiped ones and wait for a quorum of others, which there no longer is. Their
  * operator knows that they never signed, and says so as the recovery guide describes.
  *
@@ -26,36 +31,55 @@ final class LateMembers {
 
   /** Starts them as founders if the network has begun and cannot go on without them. */
   void admitIfNeeded() {
-    List<Host> live = hosts.stream().filter(host -> !host.isDead()).toList();
-    List<Host> late = live.stream().filter(this::isLockedOut).toList();
-    long quorum = world.genesis().committee().quorum();
-    if (stake(live) - stake(late) < quorum && live.stream().anyMatch(Host::knowsOfStart)) {
-      late.forEach(Host::restartAsFounder);
+    Membership latest = world.watch().boundary().history().latest();
+    List<Host> live =
+        hosts.stream().filter(host -> !host.isDead() && seat(latest, host).isPresent()).toList();
+    List<Host> away = live.stream().filter(host -> isLockedOut(latest, host)).toList();
+    if (stake(latest, live) - stake(latest, away) < latest.committee().quorum()
+        && live.stream().anyMatch(Host::knowsOfStart)) {
+      for (Host host : away) {
+        if (!world.watch().hasSigned(host.index())) {
+          world.universe().note("late members started with FOUNDING");
+          host.restartAsFounder();
+        }
+      }
     }
   }
 
-  /** It has never signed, and waits for reports or for a view that nobody has reached. */
-  private boolean isLockedOut(Host host) {
-    return !world.watch().hasSigned(host.index())
-        && status(host)
+  /**
+   * It waits for reports or for a view that nobody has reached. Unless it was wiped, that is its
+   * due only if it has never signed and has not announced that it was ready for this epoch.
+   */
+  private boolean isLockedOut(Membership latest, Host host) {
+    Watch watch = world.watch();
+    int node = host.index();
+    return (watch.isWiped(node) || !watch.hasSigned(node) && !watch.boundary().wasReady(node))
+        && status(latest, host)
             .flatMap(NodeStatus::rejoining)
-            .filter(way -> way.floor().filter(this::isPassed).isEmpty())
+            .filter(way -> way.floor().filter(floor -> isPassed(latest, floor)).isEmpty())
             .isPresent();
   }
 
-  private boolean isPassed(View floor) {
+  private boolean isPassed(Membership latest, View floor) {
     return hosts.stream()
-        .flatMap(host -> status(host).stream())
+        .flatMap(host -> status(latest, host).stream())
         .anyMatch(status -> status.view().isAfter(floor));
   }
 
-  private static Optional<NodeStatus> status(Host host) {
-    return Optional.ofNullable(host.node()).map(node -> node.node().status());
+  private static Optional<NodeStatus> status(Membership latest, Host host) {
+    return Optional.ofNullable(host.node())
+        .map(Incarnation::node)
+        .filter(node -> node.epochStatus().membership().equals(latest))
+        .map(HotShotNode::status);
   }
 
-  private long stake(List<Host> members) {
+  private OptionalInt seat(Membership latest, Host host) {
+    return latest.committee().indexOf(world.signers().get(host.index()).publicKey());
+  }
+
+  private long stake(Membership latest, List<Host> members) {
     return members.stream()
-        .mapToLong(host -> world.genesis().committee().member(host.index()).stake())
+        .mapToLong(host -> latest.committee().member(seat(latest, host).orElseThrow()).stake())
         .sum();
   }
 }

@@ -20,6 +20,8 @@ import java.util.Optional;
  * @param starts of nodes
  * @param statements whose durability was checked where they left
  * @param faults how often each kind was injected
+ * @param epochs how many ended
+ * @param notes how often other things of interest occurred
  * @param scenario the circumstances, in words
  */
 public record RunReport(
@@ -34,10 +36,13 @@ public record RunReport(
     long starts,
     long statements,
     Map<Fault, Long> faults,
+    long epochs,
+    Map<String, Long> notes,
     String scenario) {
-  /** Copies the map. */
+  /** Copies the maps. */
   public RunReport {
     faults = Map.copyOf(faults);
+    notes = Map.copyOf(notes);
   }
 
   /** The command that runs the very same again. */
@@ -48,6 +53,7 @@ public record RunReport(
         + config.nodes()
         + " -Drtsim.seconds="
         + config.seconds()
+        + (config.changes() ? " -Drtsim.changes=true" : "")
         + (config.mutant() == RuntimeMutant.NONE ? "" : " -Drtsim.mutant=" + config.mutant())
         + " -Dsurefire.failIfNoSpecifiedTests=false";
   }
@@ -69,6 +75,8 @@ public record RunReport(
         + " s, "
         + blocks
         + " blocks, "
+        + epochs
+        + " epochs ended, "
         + starts
         + " starts, trace "
         + traceHash

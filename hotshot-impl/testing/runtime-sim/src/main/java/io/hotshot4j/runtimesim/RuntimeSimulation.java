@@ -7,9 +7,14 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
@@ -23,12 +28,14 @@ import io.hotshot4j.runtimesim.net.SimNet;
 import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.runtimesim.node.Incarnation;
 import io.hotshot4j.runtimesim.node.World;
+import io.hotshot4j.runtimesim.plan.Succession;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -49,6 +56,11 @@ public final class RuntimeSimulation {
   private static final long DELIVERY_SECONDS = 1_200;
 
   private static final long BLOCKS_AFTER_HEALING = 5;
+  private static final long BLOCKS_AFTER_CHANGE = 2;
+
+  /** A member repeats that it is ready at least every 64 s. */
+  private static final long CHANGE_SECONDS = RECOVERY_SECONDS + 64;
+
   private static final long MOST_EVENTS = 4_000_000;
   private static final int REAL_CRYPTO_EVERY = 25;
 
@@ -79,7 +91,9 @@ public final class RuntimeSimulation {
     }
     late = new LateMembers(world, hosts);
     dice = root.split();
-    meanSubmitNanos = dice.pick(List.of(2L, 20L, 200L)) * VirtualTime.MILLI;
+    meanSubmitNanos =
+        dice.pick(config.changes() ? List.of(40L, 200L, 600L, 600L) : List.of(2L, 20L, 200L))
+            * VirtualTime.MILLI;
   }
 
   /** Runs a simulation to its end or to the first violation. */
@@ -94,7 +108,7 @@ public final class RuntimeSimulation {
 
   RunReport run() {
     try {
-      play();
+      world.succession().ifPresentOrElse(this::playChanges, this::play);
     } catch (Violation e) {
       universe.found(e);
     } catch (RuntimeException e) {
@@ -129,23 +143,35 @@ public final class RuntimeSimulation {
 
   private World world(Dice keys, UnaryOperator<NodeOptions> options) {
     Suite suite =
-        config.seed() % REAL_CRYPTO_EVERY == 0
+        config.seed() % (config.changes() ? 4 * REAL_CRYPTO_EVERY : REAL_CRYPTO_EVERY) == 0
             ? Suite.real(config.nodes())
             : Suite.fake(config.nodes(), keys);
+    List<PublicKey> all = suite.signers().stream().map(Signer::publicKey).toList();
+    Optional<Succession> succession =
+        config.changes() ? Optional.of(new Succession(all, keys.split())) : Optional.empty();
     Committee committee =
-        Committee.ofEqualStake(suite.signers().stream().map(Signer::publicKey).toList());
+        succession.map(steps -> steps.step(0).committee()).orElse(Committee.ofEqualStake(all));
     Genesis genesis =
         Genesis.of(committee)
+            .withAvailability(succession.map(Succession::availability).orElse(Availability.ALL))
             .withChainId(keys.below(1_000))
             .withMaxBlockBytes(keys.pick(List.of(4_000, 64_000)));
-    WireCodec codec = new WireCodec(WireLimits.of(genesis, suite.quorums()));
+    WireCodec codec =
+        new WireCodec(
+            config.changes()
+                ? WireLimits.of(genesis, suite.quorums(), all.size())
+                : WireLimits.of(genesis, suite.quorums()));
     Watch watch =
-        new Watch(genesis, suite.quorums(), codec, universe, config.mutant()::disk, keys.split());
-    SimNet net =
-        new SimNet(
+        new Watch(
+            genesis,
+            all,
+            succession,
+            suite.quorums(),
+            codec,
             universe,
-            keys.split(),
-            committee.members().stream().map(member -> member.key().toPeerId()).toList());
+            config.mutant()::disk,
+            keys.split());
+    SimNet net = new SimNet(universe, keys.split(), all.stream().map(PublicKey::toPeerId).toList());
     return new World(
         universe,
         genesis,
@@ -154,9 +180,11 @@ public final class RuntimeSimulation {
         suite.quorums(),
         net,
         watch,
-        options.apply(options(keys)),
+        options.apply(
+            config.changes() ? forNewcomers(options(keys), genesis, keys) : options(keys)),
         keys.pick(List.of(8_000L, 60_000L, 1_000_000L)),
-        config.mutant());
+        config.mutant(),
+        succession);
   }
 
   private static NodeOptions options(Dice dice) {
@@ -170,6 +198,15 @@ public final class RuntimeSimulation {
         .withPool(new PoolLimits(dice.pick(List.of(20, 2_000)), 1 << 20, 3_000))
         .withVerifyThreads(dice.pick(List.of(0, 0, 2)))
         .withRetainedBlocks(dice.pick(List.of(8L, 40L, NodeOptions.RETAIN_ALL)));
+  }
+
+  /** New members need the chain from the genesis, or else a snapshot. */
+  private static NodeOptions forNewcomers(NodeOptions options, Genesis genesis, Dice dice) {
+    return genesis.availability().isDispersed() || dice.chance(0.5)
+        ? options.withRetainedBlocks(NodeOptions.RETAIN_ALL)
+        : options
+            .withRetainedBlocks(dice.pick(List.of(2L, 8L)))
+            .withSnapshotEvery(dice.between(2, 8));
   }
 
   // ---------------------------------------------------------------- phases
@@ -188,7 +225,68 @@ public final class RuntimeSimulation {
     }
     long height = world.watch().height();
     universe.time.after(OPERATOR_SECONDS * SECOND, late::admitIfNeeded);
-    run(() -> hasRecovered(height), RECOVERY_SECONDS * SECOND, "recovery to height " + height);
+    run(
+        () -> hasRecovered(height + BLOCKS_AFTER_HEALING),
+        RECOVERY_SECONDS * SECOND,
+        "recovery to height " + height);
+    awaitDelivery();
+  }
+
+  /** Faults last until the last change is complete. A change that is due must then take place. */
+  private void playChanges(Succession succession) {
+    Operator operator = new Operator(world, succession, hosts, dice.split());
+    new Storms(world, hosts, dice.split()).begin();
+    operator.begin();
+    nemesis();
+    clients();
+    long end = config.seconds() * SECOND;
+    run(
+        () -> operator.isDone() || universe.time.nowNanos() >= end,
+        2 * end,
+        "the end of the fault phase");
+    noteEpochs();
+    endFaults();
+    operator.heal();
+    hosts.forEach(Host::healDisk);
+    world.net().heal();
+    admitLateMembers();
+    run(operator::isComplete, CHANGE_SECONDS * SECOND, "step " + succession.wanted());
+    long height = world.watch().height();
+    run(
+        () -> hasRecovered(height + BLOCKS_AFTER_CHANGE) && operator.isSettled(),
+        RECOVERY_SECONDS * SECOND,
+        "recovery to height " + height + " with all members and payloads");
+    awaitDelivery();
+  }
+
+  private void admitLateMembers() {
+    universe.time.after(
+        OPERATOR_SECONDS / 4 * SECOND,
+        () -> {
+          late.admitIfNeeded();
+          admitLateMembers();
+        });
+  }
+
+  private void noteEpochs() {
+    EpochHistory history = world.watch().boundary().history();
+    for (EpochEnd end : history.ends(Epoch.FIRST, Integer.MAX_VALUE)) {
+      Membership ended = history.membership(end.epoch()).orElseThrow();
+      universe.note("epochs ended under faults");
+      if (ended.genesis().availability().isDispersed()) {
+        universe.note("epochs ended under faults, with dispersed payloads");
+      }
+      if (end.next().protocolVersion() > ended.protocolVersion()) {
+        universe.note("epochs ended under faults, with a higher version");
+      }
+      if (end.next().committee().members().stream()
+          .allMatch(member -> ended.committee().indexOf(member.key()).isEmpty())) {
+        universe.note("epochs ended under faults, with all members replaced");
+      }
+    }
+  }
+
+  private void awaitDelivery() {
     run(
         () -> world.watch().delivery().outstanding() == 0,
         DELIVERY_SECONDS * SECOND,
@@ -227,10 +325,14 @@ public final class RuntimeSimulation {
     }
   }
 
-  private void heal() {
+  private void endFaults() {
     universe.log(() -> "healing");
     universe.faults.heal();
     submitting = false;
+  }
+
+  private void heal() {
+    endFaults();
     int tolerated = (config.nodes() - 1) / 3;
     int deaths = dice.below(tolerated + 1);
     int lost = 0;
@@ -266,8 +368,7 @@ public final class RuntimeSimulation {
   private boolean hasRecovered(long height) {
     for (Host host : hosts) {
       if (!host.isDead()
-          && (host.node() == null
-              || world.watch().delivery().height(host.index()) < height + BLOCKS_AFTER_HEALING)) {
+          && (host.node() == null || world.watch().delivery().height(host.index()) < height)) {
         return false;
       }
     }
@@ -319,7 +420,12 @@ public final class RuntimeSimulation {
         text.append("down; ");
       } else {
         var status = node.node().status();
-        text.append("view ")
+        text.append(status.role())
+            .append(status.rejoining().isPresent() ? " rejoining" : "")
+            .append(host.hasAllPayloads() ? "" : " without some payloads")
+            .append(" in epoch ")
+            .append(node.node().epochStatus().membership().epoch())
+            .append(", view ")
             .append(status.view())
             .append(", decided ")
             .append(status.decidedHeight())
@@ -351,7 +457,12 @@ public final class RuntimeSimulation {
         hosts.stream().mapToLong(Host::starts).sum(),
         world.watch().statements(),
         universe.faults.injected(),
-        world.options() + "; faults: " + universe.faults);
+        world.watch().boundary().history().latest().epoch().value() - Epoch.FIRST.value(),
+        universe.notes(),
+        world.succession().map(steps -> steps + "; ").orElse("")
+            + world.options()
+            + "; faults: "
+            + universe.faults);
   }
 
   /** Keys and what checks them: fast ones that nobody can forge, or real ones. */

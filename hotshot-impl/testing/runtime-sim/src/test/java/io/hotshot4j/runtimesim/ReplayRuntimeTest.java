@@ -13,13 +13,15 @@ class ReplayRuntimeTest {
     if (seed == null) {
       return;
     }
-    RunConfig usual = RunConfig.of(seed);
+    boolean changes = Boolean.getBoolean("rtsim.changes");
+    RunConfig usual = changes ? RunConfig.changing(seed) : RunConfig.of(seed);
     RunConfig config =
         new RunConfig(
             seed,
             Integer.getInteger("rtsim.nodes", usual.nodes()),
             Integer.getInteger("rtsim.seconds", usual.seconds()),
-            RuntimeMutant.valueOf(System.getProperty("rtsim.mutant", "NONE")));
+            RuntimeMutant.valueOf(System.getProperty("rtsim.mutant", "NONE")),
+            changes);
     RunReport report = RuntimeSimulation.run(config, System.out::println);
     System.out.println(report.summary());
     report.violation().ifPresent(violation -> fail(report.summary(), violation));

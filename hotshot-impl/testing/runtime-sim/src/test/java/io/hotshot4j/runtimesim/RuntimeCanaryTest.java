@@ -40,8 +40,8 @@ class RuntimeCanaryTest {
   }
 
   private static boolean kills(RuntimeMutant mutant, int seed) {
-    Optional<Violation> violation =
-        RuntimeSimulation.run(RunConfig.of(seed).with(mutant)).violation();
+    RunConfig sound = mutant.needsChanges() ? RunConfig.changing(seed) : RunConfig.of(seed);
+    Optional<Violation> violation = RuntimeSimulation.run(sound.with(mutant)).violation();
     violation.ifPresent(
         found -> System.out.printf("%s: seed %d, caught by %s%n", mutant, seed, found.checker()));
     return violation.isPresent();

@@ -4,11 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.sim.kit.FreshSeeds;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Sound nodes under everything that can go wrong with them. The fast tier runs the regression seeds
- * and the first seeds; the slow tier runs the other fixed seeds, and fresh ones.
+ * and the first seeds; the slow tier runs the other fixed seeds, and fresh ones, half of which
+ * change members.
  */
 @DisplayName("A-01 A-02 A-04 A-05 A-06 A-14 B-50 C-03 C-04 C-07 C-08 C-11 C-24 C-25")
 class WholeNodesTest {
@@ -46,21 +44,31 @@ class WholeNodesTest {
           1_615_346_693_056L,
           7_000_003_704L);
 
+  /** Seeds that change members. All but the first have found a fault. */
+  private static final List<Long> CHANGING = List.of(1L);
+
   @Test
   @Tag("slow")
   void seedsOfAllFaultsViolateNothing() throws InterruptedException {
     // HS-2: disks, applications and links that take their time.
     long fresh = FreshSeeds.first("whole nodes");
     System.out.printf("seeds %d..%d and %d..%d%n", FAST_SEEDS + 1, FIXED, fresh, fresh + FRESH - 1);
-    long begin = System.nanoTime();
     List<RunReport> reports =
-        run(
+        Runs.inParallel(
             LongStream.concat(
-                LongStream.rangeClosed(FAST_SEEDS + 1, FIXED),
-                LongStream.range(fresh, fresh + FRESH)));
-    print(reports, System.nanoTime() - begin);
+                    LongStream.rangeClosed(FAST_SEEDS + 1, FIXED),
+                    LongStream.range(fresh, fresh + FRESH))
+                .mapToObj(
+                    seed ->
+                        seed > FIXED && seed % 2 == 0
+                            ? RunConfig.changing(seed / 2)
+                            : RunConfig.of(seed))
+                .toList());
+    Tally tally = new Tally();
+    reports.forEach(tally::add);
+    System.out.print(tally);
     failOnViolation(reports);
-    faults(reports).forEach((kind, count) -> assertTrue(count > 0, "no " + kind + " at all"));
+    tally.faults().forEach((kind, count) -> assertTrue(count > 0, "no " + kind + " at all"));
     assertReproducible(reports);
   }
 
@@ -74,6 +82,14 @@ class WholeNodesTest {
     List<RunReport> first = run(LongStream.rangeClosed(1, FAST_SEEDS));
     failOnViolation(first);
     assertReproducible(first);
+  }
+
+  @Test
+  void seedsThatChangeMembersViolateNothingAndGiveTheSameTraceTwice() throws InterruptedException {
+    List<RunReport> reports = Runs.inParallel(CHANGING.stream().map(RunConfig::changing).toList());
+    failOnViolation(reports);
+    reports.forEach(report -> assertTrue(report.epochs() > 0, report::summary));
+    assertReproducible(reports);
   }
 
   /** Different seeds have different traces, and the first seeds have the same trace again. */
@@ -100,29 +116,5 @@ class WholeNodesTest {
     broken.stream()
         .findFirst()
         .ifPresent(report -> fail(report.summary(), report.violation().get()));
-  }
-
-  private static Map<Fault, Long> faults(List<RunReport> reports) {
-    Map<Fault, Long> sum = new EnumMap<>(Fault.class);
-    reports.forEach(
-        report -> report.faults().forEach((kind, count) -> sum.merge(kind, count, Long::sum)));
-    return sum;
-  }
-
-  private static void print(List<RunReport> reports, long nanos) {
-    System.out.printf(
-        "%d seeds in %.1f s: %d events, %.2f virtual hours, %d starts of nodes, %d blocks and %d"
-            + " transactions decided (%d seen twice), %d statements found on the disk%n",
-        reports.size(),
-        nanos / 1e9,
-        reports.stream().mapToLong(RunReport::events).sum(),
-        reports.stream().mapToLong(RunReport::virtualNanos).sum() / 3.6e12,
-        reports.stream().mapToLong(RunReport::starts).sum(),
-        reports.stream().mapToLong(RunReport::blocks).sum(),
-        reports.stream().mapToLong(RunReport::transactions).sum(),
-        reports.stream().mapToLong(RunReport::repeats).sum(),
-        reports.stream().mapToLong(RunReport::statements).sum());
-    System.out.println("faults injected:");
-    faults(reports).forEach((kind, count) -> System.out.printf("  %-20s %8d%n", kind, count));
   }
 }

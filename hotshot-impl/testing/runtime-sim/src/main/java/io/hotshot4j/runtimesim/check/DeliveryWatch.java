@@ -51,12 +51,15 @@ public final class DeliveryWatch {
     height[node] = kept;
   }
 
-  void onDecided(int node, long at, Payload payload) {
+  void onDecided(int node, long at) {
     Violation.unless(
         at == height[node] + 1,
         NAME,
         () -> "node %s delivered height %s after %s".formatted(node, at, height[node]));
     height[node] = at;
+  }
+
+  void onPayload(long at, Payload payload) {
     for (Transaction transaction : payload.transactions()) {
       Hash hash = transaction.hash();
       Violation.unless(

@@ -2,10 +2,13 @@ package io.hotshot4j.runtimesim.check;
 
 import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import io.hotshot4j.runtimesim.disk.Platter;
@@ -27,14 +30,20 @@ final class DurableImage {
   private final DiskStorage storage;
   private final RecoveredState state;
   private final Optional<SafetyRecord> safety;
-  private final View decidedView;
+  private final Optional<Block> last;
+  private final int ends;
 
   private DurableImage(
-      DiskStorage storage, RecoveredState state, Optional<SafetyRecord> safety, View decidedView) {
+      DiskStorage storage,
+      RecoveredState state,
+      Optional<SafetyRecord> safety,
+      Optional<Block> last)
+      throws IOException {
     this.storage = storage;
     this.state = state;
     this.safety = safety;
-    this.decidedView = decidedView;
+    this.last = last;
+    this.ends = storage.ends().size();
   }
 
   /**
@@ -56,11 +65,11 @@ final class DurableImage {
         safety = StoredSafety.decode(state.safetyRecord().get()).record();
       }
       Optional<StoredBlock> last = state.lastDecided().flatMap(storage::decided);
-      View decidedView =
+      Optional<Block> block =
           last.isPresent()
-              ? BlockRecord.decode(last.get().block()).block().leaf().view()
-              : View.GENESIS;
-      return new DurableImage(storage, state, safety, decidedView);
+              ? Optional.of(BlockRecord.decode(last.get().block()).block())
+              : Optional.empty();
+      return new DurableImage(storage, state, safety, block);
     } catch (IOException | DecodeException e) {
       Violation refused = new Violation(NAME, whose + " could not be opened: " + e.getMessage());
       refused.initCause(e);
@@ -84,9 +93,16 @@ final class DurableImage {
     return state.lastDecided().map(height -> height.value()).orElse(0L);
   }
 
-  /** The view of the last decided block. */
-  View decidedView() {
-    return decidedView;
+  /** Whether the last decided block is of a later view, or the epoch of that view has ended. */
+  boolean hasPassed(Epoch epoch, View view) {
+    return last.filter(
+            block -> block.view().isAfter(view) || EpochTable.after(block).compareTo(epoch) > 0)
+        .isPresent();
+  }
+
+  /** The epoch that follows the stored ends. */
+  Epoch latest() {
+    return new Epoch(Epoch.FIRST.value() + ends);
   }
 
   /** Nothing is written to a copy. */

@@ -1,31 +1,37 @@
 package io.hotshot4j.runtimesim.check;
 
-import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
+import io.hotshot4j.core.message.DaCertified;
+import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
-import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.core.verify.CertificateVerifier;
-import io.hotshot4j.core.verify.CommitProofVerifier;
+import io.hotshot4j.runtime.internal.wire.EpochFrames;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.runtimesim.kit.Universe;
+import io.hotshot4j.runtimesim.plan.Succession;
 import io.hotshot4j.sim.check.AgreementChecker;
-import io.hotshot4j.sim.check.CertificateChecker;
-import io.hotshot4j.sim.check.ChainChecker;
-import io.hotshot4j.sim.check.SignatureChecker;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.storage.internal.Disk;
@@ -36,8 +42,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -49,19 +57,21 @@ public final class Watch {
   private static final String DURABILITY = "durability";
   private static final double SUBSET_CHECKS = 0.02;
 
-  private final Genesis genesis;
+  private final Optional<Succession> succession;
   private final WireCodec codec;
   private final UnaryOperator<Disk> disks;
   private final Dice dice;
+  private final BooleanSupplier altered;
   private final AgreementChecker agreement = new AgreementChecker();
-  private final ChainChecker chain;
-  private final SignatureChecker signatures;
-  private final CertificateChecker certificates;
+  private final BoundaryWatch boundary;
   private final DeliveryWatch delivery;
   private final BitSet tampered = new BitSet();
+  private final BitSet wiped = new BitSet();
+  private final BitSet vouched = new BitSet();
   private final BitSet signed = new BitSet();
   private final List<Set<Statement>> checked = new ArrayList<>();
-  private final Map<Long, Leaf> leaves = new HashMap<>();
+  private final Map<Long, Block> blocks = new HashMap<>();
+  private final Leaf[] applied;
   private final long[] reported;
   private long statements;
   private long restored;
@@ -69,27 +79,24 @@ public final class Watch {
   /** With a verifier of its own: the nodes' may be broken. */
   public Watch(
       Genesis genesis,
+      List<PublicKey> keys,
+      Optional<Succession> succession,
       QuorumScheme quorums,
       WireCodec codec,
       Universe universe,
       UnaryOperator<Disk> disks,
       Dice dice) {
     this.disks = disks;
-    int nodes = genesis.committee().size();
-    this.genesis = genesis;
+    int nodes = keys.size();
+    this.succession = succession;
     this.codec = codec;
     this.dice = dice;
-    CertificateVerifier sound =
-        new CertificateVerifier(genesis, Thresholds.of(genesis.committee()), quorums);
-    chain = new ChainChecker(nodes, new CommitProofVerifier(sound));
-    signatures = new SignatureChecker(nodes);
-    certificates = new CertificateChecker(genesis, tampered, signatures);
-    delivery =
-        new DeliveryWatch(
-            nodes,
-            () -> universe.faults.has(Fault.BIT_FLIP) || universe.faults.has(Fault.TRUNCATION));
+    boundary = new BoundaryWatch(genesis, keys, quorums, tampered);
+    altered = () -> universe.faults.has(Fault.BIT_FLIP) || universe.faults.has(Fault.TRUNCATION);
+    delivery = new DeliveryWatch(nodes, altered);
     reported = new long[nodes];
-    leaves.put(0L, genesis.block().leaf());
+    applied = new Leaf[nodes];
+    blocks.put(0L, genesis.block());
     for (int i = 0; i < nodes; i++) {
       checked.add(new HashSet<>());
     }
@@ -97,6 +104,15 @@ public final class Watch {
 
   public DeliveryWatch delivery() {
     return delivery;
+  }
+
+  public BoundaryWatch boundary() {
+    return boundary;
+  }
+
+  /** The highest decided block. */
+  public Block last() {
+    return Objects.requireNonNull(blocks.get(height()));
   }
 
   /** Statements whose durability was checked. */
@@ -112,6 +128,7 @@ public final class Watch {
   /** Somebody has changed a node's disk; what it says and holds proves nothing any more. */
   public void onTampered(int node) {
     tampered.set(node);
+    boundary.onTampered(node);
   }
 
   public boolean isTampered(int node) {
@@ -154,33 +171,95 @@ public final class Watch {
     reported[node] = 0;
   }
 
+  /** The operator of a node says that its key has never signed, so it needs no stored record. */
+  public void onVouched(int node) {
+    vouched.set(node);
+  }
+
+  /** A node has lost its disk. It must still not contradict what it signed before. */
+  public void onWiped(int node) {
+    wiped.set(node);
+    vouched.clear(node);
+    boundary.onWiped(node);
+  }
+
+  public boolean isWiped(int node) {
+    return wiped.get(node);
+  }
+
   /**
    * The key of a node is used. A vote counts from when it was durable, for it stands from then on:
    * where the signer failed it is signed after the next start, maybe beside a later timeout.
    */
   public void onSigned(int node, Statement statement, Platter platter) {
-    if (tampered.get(node) || statement.type() == StatementType.REPORT) {
+    if (statement.type() == StatementType.READY) {
+      onReady(node, statement, platter);
+      return;
+    }
+    if (tampered.get(node)) {
+      return;
+    }
+    EpochWatch epoch = boundary.onSigned(node, statement);
+    int seat = epoch.seat(node);
+    if (statement.type() == StatementType.REPORT) {
       return; // A report is about no view: it excludes no other.
     }
     if (statement.type() == StatementType.BLANK_REPORT) {
-      signatures.onDenied(node);
+      if (!wiped.get(node)) {
+        epoch.signatures.onDenied(seat);
+      }
       return;
     }
     signed.set(node);
     if (statement.type() == StatementType.TIMEOUT) {
       String whose = "the disk of node " + node + ", which signs " + statement + ",";
-      DurableImage.open(platter.durable(), disks, whose)
-          .safety(whose)
+      SafetyRecord record = DurableImage.open(platter.durable(), disks, whose).safety(whose);
+      SigningDomain domain = statement.domain();
+      View view = statement.view();
+      record
           .lastVote()
-          .filter(vote -> vote.view().equals(statement.view()))
-          .ifPresent(
-              vote ->
-                  signatures.onSigned(
-                      node,
-                      Statement.vote(
-                          genesis.domain(), statement.epoch(), vote.view(), vote.leaf())));
+          .filter(vote -> vote.view().equals(view) && record.epoch().equals(statement.epoch()))
+          .map(vote -> Statement.vote(domain, record.epoch(), view, vote.leaf()))
+          .ifPresent(vote -> epoch.signatures.onSigned(seat, vote));
+      record
+          .lastDaVote()
+          .filter(vote -> vote.view().equals(view) && record.epoch().equals(statement.epoch()))
+          .map(vote -> Statement.daVote(domain, record.epoch(), view, vote.payload(), vote.vid()))
+          .ifPresent(vote -> epoch.signatures.onSigned(seat, vote));
     }
-    signatures.onSigned(node, statement);
+    epoch.signatures.onSigned(seat, statement);
+  }
+
+  /** A node that is ready must be able to sign in the next epoch, even after a loss of power. */
+  private void onReady(int node, Statement statement, Platter platter) {
+    boundary.onReady(node, statement);
+    Violation.unless(
+        tampered.get(node)
+            || vouched.get(node)
+            || record(node, platter).filter(this::isGood).isPresent(),
+        DURABILITY,
+        () -> "node " + node + " is ready for epoch " + statement.epoch() + " without a record");
+  }
+
+  private boolean isGood(SafetyRecord record) {
+    // Its epoch may have ended without the node's knowledge, but then above its floor.
+    return boundary
+        .history()
+        .end(record.epoch())
+        .filter(end -> !record.isGoodAfter(end.block().view()))
+        .isEmpty();
+  }
+
+  /** The storage has taken the end of an epoch. */
+  public void onEndKept(int node, EpochEnd end, Platter platter) {
+    String whose = "the disk of node " + node + ", which has stored the " + end + ",";
+    Violation.unless(
+        tampered.get(node)
+            || DurableImage.open(platter.durable(), disks, whose)
+                .latest()
+                .equals(end.epoch().next()),
+        DURABILITY,
+        () -> whose + " may lose it");
   }
 
   // ---------------------------------------------------------------- what leaves
@@ -192,45 +271,65 @@ public final class Watch {
     }
     Message message;
     try {
+      if (EpochFrames.holdsOne(Bytes.wrap(frame))) {
+        EpochFrames.decode(Bytes.wrap(frame));
+        // An altered frame may claim another epoch, and its receiver then asks for the ends.
+        Violation.unless(
+            succession.isPresent() || altered.getAsBoolean(),
+            "wire",
+            () -> "node " + node + " sent a frame about epochs although nothing changes");
+        return;
+      }
       message = codec.decode(Bytes.wrap(frame));
     } catch (DecodeException e) {
       throw new Violation(
           "wire", "node " + node + " sent a frame that cannot be decoded: " + e.getMessage());
     }
     if (message instanceof Proposal proposal) {
-      certificates.onBelieved(proposal.justify());
-      proposal.timeoutCertificate().ifPresent(certificates::onBelieved);
+      EpochWatch epoch = boundary.of(proposal.block().leaf().epoch());
+      boundary.onProposed(proposal.block());
+      epoch.certificates.onBelieved(proposal.justify());
+      proposal.timeoutCertificate().ifPresent(epoch.certificates::onBelieved);
+      onSent(node, message, proposal.statement(epoch.membership.domain()), platter);
     } else if (message instanceof Timeout timeout) {
-      certificates.onBelieved(timeout.highQc());
-      timeout.timeoutCertificate().ifPresent(certificates::onBelieved);
+      EpochWatch epoch = boundary.of(timeout.epoch());
+      epoch.certificates.onBelieved(timeout.highQc());
+      timeout.timeoutCertificate().ifPresent(epoch.certificates::onBelieved);
+      if (timeout.signer() == epoch.seat(node)) {
+        onSent(node, message, timeout.statement(epoch.membership.domain()), platter);
+      }
+    } else if (message instanceof Vote vote) {
+      EpochWatch epoch = boundary.of(vote.epoch());
+      if (vote.signer() == epoch.seat(node)) {
+        onSent(node, message, vote.statement(epoch.membership.domain()), platter);
+      }
+    } else if (message instanceof DaVote vote) {
+      onSent(node, message, vote.statement(boundary.of(vote.epoch()).membership.domain()), platter);
+    } else if (message instanceof DaCertified certified) {
+      DaCertificate certificate = certified.certificate();
+      boundary.of(certificate.epoch()).certificates.onBelieved(certificate);
     }
-    if (signedBy(node, message) && checked.get(node).add(statement(message))) {
+  }
+
+  private void onSent(int node, Message message, Statement statement, Platter platter) {
+    if (checked.get(node).add(statement)) {
       statements++;
-      check(node, message, platter.durable());
+      Membership membership = boundary.of(statement.epoch()).membership;
+      check(node, message, membership, platter.durable());
       if (dice.chance(SUBSET_CHECKS)) {
-        check(node, message, platter.survivors(Platter.Loss.ANY_SUBSET, true, dice));
+        check(node, message, membership, platter.survivors(Platter.Loss.ANY_SUBSET, true, dice));
       }
     }
   }
 
-  private Statement statement(Message message) {
-    if (message instanceof Vote vote) {
-      return vote.statement(genesis.domain());
-    } else if (message instanceof Timeout timeout) {
-      return timeout.statement(genesis.domain());
-    }
-    return ((Proposal) message).statement(genesis.domain());
-  }
-
-  private static boolean signedBy(int node, Message message) {
-    return message instanceof Vote vote && vote.signer() == node
-        || message instanceof Timeout timeout && timeout.signer() == node
-        || message instanceof Proposal;
-  }
-
-  private void check(int node, Message message, Map<String, byte[]> files) {
+  private void check(int node, Message message, Membership membership, Map<String, byte[]> files) {
     String whose = "the disk of node " + node + ", which sends " + message + ",";
     DurableImage image = DurableImage.open(files, disks, whose);
+    Violation.unless(
+        image.decided() >= membership.root().height().value()
+            && image.latest().compareTo(membership.epoch()) >= 0,
+        DURABILITY,
+        () -> whose + " may lose the end of the previous epoch");
     SafetyRecord record = image.safety(whose);
     boolean said;
     if (message instanceof Vote vote) {
@@ -241,28 +340,26 @@ public final class Watch {
                   .filter(choice -> choice.view().equals(vote.view()))
                   .filter(choice -> !choice.leaf().equals(vote.leaf()))
                   .isEmpty();
+      // A member repeats its last vote after a start, and may learn of decisions before it has
+      // signed. Its block is then decided too or never will be, and nobody asks for it any more.
       Violation.unless(
           image.holds(vote.leaf())
-              || vote.leaf().equals(genesis.block().commitment())
-              || isPassed(image, vote),
+              || vote.leaf().equals(membership.root().commitment())
+              || image.hasPassed(vote.epoch(), vote.view()),
           DURABILITY,
           () -> whose + " may lose the block");
     } else if (message instanceof Timeout timeout) {
       said = !timeout.view().isAfter(record.lastTimeoutView());
+    } else if (message instanceof DaVote vote) {
+      said = !vote.view().isAfter(record.lastDaVotedView());
     } else {
       Proposal proposal = (Proposal) message;
       said = !proposal.view().isAfter(record.lastProposedView());
     }
-    Violation.unless(said, DURABILITY, () -> whose + " has no durable record of it: " + record);
-  }
-
-  /**
-   * Whether the disk holds a decided block of a later view. A member says its last vote again after
-   * a start, and may learn of decisions before it has signed. Its block is then decided too, and
-   * was kept as long as all of those are, or never will be, and nobody asks for it any more.
-   */
-  private static boolean isPassed(DurableImage image, Vote vote) {
-    return image.decidedView().isAfter(vote.view());
+    Violation.unless(
+        said && record.epoch().equals(membership.epoch()),
+        DURABILITY,
+        () -> whose + " has no durable record of it: " + record);
   }
 
   /** A machine has lost its power: what was durable is still there, or what came after it. */
@@ -276,12 +373,17 @@ public final class Watch {
       SafetyRecord was = before.safety().get();
       DurableImage after = DurableImage.open(found, disks, whose);
       SafetyRecord is = after.safety(whose);
-      Violation.unless(
+      boolean keepsViews =
           !was.lastVotedView().isAfter(is.lastVotedView())
               && !was.lastTimeoutView().isAfter(is.lastTimeoutView())
               && !was.lastProposedView().isAfter(is.lastProposedView())
-              && !was.highQc().view().isAfter(is.highQc().view())
-              && before.decided() <= after.decided(),
+              && !was.lastDaVotedView().isAfter(is.lastDaVotedView())
+              && !was.highQc().view().isAfter(is.highQc().view());
+      int order = is.epoch().compareTo(was.epoch());
+      Violation.unless(
+          (order > 0 || order == 0 && keepsViews)
+              && before.decided() <= after.decided()
+              && before.latest().compareTo(after.latest()) <= 0,
           DURABILITY,
           () -> whose + " went back from " + was + " to " + is);
     }
@@ -300,11 +402,11 @@ public final class Watch {
         () ->
             "node %s reported height %s but resumed at %s"
                 .formatted(node, reported[node], lastDecided));
-    Leaf last = leaves.get(kept);
+    Block last = blocks.get(kept);
     Violation.unless(
         last != null, "chain", () -> "node " + node + " resumed at the undecided height " + kept);
     if (last != null) {
-      chain.onStarted(node, last);
+      applied[node] = last.leaf();
     }
     delivery.onStart(node, kept);
   }
@@ -318,12 +420,12 @@ public final class Watch {
       return;
     }
     long height = block.height().value();
-    Leaf decided = leaves.get(height);
+    Block decided = blocks.get(height);
     Violation.unless(
-        decided != null && decided.equals(block.leaf()),
+        decided != null && decided.leaf().equals(block.leaf()),
         "chain",
         () -> "node " + node + " restored the state after " + block + ", which was not decided");
-    chain.onStarted(node, block.leaf());
+    applied[node] = block.leaf();
     delivery.onStart(node, height);
     reported[node] = Math.max(reported[node], height);
     restored++;
@@ -335,21 +437,50 @@ public final class Watch {
   }
 
   /** The application of a node is given a block. */
-  public void onDecided(int node, DecidedBlock block, Platter platter) {
+  public void onDecided(int node, Block block, CommitProof proof, Platter platter) {
     if (tampered.get(node)) {
       return;
     }
     long height = block.height().value();
-    agreement.onDecided(node, block.block());
-    chain.onDecided(node, new Effect.Decided(block.block(), block.proof()));
-    certificates.onBelieved(block.proof().childQc());
-    delivery.onDecided(node, height, block.payload());
-    leaves.putIfAbsent(height, block.block().leaf());
-    if (height > reported[node] && dice.chance(SUBSET_CHECKS)) {
+    blocks.putIfAbsent(height, block);
+    agreement.onDecided(node, block);
+    EpochWatch epoch = boundary.onDecided(node, block);
+    epoch.chain.onStarted(node, applied[node]);
+    epoch.chain.onDecided(node, new Effect.Decided(block, proof));
+    applied[node] = block.leaf();
+    epoch.certificates.onBelieved(proof.childQc());
+    delivery.onDecided(node, height);
+    block.header().end().ifPresent(next -> requireNamed(block, next));
+    if (height > reported[node]
+        && (block.header().end().isPresent() || dice.chance(SUBSET_CHECKS))) {
       String whose = "the disk of node " + node + ", which reports height " + height + ",";
       DurableImage image = DurableImage.open(platter.durable(), disks, whose);
       Violation.unless(image.decided() >= height, DURABILITY, () -> whose + " may lose it");
     }
     reported[node] = Math.max(reported[node], height);
+  }
+
+  private void requireNamed(Block ending, NextEpoch next) {
+    Block parent = Objects.requireNonNull(blocks.get(ending.height().value() - 1));
+    int step = Succession.namedBy(parent.header().stateCommitment());
+    Violation.unless(
+        succession
+            .filter(steps -> steps.step(step).committee().equals(next.committee()))
+            .isPresent(),
+        "boundary",
+        () -> ending + " ends its epoch with a committee that the application did not name");
+  }
+
+  /** The application of a node is given the payload of a decided block. */
+  public void onPayload(int node, long height, Payload payload) {
+    if (tampered.get(node)) {
+      return;
+    }
+    Block block = blocks.get(height);
+    Violation.unless(
+        block != null && block.header().payloadCommitment().equals(payload.merkleRoot()),
+        "delivery",
+        () -> "node " + node + " delivered a payload that is not that of height " + height);
+    delivery.onPayload(height, payload);
   }
 }

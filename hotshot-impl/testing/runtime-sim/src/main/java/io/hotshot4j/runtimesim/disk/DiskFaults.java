@@ -11,6 +11,8 @@ import java.io.IOException;
 public final class DiskFaults {
   private static final double MOST_CUTS_PER_OPERATION = 0.004;
   private static final double MOST_ERRORS_PER_OPERATION = 0.002;
+  private static final int STRAINED_OPERATIONS = 6;
+  private static final int STRAIN = 4;
 
   private final Universe universe;
   private final Dice dice;
@@ -20,6 +22,7 @@ public final class DiskFaults {
   private boolean failed;
   private boolean misread;
   private long operations;
+  private long strainedUntil;
 
   /** With what makes the machine stop. */
   public DiskFaults(Universe universe, Dice dice, Runnable powerLoss) {
@@ -31,6 +34,16 @@ public final class DiskFaults {
   /** From now on it does nothing for so long. */
   public void hang(long nanos) {
     hangsUntilNanos = universe.time.nowNanos() + nanos;
+  }
+
+  /** Makes the next few operations more likely to fail. */
+  public void strain() {
+    strainedUntil = operations + STRAINED_OPERATIONS;
+  }
+
+  private boolean strikes(Fault kind, double highest) {
+    return universe.faults.strikes(
+        kind, operations < strainedUntil ? STRAIN * highest : highest, dice);
   }
 
   /** Whether an error has been reported to the storage since the last call. */
@@ -58,13 +71,13 @@ public final class DiskFaults {
   /** Before a change; true if the power fails right there. */
   boolean beforeChange(boolean needsSpace) throws IOException {
     operations++;
-    if (universe.faults.strikes(Fault.POWER_LOSS_IN_WRITE, MOST_CUTS_PER_OPERATION, dice)) {
+    if (strikes(Fault.POWER_LOSS_IN_WRITE, MOST_CUTS_PER_OPERATION)) {
       return true;
     }
     long now = universe.time.nowNanos();
     if (needsSpace
         && now >= fullUntilNanos
-        && universe.faults.strikes(Fault.DISK_FULL, MOST_ERRORS_PER_OPERATION, dice)) {
+        && strikes(Fault.DISK_FULL, MOST_ERRORS_PER_OPERATION)) {
       fullUntilNanos = now + dice.between(1, 5_000_000_000L);
     }
     if (needsSpace && now < fullUntilNanos && !universe.faults.isHealed()) {
@@ -75,7 +88,7 @@ public final class DiskFaults {
   }
 
   boolean syncFails() {
-    boolean fails = universe.faults.strikes(Fault.FAILED_SYNC, MOST_ERRORS_PER_OPERATION, dice);
+    boolean fails = strikes(Fault.FAILED_SYNC, MOST_ERRORS_PER_OPERATION);
     failed |= fails;
     return fails;
   }

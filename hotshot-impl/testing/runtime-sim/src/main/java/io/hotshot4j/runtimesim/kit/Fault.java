@@ -75,5 +75,7 @@ public enum Fault {
   /** The wall clock jumps, forth and back. */
   CLOCK_JUMP,
   /** A node is closed at any moment, and started again. */
-  CLOSE
+  CLOSE,
+  /** A node loses its disk and its application's state. Only in runs that change members. */
+  WIPE
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 public final class Faults {
   private final Map<Fault, Double> intensities = new EnumMap<>(Fault.class);
   private final Map<Fault, Long> injected = new EnumMap<>(Fault.class);
+  private double scale = 1;
   private boolean healed;
 
   /** A third of the kinds is on: few faults hard find other bugs than all of them at once. */
@@ -31,6 +32,11 @@ public final class Faults {
     intensities.replaceAll((kind, before) -> kinds.contains(kind) ? 0.1 + 0.4 * dice.unit() : 0);
   }
 
+  /** Multiplies all intensities by this factor, in place of the previous one. */
+  public void scale(double factor) {
+    scale = factor;
+  }
+
   /** From now on nothing goes wrong. */
   public void heal() {
     healed = true;
@@ -42,7 +48,7 @@ public final class Faults {
 
   /** From 0 for a kind that is off to 1. */
   public double intensity(Fault kind) {
-    return healed ? 0 : intensities.getOrDefault(kind, 0.0);
+    return healed ? 0 : scale * intensities.getOrDefault(kind, 0.0);
   }
 
   /** Throws the dice for a fault whose highest probability is given, and counts it if it comes. */

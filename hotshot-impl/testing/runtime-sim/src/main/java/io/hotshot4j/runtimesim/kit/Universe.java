@@ -4,7 +4,9 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.sim.trace.TraceHash;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ public final class Universe {
   public final TraceHash trace = new TraceHash();
   public final Faults faults;
   private final @Nullable Consumer<String> log;
+  private final Map<String, Long> notes = new TreeMap<>();
   private @Nullable Violation violation;
 
   /** With what tells in words what happens, if somebody wants to know. */
@@ -51,6 +54,15 @@ public final class Universe {
 
   public Optional<Violation> violation() {
     return Optional.ofNullable(violation);
+  }
+
+  /** Counts an occurrence for the report. */
+  public void note(String what) {
+    notes.merge(what, 1L, Long::sum);
+  }
+
+  public Map<String, Long> notes() {
+    return notes;
   }
 
   public void log(Supplier<String> what) {

@@ -37,7 +37,13 @@ public enum RuntimeMutant {
   /** Remembers that the application was told before it was. */
   CURSOR_AHEAD(Fault.KILL, Fault.APPLICATION_SLOW),
   /** Remembers verified certificates by their view alone. */
-  CACHE_BY_VIEW(Fault.BIT_FLIP);
+  CACHE_BY_VIEW(Fault.BIT_FLIP),
+  /** Does not write the end of an epoch. */
+  LOST_END,
+  /** Acknowledges the decision on an ending block before it is durable. */
+  ENDING_BLOCK_NOT_DURABLE,
+  /** Keeps the old epoch's safety record in place of the first one of the next. */
+  OLD_RECORD_KEPT;
 
   private final List<Fault> faults;
 
@@ -48,6 +54,11 @@ public enum RuntimeMutant {
   /** What its seeds have as hard as can be. */
   public List<Fault> faults() {
     return faults;
+  }
+
+  /** Whether it shows only in runs that change members. */
+  public boolean needsChanges() {
+    return this == LOST_END || this == ENDING_BLOCK_NOT_DURABLE || this == OLD_RECORD_KEPT;
   }
 
   /** What the storage writes to. */
@@ -64,7 +75,7 @@ public enum RuntimeMutant {
     return switch (this) {
       case ACK_BEFORE_DURABLE, BUFFERED_ONLY, BLOCK_AFTER_VOTE, REORDERED_LANE ->
           new BrokenStorage(storage, this, time);
-      default -> storage;
+      default -> needsChanges() ? new BoundaryStorage(storage, this) : storage;
     };
   }
 

@@ -4,6 +4,7 @@ import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.Topic;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -50,13 +51,18 @@ public final class SimNet {
     return overloaded;
   }
 
+  /** Splits the network with at most this probability, unless it is split already. */
+  public void mayPartition(double highest) {
+    if (side.isEmpty() && universe.faults.strikes(Fault.PARTITION, highest, dice)) {
+      for (int i = 0; i < peers.size(); i++) {
+        side.set(i, dice.chance(0.5));
+      }
+    }
+  }
+
   private void tick() {
     if (side.isEmpty()) {
-      if (universe.faults.strikes(Fault.PARTITION, 0.1, dice)) {
-        for (int i = 0; i < peers.size(); i++) {
-          side.set(i, dice.chance(0.5));
-        }
-      }
+      mayPartition(0.1);
     } else if (dice.chance(0.2) || universe.faults.isHealed()) {
       side.clear();
     }
@@ -113,6 +119,12 @@ public final class SimNet {
   }
 
   // ---------------------------------------------------------------- frames
+
+  /** Whether a broadcast sets out for a node. One that is down may be up when it arrives. */
+  boolean reaches(int index, Topic topic) {
+    SimTransport transport = attached[index];
+    return transport == null || transport.isSubscribedTo(topic);
+  }
 
   void carry(int from, int to, ByteBuffer frame) {
     if (from == to

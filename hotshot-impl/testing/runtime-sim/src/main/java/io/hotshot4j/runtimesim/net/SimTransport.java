@@ -25,6 +25,7 @@ public final class SimTransport implements Transport {
   private final int index;
   private final Outgoing outgoing;
   private @Nullable InboundHandler handler;
+  private Set<Topic> topics = Set.of();
   private boolean closed;
   private boolean dead;
 
@@ -35,6 +36,9 @@ public final class SimTransport implements Transport {
 
     /** The frame is out. */
     void left();
+
+    /** The node has given the transport the end of an epoch. */
+    default void onEpochEnd(ByteBuffer end) {}
   }
 
   /** For the node of an index. */
@@ -47,7 +51,8 @@ public final class SimTransport implements Transport {
   }
 
   @Override
-  public CompletionStage<Void> start(Set<Topic> topics, InboundHandler to) {
+  public CompletionStage<Void> start(Set<Topic> first, InboundHandler to) {
+    topics = first;
     CompletableFuture<Void> started = new CompletableFuture<>();
     universe.time.after(
         dice.between(0, 5_000_000),
@@ -80,11 +85,27 @@ public final class SimTransport implements Transport {
     SendResult result = before(frame);
     if (result == SendResult.SENT && !dead) {
       for (int receiver = 0; receiver < net.size(); receiver++) {
-        net.carry(index, receiver, frame);
+        if (net.reaches(receiver, topic)) {
+          net.carry(index, receiver, frame);
+        }
       }
       outgoing.left();
     }
     return result;
+  }
+
+  @Override
+  public void subscribe(Set<Topic> others) {
+    topics = others;
+  }
+
+  public boolean isSubscribedTo(Topic topic) {
+    return topics.contains(topic);
+  }
+
+  @Override
+  public void onEpochEnd(ByteBuffer end) {
+    outgoing.onEpochEnd(end);
   }
 
   /** What is told to the node. A dead one may go on to the end of its turn: nothing leaves it. */

@@ -3,9 +3,14 @@ package io.hotshot4j.runtimesim.node;
 import io.hotshot4j.api.types.Hash;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /** What an application has kept: its state after each height. Survives the process. */
 final class Database {
+  /** The heights whose payloads have not been delivered. */
+  final NavigableSet<Long> missing = new TreeSet<>();
+
   private final List<Hash> states = new ArrayList<>();
 
   /** The height of the first of them. */
@@ -34,6 +39,7 @@ final class Database {
   /** A snapshot takes the place of everything. */
   void begin(long height, Hash state) {
     first = height;
+    missing.clear();
     states.clear();
     states.add(state);
   }

@@ -6,6 +6,7 @@ import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.runtimesim.kit.Universe;
@@ -20,11 +21,20 @@ final class FaultyStorage extends ForwardingStorage {
 
   private final Universe universe;
   private final Dice dice;
+  private final Ends ends;
   private boolean failed;
   private int waiting;
 
-  FaultyStorage(Universe universe, Dice dice, ConsensusStorage storage) {
+  /** Sees the ends of epochs that the node stores. */
+  interface Ends {
+    void beforeKept(Bytes end);
+
+    void afterKept(Bytes end);
+  }
+
+  FaultyStorage(Universe universe, Dice dice, ConsensusStorage storage, Ends ends) {
     super(storage);
+    this.ends = ends;
     this.universe = universe;
     this.dice = dice;
   }
@@ -34,7 +44,11 @@ final class FaultyStorage extends ForwardingStorage {
   }
 
   private void mayThrow() {
-    if (universe.faults.strikes(Fault.STORAGE_THROWS, 0.002, dice)) {
+    mayThrow(0.002);
+  }
+
+  private void mayThrow(double highest) {
+    if (universe.faults.strikes(Fault.STORAGE_THROWS, highest, dice)) {
       failed = true;
       throw new IllegalStateException("injected: the storage throws");
     }
@@ -60,6 +74,14 @@ final class FaultyStorage extends ForwardingStorage {
   public CompletionStage<Void> beginAnew(WriteBatch batch) {
     mayThrow();
     return super.beginAnew(batch);
+  }
+
+  @Override
+  public void keepEnd(Bytes end) throws IOException {
+    ends.beforeKept(end);
+    mayThrow(0.1);
+    super.keepEnd(end);
+    ends.afterKept(end);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.hotshot4j.runtimesim.node;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.Fault;
@@ -30,12 +31,14 @@ public final class Host {
   private @Nullable Incarnation running;
   private TreeMap<String, byte[]> backup = new TreeMap<>();
   private NodeOptions options;
+  private EpochSettings settings = EpochSettings.defaults();
+  private Runnable boundaryWatcher = () -> {};
   private boolean restarting;
   private boolean dead;
   private int burials;
   private long starts;
 
-  /** For the member of an index. */
+  /** For the node of an index. */
   public Host(World world, int index, Dice dice) {
     this.world = world;
     this.universe = world.universe();
@@ -82,6 +85,24 @@ public final class Host {
 
   NodeOptions options() {
     return options;
+  }
+
+  EpochSettings settings() {
+    return settings;
+  }
+
+  /** Whether its application has the payload of every block that it has applied. */
+  public boolean hasAllPayloads() {
+    return database.missing.isEmpty();
+  }
+
+  /** Runs the watcher whenever the node takes a step from one epoch to the next. */
+  public void watchBoundary(Runnable watcher) {
+    boundaryWatcher = watcher;
+  }
+
+  void onBoundary() {
+    boundaryWatcher.run();
   }
 
   Platter platter() {
@@ -183,6 +204,37 @@ public final class Host {
         });
   }
 
+  /** Shuts the node down until it is woken. */
+  public void retire() {
+    dead = true;
+    shutDown();
+  }
+
+  /** Starts a node that was retired. */
+  public void wake() {
+    if (dead) {
+      dead = false;
+      start();
+    }
+  }
+
+  /** Restarts the node with other settings, unless it has them. */
+  public void upgrade(EpochSettings next) {
+    if (!settings.equals(next)) {
+      settings = next;
+      shutDown();
+    }
+  }
+
+  private void shutDown() {
+    Incarnation node = node();
+    if (node != null) {
+      node.close();
+    } else if (running != null) {
+      crash(false);
+    }
+  }
+
   /** A node has ended by itself or because it was closed. */
   void onEnded(Incarnation incarnation, Termination termination) {
     if (incarnation == running) {
@@ -208,10 +260,29 @@ public final class Host {
   public void restartAsFounder() {
     crash(false);
     universe.log(() -> index + " is wiped and set to bootstrap");
+    empty();
+    vouch();
+  }
+
+  /** Its operator says that the key has never signed. */
+  public void vouch() {
+    options = options.withStartMode(StartMode.FOUNDING);
+    world.watch().onVouched(index);
+  }
+
+  /** The machine is replaced by an empty one with the same key. */
+  public void wipe() {
+    crash(false);
+    universe.log(() -> index + " is wiped");
+    empty();
+    options = options.withStartMode(StartMode.JOINING);
+    world.watch().onWiped(index);
+  }
+
+  private void empty() {
     platter = new Platter();
     database.begin(0, world.genesis().block().header().stateCommitment());
     world.watch().onEmptied(index);
-    options = options.withStartMode(StartMode.FOUNDING);
   }
 
   /** While the node is down, its disk may be changed; at most f nodes have this happen to them. */
@@ -238,6 +309,9 @@ public final class Host {
   }
 
   private boolean mayBeTampered() {
+    if (world.succession().isPresent()) {
+      return world.succession().get().isFaulty(index);
+    }
     int size = world.signers().size();
     long others = 0;
     for (int i = 0; i < size; i++) {

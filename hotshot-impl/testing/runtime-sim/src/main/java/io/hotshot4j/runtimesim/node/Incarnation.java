@@ -5,12 +5,18 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Termination;
-import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
@@ -22,6 +28,7 @@ import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.net.SimTransport;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.storage.internal.DiskStorage;
+import io.hotshot4j.transport.Topic;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -29,8 +36,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One life of a node: the real one, on parts that are not. */
-public final class Incarnation implements SimTransport.Outgoing, SimApp.Witness {
+public final class Incarnation
+    implements SimTransport.Outgoing, SimApp.Witness, FaultyStorage.Ends {
   private static final double MOST_DEATHS_PER_FRAME = 0.002;
+  private static final Topic KEEPERS = new Topic("hotshot-da");
 
   private final Host host;
   private final World world;
@@ -43,6 +52,10 @@ public final class Incarnation implements SimTransport.Outgoing, SimApp.Witness 
   private final FaultyStorage storage;
   private final SimApp application;
   private @Nullable HotShotNode node;
+
+  /** The epoch that follows the ends which the transport has been given. */
+  private Epoch transportEpoch = Epoch.FIRST;
+
   private boolean killed;
   private boolean closing;
 
@@ -63,11 +76,15 @@ public final class Incarnation implements SimTransport.Outgoing, SimApp.Witness 
             () -> (int) salts.number(),
             () -> writing);
     storage =
-        new FaultyStorage(universe, dice.split(), world.mutant().storage(real, universe.time));
-    application =
-        world.options().snapshotEvery() > 0
-            ? new SnapshotSimApp(universe, dice.split(), host.database, this)
-            : new SimApp(universe, dice.split(), host.database, this);
+        new FaultyStorage(
+            universe, dice.split(), world.mutant().storage(real, universe.time), this);
+    if (world.genesis().availability().isDispersed()) {
+      application = new DispersedSimApp(world, dice.split(), host.database, this);
+    } else if (world.options().snapshotEvery() > 0) {
+      application = new SnapshotSimApp(world, dice.split(), host.database, this);
+    } else {
+      application = new SimApp(world, dice.split(), host.database, this);
+    }
   }
 
   void start() {
@@ -77,12 +94,13 @@ public final class Incarnation implements SimTransport.Outgoing, SimApp.Witness 
         new CryptoSuite(signer, world.verifier(), world.mutant().quorums(world.quorums()));
     NodeComponents parts =
         new NodeComponents(
-            world.genesis(),
-            crypto,
-            transport,
-            storage,
-            world.mutant().application(application),
-            host.options());
+                world.genesis(),
+                crypto,
+                transport,
+                storage,
+                world.mutant().application(application),
+                host.options())
+            .withEpochSettings(host.settings());
     scheduling.onHostThread("start-" + host.index, () -> start(parts));
   }
 
@@ -197,10 +215,58 @@ public final class Incarnation implements SimTransport.Outgoing, SimApp.Witness 
   // ---------------------------------------------------------------- spies
 
   private void onSigned(Statement statement) {
+    if (killed) {
+      return;
+    }
+    universe.log(
+        () ->
+            "%d signs %s of epoch %s, view %s"
+                .formatted(host.index, statement.type(), statement.epoch(), statement.view()));
+    if (world.watch().boundary().crosses(host.index, statement)) {
+      host.onBoundary();
+    }
+    universe.guard(() -> world.watch().onSigned(host.index, statement, host.platter()));
+    boolean lacksEnd =
+        statement.type() != StatementType.READY && statement.epoch().compareTo(transportEpoch) > 0;
+    if (lacksEnd
+        || statement.type() == StatementType.DA_VOTE && !transport.isSubscribedTo(KEEPERS)) {
+      universe.found(
+          "transport", "node " + host.index + " has not prepared it for " + statement, null);
+    }
+  }
+
+  @Override
+  public void beforeKept(Bytes encoded) {
     if (!killed) {
-      universe.log(
-          () -> host.index + " signs " + statement.type() + " of view " + statement.view());
-      universe.guard(() -> world.watch().onSigned(host.index, statement, host.platter()));
+      EpochEnd end = decode(encoded);
+      universe.log(() -> host.index + " stores the " + end + ", view " + end.block().view());
+      universe.guard(() -> world.watch().boundary().onEnd(host.index, end));
+      host.onBoundary();
+    }
+  }
+
+  @Override
+  public void afterKept(Bytes end) {
+    if (!killed) {
+      universe.guard(() -> world.watch().onEndKept(host.index, decode(end), host.platter()));
+    }
+  }
+
+  @Override
+  public void onEpochEnd(ByteBuffer encoded) {
+    EpochEnd end = decode(Bytes.wrap(encoded));
+    if (!end.epoch().equals(transportEpoch)) {
+      universe.found(
+          "transport", "node " + host.index + " gave it the " + end + " out of order", null);
+    }
+    transportEpoch = end.epoch().next();
+  }
+
+  private static EpochEnd decode(Bytes end) {
+    try {
+      return EpochEnd.decode(end);
+    } catch (DecodeException e) {
+      throw new IllegalArgumentException("not the end of an epoch", e);
     }
   }
 
@@ -229,18 +295,29 @@ public final class Incarnation implements SimTransport.Outgoing, SimApp.Witness 
   }
 
   @Override
-  public void onDecided(DecidedBlock block) {
+  public void onDecided(Block block, CommitProof proof) {
     if (!killed) {
       universe.trace.add(host.index);
-      universe.trace.add(block.block().commitment().prefix());
-      universe.log(() -> host.index + " decides " + block.block());
-      universe.guard(() -> world.watch().onDecided(host.index, block, host.platter()));
+      universe.trace.add(block.commitment().prefix());
+      universe.log(() -> host.index + " decides " + block);
+      universe.guard(() -> world.watch().onDecided(host.index, block, proof, host.platter()));
+      if (block.header().end().isPresent()) {
+        host.onBoundary();
+      }
+    }
+  }
+
+  @Override
+  public void onPayload(long height, Payload payload) {
+    if (!killed) {
+      universe.guard(() -> world.watch().onPayload(host.index, height, payload));
     }
   }
 
   @Override
   public void onRestored(Block block) {
     if (!killed) {
+      universe.note("snapshots restored");
       universe.log(() -> host.index + " has the state after " + block);
       universe.guard(() -> world.watch().onRestored(host.index, block));
     }

@@ -11,11 +11,15 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.runtimesim.kit.Universe;
+import io.hotshot4j.runtimesim.plan.Succession;
 import io.hotshot4j.sim.kit.Dice;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -24,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** A state machine whose state is the hash of every payload so far, and that has its days. */
 class SimApp implements Application {
   private final Universe universe;
+  private final World world;
   private final Dice dice;
   private final Database database;
   private final Witness witness;
@@ -34,7 +39,9 @@ class SimApp implements Application {
   interface Witness {
     void onStart(long lastDecided, long kept);
 
-    void onDecided(DecidedBlock block);
+    void onDecided(Block block, CommitProof proof);
+
+    void onPayload(long height, Payload payload);
 
     /** It has the state after a block that it was not given. */
     void onRestored(Block block);
@@ -43,8 +50,9 @@ class SimApp implements Application {
     void inCallback();
   }
 
-  SimApp(Universe universe, Dice dice, Database database, Witness witness) {
-    this.universe = universe;
+  SimApp(World world, Dice dice, Database database, Witness witness) {
+    this.world = world;
+    this.universe = world.universe();
     this.dice = dice;
     this.database = database;
     this.witness = witness;
@@ -62,12 +70,24 @@ class SimApp implements Application {
   }
 
   @Override
+  public Optional<Committee> committee(StateRef after) {
+    if (world.succession().isPresent()
+        && universe.faults.strikes(Fault.APPLICATION_FAILS, 0.1, dice)) {
+      throw new IllegalStateException("injected: committee throws");
+    }
+    return world
+        .succession()
+        .map(steps -> steps.step(Succession.namedBy(after.commitment())).committee());
+  }
+
+  @Override
   public CompletionStage<BlockDraft> build(BuildContext context) {
     return called(
         "build",
         () -> {
           Payload payload = Payload.of(context.pending());
-          Hash state = execute(context.parentState().commitment(), payload);
+          int step = world.succession().map(Succession::wanted).orElse(0);
+          Hash state = execute(context.parentState().commitment(), payload, step);
           return new BlockDraft(payload, state, Bytes.EMPTY);
         });
   }
@@ -77,7 +97,8 @@ class SimApp implements Application {
     return called(
         "validate",
         () -> {
-          Hash state = execute(block.parentState().commitment(), block.payload());
+          Hash state =
+              execute(block.parentState().commitment(), block.payload(), step(block.block()));
           return block.block().header().stateCommitment().equals(state)
               ? Verdict.accept(StateRef.of(state))
               : Verdict.reject("another state");
@@ -86,7 +107,12 @@ class SimApp implements Application {
 
   @Override
   public CompletionStage<Void> onDecide(DecidedBlock block) {
-    universe.guard(() -> witness.onDecided(block));
+    witness.onDecided(block.block(), block.proof());
+    witness.onPayload(block.height().value(), block.payload());
+    return apply(block.block(), block.payload());
+  }
+
+  final CompletionStage<Void> apply(Block block, Payload payload) {
     if (universe.faults.strikes(Fault.DECIDE_FAILS, 0.01, dice)) {
       failed = true;
       if (dice.chance(0.5)) {
@@ -100,7 +126,7 @@ class SimApp implements Application {
           "the application has applied " + database.height() + " but received " + block.height(),
           null);
     }
-    database.add(execute(database.last(), block.payload()));
+    database.add(execute(database.last(), payload, step(block)));
     witness.inCallback();
     return slowly(null);
   }
@@ -143,9 +169,16 @@ class SimApp implements Application {
     return later;
   }
 
-  private static Hash execute(Hash state, Payload payload) {
-    return payload.transactions().isEmpty()
-        ? state
-        : new CanonicalWriter(64).hash(state).hash(payload.merkleRoot()).sha256();
+  private static int step(Block block) {
+    return Succession.namedBy(block.header().stateCommitment());
+  }
+
+  /** Where members change, each leader also chooses the step that the state names. */
+  private Hash execute(Hash state, Payload payload, int step) {
+    Hash next =
+        payload.transactions().isEmpty() || world.genesis().availability().isDispersed()
+            ? state
+            : new CanonicalWriter(64).hash(state).hash(payload.merkleRoot()).sha256();
+    return world.succession().isPresent() ? Succession.naming(step, next) : next;
   }
 }

@@ -5,7 +5,6 @@ import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.sim.kit.Dice;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,8 +14,8 @@ final class SnapshotSimApp extends SimApp implements SnapshotApplication {
   private final Database database;
   private final Witness witness;
 
-  SnapshotSimApp(Universe universe, Dice dice, Database database, Witness witness) {
-    super(universe, dice, database, witness);
+  SnapshotSimApp(World world, Dice dice, Database database, Witness witness) {
+    super(world, dice, database, witness);
     this.database = database;
     this.witness = witness;
   }

@@ -9,14 +9,16 @@ import io.hotshot4j.runtimesim.check.Watch;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.mutant.RuntimeMutant;
 import io.hotshot4j.runtimesim.net.SimNet;
+import io.hotshot4j.runtimesim.plan.Succession;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What all nodes of a simulation share.
  *
  * @param universe time and faults
  * @param genesis the network
- * @param signers the members' keys
+ * @param signers the nodes' keys
  * @param verifier of their signatures
  * @param quorums of their certificates
  * @param net between them
@@ -24,6 +26,7 @@ import java.util.List;
  * @param options of every node
  * @param segmentBytes of every log
  * @param mutant how every node is broken
+ * @param succession the changes of members, if there are any
  */
 public record World(
     Universe universe,
@@ -35,7 +38,8 @@ public record World(
     Watch watch,
     NodeOptions options,
     long segmentBytes,
-    RuntimeMutant mutant) {
+    RuntimeMutant mutant,
+    Optional<Succession> succession) {
   /** Copies the list. */
   public World {
     signers = List.copyOf(signers);

@@ -1,0 +1,185 @@
+package io.hotshot4j.runtimesim.check;
+
+import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.crypto.QuorumScheme;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.StatementType;
+import io.hotshot4j.runtimesim.plan.Succession;
+import io.hotshot4j.sim.kit.Violation;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Follows the epochs. Each has one end, for which quorums of both committees were ready and which
+ * names the committee that the application named. A node signs in ascending epochs, and only as a
+ * member.
+ */
+public final class BoundaryWatch {
+  private static final String NAME = "boundary";
+
+  private final List<PublicKey> keys;
+  private final QuorumScheme quorums;
+  private final BitSet tampered;
+  private final Epochs history;
+  private final List<EpochWatch> epochs = new ArrayList<>();
+
+  /** The latest epoch in which each node has signed since it last lost its disk. */
+  private final Map<Integer, Epoch> signedIn = new HashMap<>();
+
+  private final Set<Ready> ready = new HashSet<>();
+
+  /** The ending and closing blocks that have been proposed. */
+  private final Set<Hash> lastBlocks = new HashSet<>();
+
+  private record Ready(int node, Statement statement) {}
+
+  BoundaryWatch(Genesis genesis, List<PublicKey> keys, QuorumScheme quorums, BitSet tampered) {
+    this.keys = keys;
+    this.quorums = quorums;
+    this.tampered = tampered;
+    history = new Epochs(genesis, quorums, Integer.MAX_VALUE);
+    epochs.add(new EpochWatch(history.latest(), keys, quorums));
+  }
+
+  /** Returns the epochs that any node knows. */
+  public EpochHistory history() {
+    return history;
+  }
+
+  EpochWatch of(Epoch epoch) {
+    Violation.unless(
+        history.membership(epoch).isPresent(),
+        NAME,
+        () -> "a node is in epoch " + epoch + ", but no node has stored the previous end");
+    return epochs.get((int) (epoch.value() - Epoch.FIRST.value()));
+  }
+
+  void onTampered(int node) {
+    epochs.forEach(epoch -> epoch.onTampered(node));
+  }
+
+  void onWiped(int node) {
+    signedIn.remove(node);
+    epochs.forEach(epoch -> epoch.onWiped(node));
+  }
+
+  /** A node is about to store an end. */
+  public void onEnd(int node, EpochEnd end) {
+    EpochWatch ended = of(end.epoch());
+    history
+        .objectionTo(ended.membership, end)
+        .or(() -> history.add(end))
+        .ifPresent(
+            why -> {
+              throw new Violation(NAME, "node " + node + " accepted the " + end + ": " + why);
+            });
+    ended.certificates.onBelieved(end.certificate());
+    if (history.latest().epoch().value() > epochs.size()) {
+      epochs.add(new EpochWatch(history.latest(), keys, quorums));
+      tampered.stream().forEach(this::onTampered);
+      requireReady(end, ended.membership.committee());
+      requireReady(end, end.next().committee());
+    }
+  }
+
+  private void requireReady(EpochEnd end, Committee committee) {
+    long stake =
+        committee.members().stream()
+            .filter(member -> wasReady(keys.indexOf(member.key()), end))
+            .mapToLong(Member::stake)
+            .sum();
+    Violation.unless(
+        stake >= committee.quorum(),
+        NAME,
+        () -> "only stake " + stake + " of " + committee + " was ready for the " + end);
+  }
+
+  private boolean wasReady(int node, EpochEnd end) {
+    SigningDomain domain = of(end.epoch()).membership.domain();
+    Hash committee = end.next().committeeHash();
+    return IntStream.rangeClosed(end.next().protocolVersion(), Succession.HIGHEST_VERSION)
+        .mapToObj(version -> Statement.ready(domain, end.epoch().next(), committee, version))
+        .anyMatch(statement -> ready.contains(new Ready(node, statement)));
+  }
+
+  /** Returns whether a node has announced that it is ready for the latest epoch. */
+  public boolean wasReady(int node) {
+    return history
+        .end(history.latest().root().leaf().epoch())
+        .filter(end -> wasReady(node, end))
+        .isPresent();
+  }
+
+  void onReady(int node, Statement statement) {
+    ready.add(new Ready(node, statement));
+  }
+
+  /** A node signs as a member. Returns the checkers of that epoch. */
+  EpochWatch onSigned(int node, Statement statement) {
+    EpochWatch epoch = of(statement.epoch());
+    Violation.unless(
+        epoch.seat(node) >= 0 && statement.domain().equals(epoch.membership.domain()),
+        NAME,
+        () -> "node " + node + " signed " + statement + ", which is not for " + epoch.membership);
+    Epoch before = signedIn.getOrDefault(node, Epoch.FIRST);
+    Violation.unless(
+        before.compareTo(statement.epoch()) <= 0,
+        NAME,
+        () -> "node " + node + " signed in epoch " + statement.epoch() + " after epoch " + before);
+    if (statement.type() != StatementType.REPORT
+        && statement.type() != StatementType.BLANK_REPORT) {
+      signedIn.put(node, statement.epoch());
+    }
+    return epoch;
+  }
+
+  /** Returns whether a node has signed in an epoch since it last lost its disk, and in no later. */
+  public boolean signsIn(int node, Epoch epoch) {
+    return epoch.equals(signedIn.get(node));
+  }
+
+  void onProposed(Block block) {
+    if (block.header().end().isPresent() || block.header().isClosing()) {
+      lastBlocks.add(block.commitment());
+    }
+  }
+
+  /** Returns whether signing this is a step from one epoch to the next. */
+  public boolean crosses(int node, Statement statement) {
+    return !statement.epoch().equals(Epoch.FIRST) && !signsIn(node, statement.epoch())
+        || statement.type() == StatementType.VOTE
+            && lastBlocks.contains(Hash.of(statement.body().toByteArray()));
+  }
+
+  /** A node applies a block. Returns the checkers of its epoch. */
+  EpochWatch onDecided(int node, Block block) {
+    Membership membership = history.at(block.height());
+    Optional<Block> end = history.end(membership.epoch()).map(EpochEnd::block);
+    boolean isLast = end.filter(last -> last.height().equals(block.height())).isPresent();
+    Violation.unless(
+        block.leaf().epoch().equals(membership.epoch())
+            && !block.header().isClosing()
+            && (isLast ? end.get().equals(block) : block.header().end().isEmpty()),
+        NAME,
+        () -> "node " + node + " decided " + block + ", which is not a block of " + membership);
+    return of(membership.epoch());
+  }
+}

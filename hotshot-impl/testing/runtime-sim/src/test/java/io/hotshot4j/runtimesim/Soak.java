@@ -1,0 +1,45 @@
+package io.hotshot4j.runtimesim;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/** Runs consecutive seeds in which members change. The script {@code soak} starts it. */
+public final class Soak {
+  private static final int PROGRESS_EVERY = 250;
+
+  private Soak() {}
+
+  /** Takes the number of seeds, the number of threads and the first seed. */
+  public static void main(String[] arguments) {
+    long seeds = Long.parseLong(arguments[0]);
+    int threads = Integer.parseInt(arguments[1]);
+    long first = Long.parseLong(arguments[2]);
+    System.out.printf("seeds %d..%d%n", first, first + seeds - 1);
+    Tally tally = new Tally();
+    // Also when it is interrupted.
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.print(tally)));
+    AtomicLong taken = new AtomicLong();
+    AtomicBoolean failed = new AtomicBoolean();
+    Runnable worker =
+        () -> {
+          for (long i = taken.getAndIncrement(); i < seeds; i = taken.getAndIncrement()) {
+            RunReport report = RuntimeSimulation.run(RunConfig.changing(first + i));
+            tally.add(report);
+            if (report.violation().isPresent()) {
+              failed.set(true);
+              System.out.println(report.summary());
+            }
+            if ((i + 1) % PROGRESS_EVERY == 0 && i + 1 < seeds) {
+              System.out.println(tally.totals());
+            }
+          }
+        };
+    Stream.generate(() -> CompletableFuture.runAsync(worker, task -> new Thread(task).start()))
+        .limit(threads)
+        .toList()
+        .forEach(CompletableFuture::join);
+    System.exit(failed.get() ? 1 : 0);
+  }
+}
