@@ -19,6 +19,7 @@ import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.transport.PeerId;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -102,12 +103,21 @@ final class DispersedMode {
   /** Stores a payload first and applies it then: an application that has it never asks again. */
   private void onRestored(Block block, Payload payload) {
     Runnable apply = () -> applicationLane.execute(() -> late.apply(block, payload));
-    Optional<BlockRecord> without =
-        log.block(block.commitment()).filter(stored -> !stored.hasPayload());
+    Optional<BlockRecord> without = stored(block).filter(stored -> !stored.hasPayload());
     if (without.isPresent() && !payload.encoded().isEmpty()) {
       late.store(new BlockRecord(block, without.get().justify(), payload.encoded()), apply);
     } else {
       apply.run();
+    }
+  }
+
+  /** A block that cannot be read is left as it is, and its payload is applied all the same. */
+  private Optional<BlockRecord> stored(Block block) {
+    try {
+      return log.block(block.commitment());
+    } catch (UncheckedIOException e) {
+      node.reports.trouble("cannot read a stored block: " + e.getMessage());
+      return Optional.empty();
     }
   }
 

@@ -45,7 +45,11 @@ class WholeNodesTest {
           7_000_003_704L);
 
   /** Seeds that change members. All but the first have found a fault. */
-  private static final List<Long> CHANGING = List.of(1L);
+  private static final List<Long> CHANGING =
+      List.of(
+          1L,
+          // A read error while a retrieved payload was stored stopped the node.
+          161L);
 
   @Test
   @Tag("slow")
