@@ -49,7 +49,9 @@ class WholeNodesTest {
       List.of(
           1L,
           // A read error while a retrieved payload was stored stopped the node.
-          161L);
+          161L,
+          // A new member announced that it was ready before its record was durable.
+          47L);
 
   @Test
   @Tag("slow")

@@ -67,6 +67,7 @@ public final class AttestLane {
   private final Outcome outcome;
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
   private boolean failed;
+  private boolean rejoining;
 
   /** The last view that a timeout was taken for. */
   private View givenUp = View.GENESIS;
@@ -162,6 +163,7 @@ public final class AttestLane {
       fail(new IllegalStateException("The safety guard refuses to rejoin: " + objection));
       return;
     }
+    rejoining = true;
     Stages.then(
         append(effect.after()),
         replicaThread,
@@ -169,9 +171,15 @@ public final class AttestLane {
           if (failure != null) {
             fail(failure);
           } else if (!failed) {
+            rejoining = false;
             outcome.returned();
           }
         });
+  }
+
+  /** Returns whether the guard has a new record from reports that is not durable yet. */
+  public boolean isRejoining() {
+    return rejoining;
   }
 
   private CompletionStage<Void> append(SafetyRecord record) {

@@ -216,6 +216,9 @@ public final class DueChange {
     if (!guard.maySignIn(node.epochs.current().epoch())) {
       return Optional.of("it is waiting for reports from a quorum of the current members");
     }
+    if (attestLane.get().isRejoining()) {
+      return Optional.of("its safety record is not durable yet");
+    }
     if (guard.record().floor().isAfter(status.record().highQc().view())) {
       return Optional.of("the network has not passed its signing floor");
     }
