@@ -48,7 +48,7 @@ class WholeNodesTest {
   private static final List<Long> CHANGING =
       List.of(
           1L,
-          // A read error while a retrieved payload was stored stopped the node.
+          // A read error stopped a node that retrieved a payload, or made it give the payload up.
           161L,
           // A new member announced that it was ready before its record was durable.
           47L);

@@ -34,6 +34,7 @@ import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -64,6 +65,11 @@ public final class Retrieval implements Wanted {
 
   static final long MOST_PATIENCE_NANOS = 8 * LEAST_PATIENCE_NANOS;
 
+  /** A block that cannot be read is tried again after a pause that doubles between these. */
+  private static final long FIRST_REREAD_NANOS = 1_000_000_000L;
+
+  private static final long LONGEST_REREAD_NANOS = 1_024 * FIRST_REREAD_NANOS;
+
   private final KnownEpochs epochs;
   private final BlockLog log;
   private final Outbound outbound;
@@ -83,6 +89,9 @@ public final class Retrieval implements Wanted {
   private final Deque<BlockHeight> waiting = new ArrayDeque<>();
   private final Map<BlockHeight, Restoration> active = new TreeMap<>();
   private final Map<Epoch, Holders> holders = new HashMap<>();
+  private final Set<BlockHeight> unreadable = new TreeSet<>();
+  private long rereadPauseNanos = FIRST_REREAD_NANOS;
+  private long rereadAtNanos;
   private boolean askAgain;
   private long patience = LEAST_PATIENCE_NANOS;
 
@@ -222,6 +231,11 @@ public final class Retrieval implements Wanted {
     for (Runnable next = news.poll(); next != null; next = news.poll()) {
       next.run();
     }
+    if (!unreadable.isEmpty() && scheduling.nanoTime() - rereadAtNanos >= 0) {
+      want(List.copyOf(unreadable), false);
+      unreadable.clear();
+      rereadPauseNanos = Math.min(2 * rereadPauseNanos, LONGEST_REREAD_NANOS);
+    }
     while (active.size() < MAX_ACTIVE && !waiting.isEmpty()) {
       begin(waiting.remove());
     }
@@ -231,7 +245,7 @@ public final class Retrieval implements Wanted {
       moreWanted.accept(this);
     }
     long now = scheduling.nanoTime();
-    long pause = Turn.IDLE;
+    long pause = unreadable.isEmpty() ? Turn.IDLE : Math.max(1, rereadAtNanos - now);
     for (Restoration each : List.copyOf(active.values())) {
       pause = Math.min(pause, goOn(each, now));
     }
@@ -285,12 +299,18 @@ public final class Retrieval implements Wanted {
                 : new Holders(epochs.parts(epoch), epochs.parts(latest)));
   }
 
-  /** One that cannot be read costs its payload, not the node. */
+  /** A block that cannot be read is tried again later, since the error may be transient. */
   private Optional<BlockRecord> read(BlockHeight height) {
     try {
       return log.decided(height).map(BlockLog.Decided::record);
     } catch (UncheckedIOException e) {
       LOG.warn("Cannot retrieve the payload at height {}: {}", height, e.getMessage());
+      if (unreadable.isEmpty()) {
+        rereadAtNanos = scheduling.nanoTime() + rereadPauseNanos;
+      }
+      if (unreadable.size() < MAX_WAITING) {
+        unreadable.add(height);
+      }
       return Optional.empty();
     }
   }
