@@ -6,9 +6,12 @@ import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.ProposerSchedule;
@@ -58,6 +61,22 @@ class CheckedApplication implements Application {
           application.setProposerSchedule(proposers);
           return true;
         });
+  }
+
+  @Override
+  public void setEpochHistory(EpochHistory epochs) {
+    call(
+        "setEpochHistory",
+        member.height(),
+        () -> {
+          application.setEpochHistory(epochs);
+          return true;
+        });
+  }
+
+  @Override
+  public Optional<Committee> committee(StateRef after) {
+    return call("committee", member.height(), () -> application.committee(after));
   }
 
   @Override

@@ -5,14 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.runtimesim.app.ApplicationSimulation.Result;
 import io.hotshot4j.runtimesim.app.Counter.Defect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +52,31 @@ class ApplicationSimulationTest {
       System.out.println(result);
       assertTrue(result.restarts() > 1 && result.lostMessages() > 0, result::toString);
     }
+  }
+
+  @Test
+  void anApplicationMayChangeTheCommittee() {
+    List<EpochHistory> histories = new ArrayList<>();
+    Supplier<Counter> reversing =
+        () ->
+            new Counter(Defect.NONE) {
+              @Override
+              public void setEpochHistory(EpochHistory epochs) {
+                histories.add(epochs);
+              }
+
+              @Override
+              public Optional<Committee> committee(StateRef after) {
+                var members =
+                    new ArrayList<>(histories.get(0).latest().genesis().committee().members());
+                Collections.reverse(members);
+                return Optional.of(Committee.of(members));
+              }
+            };
+
+    counting(reversing).seed(1).run();
+
+    assertEquals(new Epoch(2), histories.get(histories.size() - 1).latest().epoch());
   }
 
   @Test
