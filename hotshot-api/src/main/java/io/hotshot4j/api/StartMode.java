@@ -8,7 +8,8 @@ public enum StartMode {
   /**
    * A member with empty storage signs immediately. This is safe only if its key has never signed a
    * vote, proposal or timeout in this network: after a loss of storage, the member could sign
-   * conflicting statements. {@link #JOINING} has no such precondition.
+   * conflicting statements. {@link #JOINING} has no such precondition. A key that is not in the
+   * genesis signs as soon as its epoch begins, if its storage has no record.
    */
   FOUNDING,
   /**

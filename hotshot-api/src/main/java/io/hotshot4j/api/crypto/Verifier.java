@@ -24,6 +24,12 @@ public interface Verifier {
     return valid;
   }
 
-  /** Returns false for malformed, non-canonical and small-order keys. Called once per member. */
+  /** Returns false for malformed, non-canonical and small-order keys. Called for each member. */
   boolean isValidKey(PublicKey key);
+
+  /**
+   * Frees what is cached for a key that has left the committee. Its signatures must still verify.
+   * The default does nothing.
+   */
+  default void forget(PublicKey key) {}
 }

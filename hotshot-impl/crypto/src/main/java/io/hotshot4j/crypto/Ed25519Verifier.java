@@ -28,6 +28,11 @@ final class Ed25519Verifier implements Verifier, SignatureList.Check {
   }
 
   @Override
+  public void forget(PublicKey key) {
+    keys.forget(key);
+  }
+
+  @Override
   public boolean isValidKey(PublicKey key) {
     return keys.find(key) != null;
   }

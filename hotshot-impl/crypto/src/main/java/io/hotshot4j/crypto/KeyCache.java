@@ -2,9 +2,10 @@ package io.hotshot4j.crypto;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.PublicKey;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.bouncycastle.math.ec.rfc8032.Ed25519.PublicPoint;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +26,12 @@ final class KeyCache {
   /** The first so many are large and take 25 MB; the small ones take 10 MB. */
   static final int LARGE_TABLES = 100;
 
-  private final AtomicInteger tables = new AtomicInteger();
   private final ConcurrentHashMap<PublicKey, KnownKey> keys = new ConcurrentHashMap<>();
+
+  // Guarded by this. Whether the table of a key is large, and how many of each size are in use.
+  private final Map<Bytes, Boolean> owners = new HashMap<>();
+  private int large;
+  private int small;
 
   /** The key, or null unless it is a canonical encoding of a point of prime order. */
   @Nullable KnownKey find(PublicKey key) {
@@ -40,7 +45,7 @@ final class KeyCache {
     }
     if (keys.size() >= CAPACITY) {
       // In this order, as a table that another thread makes meanwhile is counted or dropped.
-      tables.set(0);
+      forgetTables();
       keys.clear();
     }
     return keys.computeIfAbsent(
@@ -54,11 +59,36 @@ final class KeyCache {
 
   /** One more table, as far as there is room. */
   Optional<KeyTable> newTable(Bytes key) {
-    int count = tables.incrementAndGet();
-    if (count > MOST_TABLES) {
-      return Optional.empty();
+    boolean isLarge;
+    synchronized (this) {
+      if (large + small >= MOST_TABLES) {
+        return Optional.empty();
+      }
+      isLarge = large < LARGE_TABLES;
+      count(isLarge, 1);
+      owners.put(key, isLarge);
     }
-    return Optional.of(count <= LARGE_TABLES ? KeyTable.large(key) : KeyTable.small(key));
+    return Optional.of(isLarge ? KeyTable.large(key) : KeyTable.small(key));
+  }
+
+  /** Drops a key, which makes room for the table of another. */
+  synchronized void forget(PublicKey key) {
+    keys.remove(key);
+    Boolean isLarge = owners.remove(key.encoded());
+    if (isLarge != null) {
+      count(isLarge, -1);
+    }
+  }
+
+  private void count(boolean isLarge, int change) {
+    large += isLarge ? change : 0;
+    small += isLarge ? 0 : change;
+  }
+
+  private synchronized void forgetTables() {
+    owners.clear();
+    large = 0;
+    small = 0;
   }
 
   int size() {

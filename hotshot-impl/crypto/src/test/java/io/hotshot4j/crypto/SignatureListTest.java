@@ -100,6 +100,9 @@ class SignatureListTest {
       assertTrue(hasRoom(cache), i + " tables");
     }
     assertFalse(hasRoom(cache));
+    new Ed25519Verifier(cache).forget(Ed25519.insecureKeyPair(0).publicKey());
+    assertTrue(hasRoom(cache), "a key that has left frees its table");
+    assertFalse(hasRoom(cache));
     assertTrue(new Ed25519Verifier(cache).isValidKey(pair.publicKey()));
     for (int i = 100; i <= KeyCache.CAPACITY; i++) {
       cache.find(Ed25519.insecureKeyPair(i).publicKey());

@@ -132,8 +132,13 @@ public final class EpochSwitch implements EpochSink {
     }
     jump = Optional.empty();
     EpochEnd.of(last, proof).ifPresent(epochs::addDecided);
+    Committee before = epochs.current().membership().committee();
     epochs.enter(EpochTable.after(last));
     EpochParts current = epochs.current();
+    before.members().stream()
+        .map(Member::key)
+        .filter(key -> current.membership().committee().indexOf(key).isEmpty())
+        .forEach(node.components.crypto().verifier()::forget);
     guard.enter(current.membership(), epochs::endView);
     var stored =
         new Recovered(guard.record(), last, Optional.of(proof), List.of(), Optional.empty());
