@@ -2,11 +2,13 @@ package io.hotshot4j.runtime.internal.epoch;
 
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
@@ -104,6 +106,9 @@ public final class ReadyBook {
       return false;
     }
     long now = nanoTime.getAsLong();
+    if (known != null && !direct && now - known.nanos() < FRESH_NANOS) {
+      return true; // It may be a replay from before the member lowered its version.
+    }
     ofSigner.put(said.committee(), new Heard(said, direct ? now : now - FRESH_NANOS));
     if (ofSigner.size() > COMMITTEES_PER_MEMBER) {
       Due own = due;
@@ -152,6 +157,12 @@ public final class ReadyBook {
   private Optional<String> objection(NextEpoch next, Set<PublicKey> ready) {
     Committee present = membership.committee();
     Committee named = next.committee();
+    Due own = due;
+    // Announcements can be replayed after operators have gone back to a lower version.
+    int allowed = own == null ? membership.protocolVersion() : own.next().protocolVersion();
+    if (next.protocolVersion() > allowed) {
+      return Optional.of("V7: this node does not allow protocol version " + next.protocolVersion());
+    }
     if (weight(present, ready) < present.quorum()) {
       return Optional.of("V7: no quorum of the current members is ready");
     }
@@ -162,13 +173,19 @@ public final class ReadyBook {
     if (weight < named.quorum()) {
       return Optional.of("V7: no quorum of the next members is ready");
     }
-    Due own = due;
     boolean waited =
         own != null
             && own.next().committee().equals(named)
-            && own.next().protocolVersion() >= next.protocolVersion()
             && nanoTime.getAsLong() - own.sinceNanos() >= patienceNanos;
-    return waited ? Optional.empty() : Optional.of("V7: not all of the next members are ready");
+    if (!waited) {
+      return Optional.of("V7: not all of the next members are ready");
+    }
+    DaCommittee keepers = DaCommittee.of(named, membership.genesis().availability());
+    SignerSet readyMembers =
+        SignerSet.of(ready.stream().flatMapToInt(key -> named.indexOf(key).stream()).toArray());
+    return keepers.weightOf(readyMembers) >= keepers.quorum()
+        ? Optional.empty()
+        : Optional.of("V7: no quorum of the next DA committee is ready");
   }
 
   private static long weight(Committee committee, Set<PublicKey> keys) {

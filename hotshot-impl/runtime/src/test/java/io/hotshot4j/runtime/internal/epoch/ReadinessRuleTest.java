@@ -15,10 +15,12 @@ import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
@@ -74,6 +76,10 @@ class ReadinessRuleTest {
   }
 
   private Ready ready(int member, NextEpoch next) {
+    return ready(book, member, next);
+  }
+
+  private static Ready ready(ReadyBook book, int member, NextEpoch next) {
     Hash hash = next.committeeHash();
     Signature signature = Chains.sign(key(member), book.statement(hash, next.protocolVersion()));
     return new Ready(
@@ -111,6 +117,46 @@ class ReadinessRuleTest {
     assertEquals("V7: not all of the next members are ready", objection(NEXT));
   }
 
+  /** Without a DA quorum, no block with a transaction could be certified after the boundary. */
+  @Test
+  void afterThePatienceTheNextMembersStillNeedADaQuorum() {
+    Membership dispersed = Membership.of(GENESIS.withAvailability(Availability.committee(2)));
+    ReadyBook own = new ReadyBook(dispersed, Chains.CRYPTO.verifier(), Duration.ZERO, () -> now);
+    NextEpoch missingKeeper = NextEpoch.of(1, committee(5, 0, 1, 2));
+    NextEpoch missingOther = NextEpoch.of(1, committee(0, 1, 2, 5));
+    for (int member = 0; member < 4; member++) {
+      assertTrue(own.add(peer(member), ready(own, member, missingKeeper)));
+      assertTrue(own.add(peer(member), ready(own, member, missingOther)));
+    }
+    own.setDue(Optional.of(missingKeeper));
+    assertEquals(Optional.empty(), own.proposal(missingKeeper.committee()));
+    assertEquals(
+        Optional.of("V7: no quorum of the next DA committee is ready"),
+        own.objection(missingKeeper));
+    own.setDue(Optional.of(missingOther));
+    assertEquals(Optional.of(missingOther), own.proposal(missingOther.committee()));
+  }
+
+  /** Each operator has tried version 2 once and gone back, and a faulty leader has listened. */
+  @Test
+  void aVoterRefusesAVersionThatItNoLongerAllows() {
+    NextEpoch raised = NextEpoch.of(2, GENESIS.committee());
+    book.setDue(Optional.empty());
+    IntStream.range(0, 4).forEach(member -> book.add(peer(3), ready(member, raised)));
+    assertEquals("V7: this node does not allow protocol version 2", objection(raised));
+    book.setDue(Optional.of(NEXT));
+    assertEquals("V7: this node does not allow protocol version 2", objection(raised));
+    book.setDue(Optional.of(raised));
+    assertEquals("none", objection(raised));
+  }
+
+  @Test
+  void aReplayDoesNotDisplaceWhatAMemberSaysNow() {
+    announce(NEXT, 0, 2, 3, 4, 5);
+    book.add(peer(1), ready(0, NextEpoch.of(2, NAMED)));
+    assertEquals(Optional.of(NEXT), book.proposal(NAMED));
+  }
+
   @Test
   void b44_aVersionCountsForLowerOnesAndCannotBeForged() {
     book.setDue(Optional.of(NextEpoch.of(3, NAMED)));
@@ -127,7 +173,8 @@ class ReadinessRuleTest {
   void thePatienceForAVersionRunsOnlyWhereItIsAllowed() {
     announce(NextEpoch.of(2, NAMED), 0, 2, 3, 4);
     now = PATIENCE.toNanos();
-    assertEquals("V7: not all of the next members are ready", objection(NextEpoch.of(2, NAMED)));
+    assertEquals(
+        "V7: this node does not allow protocol version 2", objection(NextEpoch.of(2, NAMED)));
   }
 
   @Test
