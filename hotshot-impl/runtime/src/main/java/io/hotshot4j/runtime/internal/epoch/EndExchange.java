@@ -104,6 +104,9 @@ public final class EndExchange {
           rejections.accept(from, "the end of an epoch failed verification: " + objection.get());
           return;
         }
+        if (piece.certificate().epoch().equals(epochs.latest())) {
+          break; // A frame has one piece for each epoch, and each may cost a certificate.
+        }
       }
     }
     if (ends.latest().compareTo(epochs.latest()) <= 0) {

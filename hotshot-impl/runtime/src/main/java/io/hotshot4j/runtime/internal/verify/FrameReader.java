@@ -5,6 +5,7 @@ import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
@@ -123,12 +124,29 @@ public final class FrameReader {
     try {
       if (EpochFrames.holdsOne(frame.bytes())) {
         EpochMessage message = EpochFrames.decode(frame.bytes());
+        if (message instanceof EpochMessage.Ends ends) {
+          requireCertified(ends);
+        }
         return Optional.of(Arrival.task(() -> shared.boundary().onEpochMessage(from, message)));
       }
       return read(from, shared.codec().decode(frame.bytes()));
     } catch (DecodeException e) {
       shared.rejections().add(from, String.valueOf(e.getMessage()));
       return Optional.empty();
+    }
+  }
+
+  /** Ends are verified on the replica thread, which forged certificates must not keep busy. */
+  private void requireCertified(EpochMessage.Ends ends) throws DecodeException {
+    EpochParts latest = shared.epochs().parts(shared.epochs().latest());
+    boolean isForged =
+        ends.pieces().stream()
+            .map(EpochMessage.Piece::certificate)
+            .filter(qc -> qc.epoch().equals(latest.epoch()) && latest.isSupported())
+            .limit(1)
+            .anyMatch(qc -> latest.certificates().verified(qc).isEmpty());
+    if (isForged) {
+      throw new DecodeException("the end of an epoch has an invalid certificate");
     }
   }
 
@@ -197,8 +215,15 @@ public final class FrameReader {
   private Optional<Arrival> readOld(PeerId from, Message answer, EpochParts past) {
     CommitmentCheck check = commitmentCheck(past);
     return verified(from, answer, past.verifier(shared.signatures(), check), check)
-        .filter(verified -> verified.message() instanceof RangeResponse)
+        .filter(each -> each.message() instanceof RangeResponse range && isWithin(range, past))
         .map(range -> new Arrival(new Input.Received(range)));
+  }
+
+  /** A former committee can still certify blocks beside and above the end of its epoch. */
+  private boolean isWithin(RangeResponse range, EpochParts past) {
+    Leaf end = shared.epochs().parts(past.epoch().next()).membership().root().leaf();
+    Leaf last = range.proof().orElseThrow().subject();
+    return last.equals(end) || end.height().isAfter(last.height());
   }
 
   /** A proposal shows that its leader is not silent, however late it is. */

@@ -1,0 +1,152 @@
+package io.hotshot4j.runtime.internal.epoch;
+
+import static io.hotshot4j.runtime.internal.epoch.Chains.CRYPTO;
+import static io.hotshot4j.runtime.internal.epoch.Chains.FIRST;
+import static io.hotshot4j.runtime.internal.epoch.Chains.GENESIS;
+import static io.hotshot4j.runtime.internal.epoch.Chains.committee;
+import static io.hotshot4j.runtime.internal.epoch.Chains.peer;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.crypto.QuorumScheme;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.runtime.internal.NoApplication;
+import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.custody.Wanted;
+import io.hotshot4j.runtime.internal.inbox.InboxLimits;
+import io.hotshot4j.runtime.internal.inbox.MessageInbox;
+import io.hotshot4j.runtime.internal.verify.EpochSink;
+import io.hotshot4j.runtime.internal.verify.FrameReader;
+import io.hotshot4j.runtime.internal.verify.PendingRequests;
+import io.hotshot4j.runtime.internal.verify.Rejections;
+import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
+import io.hotshot4j.runtime.internal.verify.RequestSink;
+import io.hotshot4j.runtime.internal.wire.EpochFrames;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Ends;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Piece;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.runtime.internal.wire.WireLimits;
+import io.hotshot4j.storage.MemoryStorage;
+import io.hotshot4j.transport.PeerId;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Which frames about the end of an epoch reach the replica thread, and what they cost there. */
+class BoundaryFramesTest {
+  private static final Application NONE = new NoApplication();
+
+  private final WireCodec codec = new WireCodec(WireLimits.of(GENESIS, CRYPTO.quorums()));
+  private final PendingRequests requests = new PendingRequests();
+  private final MessageInbox inbox =
+      new MessageInbox(List.of(), InboxLimits.of(1, codec.limits().frameBytes()));
+  private final EpochTable epochs;
+  private final FrameReader reader;
+  private int certificatesChecked;
+
+  BoundaryFramesTest() throws IOException {
+    MemoryStorage storage = MemoryStorage.create();
+    storage.recover();
+    Custody custody = Custody.of(GENESIS, Chains.key(0));
+    epochs = new EpochTable(GENESIS, counting(), storage, custody, EpochSettings.defaults());
+    reader =
+        new FrameReader(
+            new FrameReader.Shared(
+                epochs,
+                codec,
+                NONE,
+                CRYPTO.verifier(),
+                new PayloadMemory(NONE, custody, GENESIS.maxBlockBytes()),
+                Wanted.NOTHING,
+                requests,
+                new Rejections(() -> 0),
+                () -> ReplicaProgress.START,
+                new RequestSink() {
+                  @Override
+                  public void onRequest(PeerId from, Message request) {}
+
+                  @Override
+                  public void onForward(PeerId from, Payload transactions) {}
+                },
+                new EpochSink() {}),
+            most -> List.of());
+  }
+
+  private QuorumScheme counting() {
+    return (QuorumScheme)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {QuorumScheme.class},
+            (proxy, method, arguments) -> {
+              certificatesChecked += method.getName().equals("isProven") ? 1 : 0;
+              return method.invoke(CRYPTO.quorums(), arguments);
+            });
+  }
+
+  private boolean arrives(Bytes frame) {
+    inbox.offer(peer(7), frame);
+    return reader.read(Objects.requireNonNull(inbox.poll())).isPresent();
+  }
+
+  private static Piece top() {
+    return EndPieces.piece(Chains.end(FIRST, committee(4), 17), BlockHeight.GENESIS);
+  }
+
+  private static Piece unsigned(Piece piece) {
+    QuorumCertificate qc = piece.certificate();
+    return new Piece(
+        new QuorumCertificate(qc.leaf(), qc.view(), qc.epoch(), qc.signers(), Bytes.EMPTY),
+        piece.descending(),
+        piece.block());
+  }
+
+  @Test
+  void aFrameThatEndsNoEpochCostsOneCertificate() {
+    new EndExchange(epochs, (to, message) -> {}, (from, why) -> {}, () -> 0)
+        .onEnds(peer(7), new Ends(new Epoch(2), Collections.nCopies(Ends.MOST, unsigned(top()))));
+    assertEquals(1, certificatesChecked);
+  }
+
+  @Test
+  void anEndWithoutAQuorumIsRefusedOnTheVerifyLane() {
+    assertFalse(arrives(EpochFrames.encode(new Ends(new Epoch(2), List.of(unsigned(top()))))));
+    assertTrue(arrives(EpochFrames.encode(new Ends(new Epoch(2), List.of(top())))));
+  }
+
+  /** Such a range would take the place of a block that the storage cannot read. */
+  @Test
+  void aFormerCommitteeSuppliesNoBlockBesideOrAboveItsEnd() {
+    EpochEnd end = Chains.end(FIRST, committee(4), 1);
+    epochs.addDecided(end);
+    epochs.enter(new Epoch(2));
+    Block beside = Chains.child(FIRST, FIRST.root(), 1, GENESIS.header());
+    Block above = Chains.child(FIRST, beside, 1, GENESIS.header());
+    assertTrue(isSupplied(end.block(), end.proof()));
+    assertFalse(isSupplied(beside, Chains.proof(FIRST, beside)));
+    assertFalse(isSupplied(above, Chains.proof(FIRST, above)));
+  }
+
+  private boolean isSupplied(Block block, CommitProof proof) {
+    requests.onRequest(peer(7), new RangeRequest(block.height()));
+    var entry = new RangeResponse.Entry(block, Bytes.EMPTY);
+    return arrives(
+        codec.encode(new RangeResponse(block.height(), List.of(entry), Optional.of(proof))));
+  }
+}
