@@ -207,6 +207,30 @@ class EpochChangeTest {
   }
 
   @Test
+  void aWipedMemberAsksForReportsOnlyAboveItsCheckpoint() {
+    try (var network = new ChangingNetwork(Availability.ALL)) {
+      network.start(0, 1, 2, 3);
+      network.awaitProgress();
+      network.wipe(3);
+      network.settings =
+          new EpochSettings(
+              1, 1, PATIENT, Optional.of(new Checkpoint(new BlockHeight(1 << 30), Hash.ZERO)));
+      network.start(3);
+      network.awaitProgress(); // It decides blocks, so reports would have arrived too.
+      assertEquals(List.of(), network.node(3).status().rejoining().orElseThrow().reported());
+
+      Block decided = network.node(0).decided(new BlockHeight(2)).orElseThrow().block();
+      network.wipe(3);
+      network.settings =
+          new EpochSettings(
+              1, 1, PATIENT, Optional.of(new Checkpoint(decided.height(), decided.commitment())));
+      network.start(3);
+      Await.until(
+          () -> "it rejoins" + network, () -> network.node(3).status().role() == Role.MEMBER);
+    }
+  }
+
+  @Test
   void membersAnswerWhetherTheySupportEpochs() {
     try (var network = new ChangingNetwork(Availability.ALL)) {
       network.options = network.options.withStartMode(StartMode.FOUNDING);

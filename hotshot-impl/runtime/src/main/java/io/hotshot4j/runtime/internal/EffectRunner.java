@@ -12,6 +12,7 @@ import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.attest.AttestLane;
@@ -145,9 +146,21 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
   public void onSend(Effect.Send effect) {
     if (effect.message() instanceof RangeRequest) {
       decisions.whenWritten(effect.to(), () -> node.outbound.send(effect.to(), effect.message()));
-    } else {
+    } else if (!(effect.message() instanceof ReportRequest) || hasReachedCheckpoint()) {
       node.outbound.send(effect.to(), effect.message());
     }
+  }
+
+  /**
+   * Below the checkpoint the members may be former ones, whose reports would give a false floor.
+   */
+  private boolean hasReachedCheckpoint() {
+    BlockHeight decided = loop.status().decided().height();
+    return node.components
+        .epochSettings()
+        .checkpoint()
+        .filter(each -> each.height().isAfter(decided))
+        .isEmpty();
   }
 
   @Override
