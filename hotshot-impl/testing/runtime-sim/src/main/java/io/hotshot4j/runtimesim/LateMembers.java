@@ -23,6 +23,7 @@ import java.util.OptionalInt;
 final class LateMembers {
   private final World world;
   private final List<Host> hosts;
+  private boolean beyondHelp;
 
   LateMembers(World world, List<Host> hosts) {
     this.world = world;
@@ -37,8 +38,11 @@ final class LateMembers {
     List<Host> away = live.stream().filter(host -> isLockedOut(latest, host)).toList();
     if (stake(latest, live) - stake(latest, away) < latest.committee().quorum()
         && live.stream().anyMatch(Host::knowsOfStart)) {
+      List<Host> signers =
+          away.stream().filter(host -> world.watch().hasSigned(host.index())).toList();
+      beyondHelp = stake(latest, live) - stake(latest, signers) < latest.committee().quorum();
       for (Host host : away) {
-        if (!world.watch().hasSigned(host.index())) {
+        if (!signers.contains(host)) {
           world.universe().note("late members started with FOUNDING");
           host.restartAsFounder();
         }
@@ -47,13 +51,23 @@ final class LateMembers {
   }
 
   /**
-   * It waits for reports or for a view that nobody has reached. Unless it was wiped, that is its
-   * due only if it has never signed and has not announced that it was ready for this epoch.
+   * Whether a third of the stake is dead, or has signed before and has no usable record. That is
+   * more than the protocol tolerates, and no operator may vouch for such members.
+   */
+  boolean isBeyondHelp() {
+    return beyondHelp;
+  }
+
+  /**
+   * It waits for reports or for a view that nobody has reached. Unless it was wiped, that is a
+   * fault of the node if it was ready for this epoch, or has signed and has a usable record.
    */
   private boolean isLockedOut(Membership latest, Host host) {
     Watch watch = world.watch();
     int node = host.index();
-    return (watch.isWiped(node) || !watch.hasSigned(node) && !watch.boundary().wasReady(node))
+    boolean shouldSign =
+        watch.boundary().wasReady(node) || watch.hasSigned(node) && host.hasUsableRecord();
+    return (watch.isWiped(node) || !shouldSign)
         && status(latest, host)
             .flatMap(NodeStatus::rejoining)
             .filter(way -> way.floor().filter(floor -> isPassed(latest, floor)).isEmpty())

@@ -220,9 +220,6 @@ public final class RuntimeSimulation {
     long end = config.seconds() * SECOND;
     run(() -> universe.time.nowNanos() >= end, 2 * end, "the end of the fault phase");
     heal();
-    if (tooManyLost) {
-      return;
-    }
     long height = world.watch().height();
     universe.time.after(OPERATOR_SECONDS * SECOND, late::admitIfNeeded);
     run(
@@ -264,6 +261,10 @@ public final class RuntimeSimulation {
         OPERATOR_SECONDS / 4 * SECOND,
         () -> {
           late.admitIfNeeded();
+          if (late.isBeyondHelp()) {
+            universe.note("runs that lost a third of the stake for good");
+            tooManyLost = true;
+          }
           admitLateMembers();
         });
   }
@@ -399,7 +400,7 @@ public final class RuntimeSimulation {
 
   private void run(BooleanSupplier done, long nanos, String what) {
     long deadline = universe.time.nowNanos() + nanos;
-    while (!done.getAsBoolean() && universe.violation().isEmpty()) {
+    while (!done.getAsBoolean() && !tooManyLost && universe.violation().isEmpty()) {
       Violation.unless(
           universe.time.runNext()
               && universe.time.nowNanos() <= deadline

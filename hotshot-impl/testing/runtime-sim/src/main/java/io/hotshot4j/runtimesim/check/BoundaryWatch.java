@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
+import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtimesim.plan.Succession;
 import io.hotshot4j.sim.kit.Violation;
 import java.util.ArrayList;
@@ -126,6 +127,13 @@ public final class BoundaryWatch {
         .end(history.latest().root().leaf().epoch())
         .filter(end -> wasReady(node, end))
         .isPresent();
+  }
+
+  boolean isUsable(SafetyRecord record) {
+    return history
+        .end(record.epoch())
+        .filter(end -> !record.isGoodAfter(end.block().view()))
+        .isEmpty();
   }
 
   void onReady(int node, Statement statement) {

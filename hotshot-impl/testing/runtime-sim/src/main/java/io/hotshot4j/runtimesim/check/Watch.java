@@ -234,20 +234,14 @@ public final class Watch {
   private void onReady(int node, Statement statement, Platter platter) {
     boundary.onReady(node, statement);
     Violation.unless(
-        tampered.get(node)
-            || vouched.get(node)
-            || record(node, platter).filter(this::isGood).isPresent(),
+        tampered.get(node) || vouched.get(node) || hasUsableRecord(node, platter),
         DURABILITY,
         () -> "node " + node + " is ready for epoch " + statement.epoch() + " without a record");
   }
 
-  private boolean isGood(SafetyRecord record) {
-    // Its epoch may have ended without the node's knowledge, but then above its floor.
-    return boundary
-        .history()
-        .end(record.epoch())
-        .filter(end -> !record.isGoodAfter(end.block().view()))
-        .isEmpty();
+  /** Whether a node has a durable safety record that no end of an epoch has made void. */
+  public boolean hasUsableRecord(int node, Platter platter) {
+    return !tampered.get(node) && record(node, platter).filter(boundary::isUsable).isPresent();
   }
 
   /** The storage has taken the end of an epoch. */

@@ -83,6 +83,11 @@ public final class Host {
     return world.watch().knowsOfStart(index, platter);
   }
 
+  /** Whether it has a safety record that no end of an epoch has made void. */
+  public boolean hasUsableRecord() {
+    return world.watch().hasUsableRecord(index, platter);
+  }
+
   NodeOptions options() {
     return options;
   }
