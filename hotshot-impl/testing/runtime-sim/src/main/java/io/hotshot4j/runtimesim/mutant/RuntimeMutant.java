@@ -3,9 +3,14 @@ package io.hotshot4j.runtimesim.mutant;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.runtime.internal.wire.EpochFrames;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.storage.internal.Disk;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -38,12 +43,14 @@ public enum RuntimeMutant {
   CURSOR_AHEAD(Fault.KILL, Fault.APPLICATION_SLOW),
   /** Remembers verified certificates by their view alone. */
   CACHE_BY_VIEW(Fault.BIT_FLIP),
-  /** Does not write the end of an epoch. */
+  /** Does not write the end of an epoch. It and all that follow need changes of members. */
   LOST_END,
   /** Acknowledges the decision on an ending block before it is durable. */
   ENDING_BLOCK_NOT_DURABLE,
   /** Keeps the old epoch's safety record in place of the first one of the next. */
-  OLD_RECORD_KEPT;
+  OLD_RECORD_KEPT,
+  /** Tells nobody how an epoch ended. */
+  SILENT_END(Fault.LOSS);
 
   private final List<Fault> faults;
 
@@ -58,7 +65,18 @@ public enum RuntimeMutant {
 
   /** Whether it shows only in runs that change members. */
   public boolean needsChanges() {
-    return this == LOST_END || this == ENDING_BLOCK_NOT_DURABLE || this == OLD_RECORD_KEPT;
+    return compareTo(LOST_END) >= 0;
+  }
+
+  /** Whether the node keeps a frame to itself. */
+  public boolean withholds(ByteBuffer frame) {
+    try {
+      return this == SILENT_END
+          && EpochFrames.holdsOne(Bytes.wrap(frame))
+          && EpochFrames.decode(Bytes.wrap(frame)) instanceof EpochMessage.Ends;
+    } catch (DecodeException e) {
+      return false;
+    }
   }
 
   /** What the storage writes to. */
@@ -75,7 +93,9 @@ public enum RuntimeMutant {
     return switch (this) {
       case ACK_BEFORE_DURABLE, BUFFERED_ONLY, BLOCK_AFTER_VOTE, REORDERED_LANE ->
           new BrokenStorage(storage, this, time);
-      default -> needsChanges() ? new BoundaryStorage(storage, this) : storage;
+      case LOST_END, ENDING_BLOCK_NOT_DURABLE, OLD_RECORD_KEPT ->
+          new BoundaryStorage(storage, this);
+      default -> storage;
     };
   }
 

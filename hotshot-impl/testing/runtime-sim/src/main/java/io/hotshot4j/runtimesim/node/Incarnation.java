@@ -277,7 +277,7 @@ public final class Incarnation
       return false;
     }
     universe.guard(() -> world.watch().onFrame(host.index, frame, host.platter()));
-    return true;
+    return !world.mutant().withholds(frame);
   }
 
   @Override
@@ -317,7 +317,13 @@ public final class Incarnation
   @Override
   public void onRestored(Block block) {
     if (!killed) {
-      universe.note("snapshots restored");
+      HotShotNode up = node;
+      boolean jumps =
+          up != null && !up.epochStatus().membership().epoch().equals(block.leaf().epoch());
+      universe.note(
+          jumps
+              ? "snapshots that took a running node to another epoch"
+              : "other snapshots restored");
       universe.log(() -> host.index + " has the state after " + block);
       universe.guard(() -> world.watch().onRestored(host.index, block));
     }
