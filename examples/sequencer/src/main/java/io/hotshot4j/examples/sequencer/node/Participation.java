@@ -148,7 +148,7 @@ final class Participation implements AutoCloseable {
     requireRetention(genesis);
     outcome.learned(genesis);
     LOG.info(
-        "network started: {} of {}, chain {}, genesis {}",
+        "network started: {} of {} in epoch 1, chain {}, genesis {}",
         network.index().isPresent() ? "member " + network.index().getAsInt() : "observer",
         genesis.committee().size(),
         genesis.chainId(),
