@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.examples.common.cli.LogLevel;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.ethereum.MemberAddress;
@@ -102,6 +103,8 @@ class MembersProgramTest {
 
   @AfterAll
   void stop() throws Exception {
+    // The commands set the level for the whole JVM.
+    LogLevel.INFO.apply();
     for (AutoCloseable part : running) {
       part.close();
     }
