@@ -62,8 +62,7 @@ public final class Adaptor implements AutoCloseable {
     try {
       Hash genesis =
           KnownNetwork.genesis(settings.genesis(), settings.storage(), settings.sequencers());
-      HotShotClient connected = add(HotShotClient.connect(genesis, settings.sequencers()));
-      HotShotClient anybody = checkpoint.map(connected::withCheckpoint).orElse(connected);
+      HotShotClient anybody = add(KnownNetwork.connect(genesis, settings.sequencers(), checkpoint));
       HotShotClient hotshot = settings.token().map(anybody::withToken).orElse(anybody);
       JsonRpcClient rollup = new JsonRpcClient(settings.rollup(), PATIENCE);
       Rules rules = new Rules(chainId(rollup));

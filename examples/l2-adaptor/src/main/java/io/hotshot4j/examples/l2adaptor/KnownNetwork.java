@@ -1,10 +1,13 @@
 package io.hotshot4j.examples.l2adaptor;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.client.ClientException;
+import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.examples.common.text.UserText;
 import io.hotshot4j.examples.ethereum.BoundedHttp;
+import io.hotshot4j.light.Checkpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -48,6 +51,28 @@ public final class KnownNetwork {
     Hash genesis = told.or(() -> kept).orElseGet(() -> ask(nodes));
     file.filter(path -> kept.isEmpty()).ifPresent(path -> keep(path, genesis));
     return genesis;
+  }
+
+  /**
+   * Connects to a network. A checkpoint is verified at once, since a wrong one would otherwise only
+   * show as blocks that never arrive.
+   *
+   * @throws IllegalArgumentException if no node has a chain with the checkpoint
+   */
+  public static HotShotClient connect(
+      Hash genesis, List<URI> nodes, Optional<Checkpoint> checkpoint) {
+    HotShotClient anyChain = HotShotClient.connect(genesis, nodes);
+    if (checkpoint.isEmpty()) {
+      return anyChain;
+    }
+    HotShotClient client = anyChain.withCheckpoint(checkpoint.get());
+    try {
+      client.epochs();
+      return client;
+    } catch (ClientException e) {
+      client.close();
+      throw new IllegalArgumentException("cannot verify --checkpoint: " + e.getMessage(), e);
+    }
   }
 
   private static Hash read(Path file) {

@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.light.Checkpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -28,6 +33,35 @@ class KnownNetworkTest {
                   .getMessage());
       assertTrue(message.contains(host), message);
       assertFalse(message.contains("hidden"), message);
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void aCheckpointThatNoNodeHasIsRefusedAtOnce() throws IOException {
+    Genesis genesis =
+        Genesis.of(Committee.ofEqualStake(List.of(Ed25519.insecureKeyPair(0).publicKey())));
+    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext(
+        "/v0/config/genesis",
+        exchange -> {
+          exchange.sendResponseHeaders(200, genesis.encoded().length());
+          exchange.getResponseBody().write(genesis.encoded().toByteArray());
+          exchange.close();
+        });
+    server.start();
+    try {
+      List<URI> nodes = List.of(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+      KnownNetwork.connect(genesis.hash(), nodes, Optional.empty()).close();
+      Optional<Checkpoint> checkpoint = Optional.of(Checkpoint.parse("7:" + Hash.ZERO));
+      Exception refusal =
+          assertThrows(
+              IllegalArgumentException.class,
+              () -> KnownNetwork.connect(genesis.hash(), nodes, checkpoint).close());
+      assertTrue(
+          String.valueOf(refusal.getMessage()).contains("do not reach the checkpoint"),
+          refusal::getMessage);
     } finally {
       server.stop(0);
     }

@@ -60,8 +60,7 @@ final class NetworkArguments {
     Hash hash =
         KnownNetwork.genesis(
             Optional.ofNullable(genesis).or(() -> known), Optional.empty(), sequencers);
-    HotShotClient anybody = HotShotClient.connect(hash, sequencers);
-    HotShotClient client = checkpoint == null ? anybody : anybody.withCheckpoint(checkpoint);
+    HotShotClient client = KnownNetwork.connect(hash, sequencers, Optional.ofNullable(checkpoint));
     return token.map(client::withToken).orElse(client);
   }
 }
