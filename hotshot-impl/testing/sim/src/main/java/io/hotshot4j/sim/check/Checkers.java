@@ -106,7 +106,8 @@ public final class Checkers {
     accounting = new AccountingChecker(byzantine);
     bounds = first.bounds;
     exactlyOnce =
-        new ExactlyOnceChecker(block -> in(block.leaf().epoch()).leader(block.view()), byzantine);
+        new ExactlyOnceChecker(
+            (Block block) -> in(block.leaf().epoch()).leader(block.view()), byzantine);
     liveness = new LivenessChecker(members);
     availability = first.availability;
     current = new EpochCheckers[nodes];
