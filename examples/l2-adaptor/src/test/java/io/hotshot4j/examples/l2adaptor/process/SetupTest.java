@@ -249,7 +249,8 @@ class SetupTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void aRollupOfRelease2KeepsItsHashesAndIsUpgraded(int phase) throws Exception {
+  void aRollupOfRelease2KeepsItsHashesAndIsUpgraded(int phase, @TempDir Path storage)
+      throws Exception {
     long chain = 910 + phase;
     EthereumAddress rollup = deployRelease2(chain, phase);
     Anvil old = closing(own, Anvil.rollup(chain));
@@ -258,17 +259,23 @@ class SetupTest {
     feedAsRelease2(before, old, reference);
     run("deploy --phase 1 --namespace " + chain + network()).succeeds("l2-adaptor upgrade");
 
-    Adaptor writer = adaptor(old, rollup, Optional.of(DEPLOYER));
+    Adaptor first = adaptor(old, rollup, Optional.of(DEPLOYER), Optional.of(storage));
     OrderedTransaction beside = order(chain, transfer(chain, 1, 0));
     feedAsRelease2(beside, reference);
     Eventually.isTrue("the old node goes on", () -> head(old) == 2);
     assertEquals(block(reference, 2).path("hash"), block(old, 2).path("hash"));
+
+    // The next start skips what this one has read, and must still find the upgrade.
+    Eventually.isTrue("the stage is stored", () -> Files.exists(storage.resolve("rules-1")));
+    first.close();
 
     String upgrade = "upgrade --rollup-address " + rollup + network();
     run(upgrade).fails("every adaptor");
     run(OTHER_MNEMONIC, upgrade + " --yes").fails("did not deploy");
     run(upgrade + " --yes").succeeds("rules 2");
     run(upgrade + " --yes --block-time 9s").fails("nothing to upgrade");
+    Adaptor writer = adaptor(old, rollup, Optional.of(DEPLOYER), Optional.of(storage));
+    Eventually.isTrue("empty blocks follow the upgrade", () -> head(old) > 3);
     SignedTransaction transfer = transfer(chain, 2, 0);
     long number = send(writer, transfer);
     assertEquals(
@@ -294,6 +301,7 @@ class SetupTest {
       ContractFacts facts = ContractFacts.read(l1.rpc(), rollup);
       refused("HotShot network", () -> KnownContract.requireNetwork(facts, Hash.ZERO));
     }
+    writer.close(); // Before its storage is deleted.
   }
 
   private EthereumAddress deployRelease2(long chain, int phase) throws Exception {
@@ -342,6 +350,11 @@ class SetupTest {
   }
 
   private Adaptor adaptor(Anvil node, EthereumAddress rollup, Optional<EthereumKey> key) {
+    return adaptor(node, rollup, key, Optional.empty());
+  }
+
+  private Adaptor adaptor(
+      Anvil node, EthereumAddress rollup, Optional<EthereumKey> key, Optional<Path> storage) {
     List<URI> providers = key.isPresent() ? List.of(l1.address()) : List.of();
     WriterSettings writer =
         new WriterSettings(providers, rollup, INTERVAL, TIMEOUT, 1L << 30, 1L << 40, Duration.ZERO);
@@ -357,7 +370,7 @@ class SetupTest {
                 Optional.of(hotshot.genesis().hash()),
                 node.address(),
                 Optional.empty(),
-                Optional.empty(),
+                storage,
                 key.map(present -> writer),
                 key,
                 Optional.of(new ContractSettings(rollup, providers, INTERVAL)),
