@@ -234,7 +234,7 @@ public final class EpochSwitch implements EpochSink {
     }
   }
 
-  /** Implements {@link HotShotNode#pollEpochSupport}. Any thread. */
+  /** Implements {@code HotShotNode.pollEpochSupport}. Any thread. */
   public Set<PublicKey> pollSupport() {
     Membership latest = epochs.history().latest();
     Set<PublicKey> known = new LinkedHashSet<>();
