@@ -48,10 +48,12 @@ class WholeNodesTest {
   private static final List<Long> CHANGING =
       List.of(
           1L,
-          // A read error stopped a node that retrieved a payload, or made it give the payload up.
+          // A read error stopped a node that had retrieved a payload.
+          107L,
+          // A read error made a node give up a payload.
           161L,
           // A new member announced that it was ready before its record was durable.
-          47L);
+          251L);
 
   @Test
   @Tag("slow")
