@@ -1,6 +1,9 @@
 package io.hotshot4j.runtimesim;
 
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.node.Host;
@@ -147,6 +150,7 @@ final class Operator {
 
   /** Faults have ended. The faulty node may stay dead, and all others that are needed run. */
   void heal() {
+    noteEpochs();
     if (succession.availability().isDispersed()) {
       leaving.clear(); // Former members serve the payloads and shares of their epochs.
     }
@@ -163,6 +167,24 @@ final class Operator {
         host.crash(dice.chance(0.5));
       } else {
         host.start();
+      }
+    }
+  }
+
+  private void noteEpochs() {
+    EpochHistory history = world.watch().boundary().history();
+    for (EpochEnd end : history.ends(Epoch.FIRST, Integer.MAX_VALUE)) {
+      Membership ended = history.membership(end.epoch()).orElseThrow();
+      universe.note("epochs ended under faults");
+      if (ended.genesis().availability().isDispersed()) {
+        universe.note("epochs ended under faults, with dispersed payloads");
+      }
+      if (end.next().protocolVersion() > ended.protocolVersion()) {
+        universe.note("epochs ended under faults, with a higher version");
+      }
+      if (end.next().committee().members().stream()
+          .allMatch(member -> ended.committee().indexOf(member.key()).isEmpty())) {
+        universe.note("epochs ended under faults, with all members replaced");
       }
     }
   }

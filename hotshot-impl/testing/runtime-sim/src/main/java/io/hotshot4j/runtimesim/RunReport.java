@@ -20,8 +20,6 @@ import java.util.Optional;
  * @param starts of nodes
  * @param statements whose durability was checked where they left
  * @param faults how often each kind was injected
- * @param epochs how many ended
- * @param notes how often other things of interest occurred
  * @param scenario the circumstances, in words
  */
 public record RunReport(
@@ -36,13 +34,10 @@ public record RunReport(
     long starts,
     long statements,
     Map<Fault, Long> faults,
-    long epochs,
-    Map<String, Long> notes,
     String scenario) {
-  /** Copies the maps. */
+  /** Copies the map. */
   public RunReport {
     faults = Map.copyOf(faults);
-    notes = Map.copyOf(notes);
   }
 
   /** The command that runs the very same again. */
@@ -53,7 +48,6 @@ public record RunReport(
         + config.nodes()
         + " -Drtsim.seconds="
         + config.seconds()
-        + (config.changes() ? " -Drtsim.changes=true" : "")
         + (config.mutant() == RuntimeMutant.NONE ? "" : " -Drtsim.mutant=" + config.mutant())
         + " -Dsurefire.failIfNoSpecifiedTests=false";
   }
@@ -75,8 +69,6 @@ public record RunReport(
         + " s, "
         + blocks
         + " blocks, "
-        + epochs
-        + " epochs ended, "
         + starts
         + " starts, trace "
         + traceHash

@@ -11,10 +11,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.api.types.EpochEnd;
-import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
@@ -65,6 +62,7 @@ public final class RuntimeSimulation {
   private static final int REAL_CRYPTO_EVERY = 25;
 
   private final RunConfig config;
+  private final boolean changes;
   private final Universe universe;
   private final World world;
   private final List<Host> hosts = new ArrayList<>();
@@ -81,7 +79,17 @@ public final class RuntimeSimulation {
   /** With other options than those that the seed has in store. */
   RuntimeSimulation(
       RunConfig config, UnaryOperator<NodeOptions> options, @Nullable Consumer<String> log) {
+    this(config, false, options, log);
+  }
+
+  /** With or without changes of members. */
+  RuntimeSimulation(
+      RunConfig config,
+      boolean changes,
+      UnaryOperator<NodeOptions> options,
+      @Nullable Consumer<String> log) {
     this.config = config;
+    this.changes = changes;
     Dice root = Dice.of(config.seed());
     universe = new Universe(root.split(), log);
     universe.faults.asHardAsCanBe(config.mutant().faults());
@@ -92,7 +100,7 @@ public final class RuntimeSimulation {
     late = new LateMembers(world, hosts);
     dice = root.split();
     meanSubmitNanos =
-        dice.pick(config.changes() ? List.of(40L, 200L, 600L, 600L) : List.of(2L, 20L, 200L))
+        dice.pick(changes ? List.of(40L, 200L, 600L, 600L) : List.of(2L, 20L, 200L))
             * VirtualTime.MILLI;
   }
 
@@ -137,18 +145,22 @@ public final class RuntimeSimulation {
     return world.watch().restored();
   }
 
+  long epochsEnded() {
+    return world.watch().boundary().history().latest().epoch().value() - Epoch.FIRST.value();
+  }
+
   LateMembers late() {
     return late;
   }
 
   private World world(Dice keys, UnaryOperator<NodeOptions> options) {
     Suite suite =
-        config.seed() % (config.changes() ? 4 * REAL_CRYPTO_EVERY : REAL_CRYPTO_EVERY) == 0
+        config.seed() % (changes ? 4 * REAL_CRYPTO_EVERY : REAL_CRYPTO_EVERY) == 0
             ? Suite.real(config.nodes())
             : Suite.fake(config.nodes(), keys);
     List<PublicKey> all = suite.signers().stream().map(Signer::publicKey).toList();
     Optional<Succession> succession =
-        config.changes() ? Optional.of(new Succession(all, keys.split())) : Optional.empty();
+        changes ? Optional.of(new Succession(all, keys.split())) : Optional.empty();
     Committee committee =
         succession.map(steps -> steps.step(0).committee()).orElse(Committee.ofEqualStake(all));
     Genesis genesis =
@@ -158,7 +170,7 @@ public final class RuntimeSimulation {
             .withMaxBlockBytes(keys.pick(List.of(4_000, 64_000)));
     WireCodec codec =
         new WireCodec(
-            config.changes()
+            changes
                 ? WireLimits.of(genesis, suite.quorums(), all.size())
                 : WireLimits.of(genesis, suite.quorums()));
     Watch watch =
@@ -180,11 +192,9 @@ public final class RuntimeSimulation {
         suite.quorums(),
         net,
         watch,
-        options.apply(
-            config.changes() ? forNewcomers(options(keys), genesis, keys) : options(keys)),
+        options.apply(changes ? forNewcomers(options(keys), genesis, keys) : options(keys)),
         keys.pick(List.of(8_000L, 60_000L, 1_000_000L)),
-        config.mutant(),
-        succession);
+        config.mutant());
   }
 
   private static NodeOptions options(Dice dice) {
@@ -241,7 +251,6 @@ public final class RuntimeSimulation {
         () -> operator.isDone() || universe.time.nowNanos() >= end,
         2 * end,
         "the end of the fault phase");
-    noteEpochs();
     endFaults();
     operator.heal();
     hosts.forEach(Host::healDisk);
@@ -267,24 +276,6 @@ public final class RuntimeSimulation {
           }
           admitLateMembers();
         });
-  }
-
-  private void noteEpochs() {
-    EpochHistory history = world.watch().boundary().history();
-    for (EpochEnd end : history.ends(Epoch.FIRST, Integer.MAX_VALUE)) {
-      Membership ended = history.membership(end.epoch()).orElseThrow();
-      universe.note("epochs ended under faults");
-      if (ended.genesis().availability().isDispersed()) {
-        universe.note("epochs ended under faults, with dispersed payloads");
-      }
-      if (end.next().protocolVersion() > ended.protocolVersion()) {
-        universe.note("epochs ended under faults, with a higher version");
-      }
-      if (end.next().committee().members().stream()
-          .allMatch(member -> ended.committee().indexOf(member.key()).isEmpty())) {
-        universe.note("epochs ended under faults, with all members replaced");
-      }
-    }
   }
 
   private void awaitDelivery() {
@@ -458,8 +449,6 @@ public final class RuntimeSimulation {
         hosts.stream().mapToLong(Host::starts).sum(),
         world.watch().statements(),
         universe.faults.injected(),
-        world.watch().boundary().history().latest().epoch().value() - Epoch.FIRST.value(),
-        universe.notes(),
         world.succession().map(steps -> steps + "; ").orElse("")
             + world.options()
             + "; faults: "

@@ -14,16 +14,18 @@ class ReplayRuntimeTest {
       return;
     }
     boolean changes = Boolean.getBoolean("rtsim.changes");
-    RunConfig usual = changes ? RunConfig.changing(seed) : RunConfig.of(seed);
+    RunConfig usual = changes ? ChangingRun.config(seed) : RunConfig.of(seed);
     RunConfig config =
         new RunConfig(
             seed,
             Integer.getInteger("rtsim.nodes", usual.nodes()),
             Integer.getInteger("rtsim.seconds", usual.seconds()),
-            RuntimeMutant.valueOf(System.getProperty("rtsim.mutant", "NONE")),
-            changes);
-    RunReport report = RuntimeSimulation.run(config, System.out::println);
-    System.out.println(report.summary());
-    report.violation().ifPresent(violation -> fail(report.summary(), violation));
+            RuntimeMutant.valueOf(System.getProperty("rtsim.mutant", "NONE")));
+    ChangingRun changing = changes ? ChangingRun.of(config, System.out::println) : null;
+    RunReport report =
+        changing != null ? changing.report() : RuntimeSimulation.run(config, System.out::println);
+    String summary = changing != null ? changing.summary() : report.summary();
+    System.out.println(summary);
+    report.violation().ifPresent(violation -> fail(summary, violation));
   }
 }

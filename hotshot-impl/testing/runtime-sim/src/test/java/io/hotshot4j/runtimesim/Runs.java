@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** Runs simulations: side by side, or one as far as a test says. */
 final class Runs {
@@ -27,12 +28,17 @@ final class Runs {
   }
 
   static List<RunReport> inParallel(List<RunConfig> configs) throws InterruptedException {
+    return inParallel(configs, RuntimeSimulation::run);
+  }
+
+  static <C, R> List<R> inParallel(List<C> configs, Function<C, R> run)
+      throws InterruptedException {
     ExecutorService executor = Executors.newFixedThreadPool(THREADS);
     try {
-      List<Future<RunReport>> running = new ArrayList<>();
-      configs.forEach(config -> running.add(executor.submit(() -> RuntimeSimulation.run(config))));
-      List<RunReport> reports = new ArrayList<>();
-      for (Future<RunReport> done : running) {
+      List<Future<R>> running = new ArrayList<>();
+      configs.forEach(config -> running.add(executor.submit(() -> run.apply(config))));
+      List<R> reports = new ArrayList<>();
+      for (Future<R> done : running) {
         reports.add(done.get());
       }
       return reports;

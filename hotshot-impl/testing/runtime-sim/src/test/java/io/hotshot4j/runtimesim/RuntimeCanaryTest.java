@@ -40,8 +40,11 @@ class RuntimeCanaryTest {
   }
 
   private static boolean kills(RuntimeMutant mutant, int seed) {
-    RunConfig sound = mutant.needsChanges() ? RunConfig.changing(seed) : RunConfig.of(seed);
-    Optional<Violation> violation = RuntimeSimulation.run(sound.with(mutant)).violation();
+    RunReport report =
+        mutant.needsChanges()
+            ? ChangingRun.of(ChangingRun.config(seed).with(mutant), null).report()
+            : RuntimeSimulation.run(RunConfig.of(seed).with(mutant));
+    Optional<Violation> violation = report.violation();
     violation.ifPresent(
         found -> System.out.printf("%s: seed %d, caught by %s%n", mutant, seed, found.checker()));
     return violation.isPresent();

@@ -25,11 +25,11 @@ public final class Soak {
     Runnable worker =
         () -> {
           for (long i = taken.getAndIncrement(); i < seeds; i = taken.getAndIncrement()) {
-            RunReport report = RuntimeSimulation.run(RunConfig.changing(first + i));
-            tally.add(report);
-            if (report.violation().isPresent()) {
+            ChangingRun run = ChangingRun.of(first + i);
+            tally.add(run);
+            if (run.report().violation().isPresent()) {
               failed.set(true);
-              System.out.println(report.summary());
+              System.out.println(run.summary());
             }
             if ((i + 1) % PROGRESS_EVERY == 0 && i + 1 < seeds) {
               System.out.println(tally.totals());

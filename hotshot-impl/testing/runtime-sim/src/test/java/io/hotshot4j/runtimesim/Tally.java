@@ -13,10 +13,15 @@ final class Tally {
   private final Map<String, Long> notes = new TreeMap<>();
   private final Map<Fault, Long> faults = new EnumMap<>(Fault.class);
 
+  synchronized void add(ChangingRun run) {
+    add(run.report());
+    add("epochs ended", run.epochs());
+    run.notes().forEach((what, count) -> notes.merge(what, count, Long::sum));
+  }
+
   synchronized void add(RunReport report) {
     add("seeds", 1);
     add("violations", report.violation().isPresent() ? 1 : 0);
-    add("epochs ended", report.epochs());
     add("events", report.events());
     add("virtual seconds", report.virtualNanos() / 1_000_000_000);
     add("starts of nodes", report.starts());
@@ -24,7 +29,6 @@ final class Tally {
     add("transactions", report.transactions());
     add("transactions seen twice", report.repeats());
     add("statements found on the disk", report.statements());
-    report.notes().forEach((what, count) -> notes.merge(what, count, Long::sum));
     report.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
   }
 

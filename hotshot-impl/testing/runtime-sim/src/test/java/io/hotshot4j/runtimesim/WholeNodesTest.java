@@ -61,19 +61,15 @@ class WholeNodesTest {
     // HS-2: disks, applications and links that take their time.
     long fresh = FreshSeeds.first("whole nodes");
     System.out.printf("seeds %d..%d and %d..%d%n", FAST_SEEDS + 1, FIXED, fresh, fresh + FRESH - 1);
+    long half = fresh + FRESH / 2;
     List<RunReport> reports =
-        Runs.inParallel(
+        run(
             LongStream.concat(
-                    LongStream.rangeClosed(FAST_SEEDS + 1, FIXED),
-                    LongStream.range(fresh, fresh + FRESH))
-                .mapToObj(
-                    seed ->
-                        seed > FIXED && seed % 2 == 0
-                            ? RunConfig.changing(seed / 2)
-                            : RunConfig.of(seed))
-                .toList());
+                LongStream.rangeClosed(FAST_SEEDS + 1, FIXED), LongStream.range(fresh, half)));
+    List<ChangingRun> changing = change(LongStream.range(half, fresh + FRESH).boxed().toList());
     Tally tally = new Tally();
     reports.forEach(tally::add);
+    changing.forEach(tally::add);
     System.out.print(tally);
     failOnViolation(reports);
     tally.faults().forEach((kind, count) -> assertTrue(count > 0, "no " + kind + " at all"));
@@ -94,10 +90,16 @@ class WholeNodesTest {
 
   @Test
   void seedsThatChangeMembersViolateNothingAndGiveTheSameTraceTwice() throws InterruptedException {
-    List<RunReport> reports = Runs.inParallel(CHANGING.stream().map(RunConfig::changing).toList());
-    failOnViolation(reports);
-    reports.forEach(report -> assertTrue(report.epochs() > 0, report::summary));
-    assertReproducible(reports);
+    List<ChangingRun> runs = change(CHANGING);
+    runs.forEach(run -> assertTrue(run.epochs() > 0, run::summary));
+    assertEquals(runs.get(0), ChangingRun.of(CHANGING.get(0)));
+  }
+
+  /** Runs seeds that change members, and fails on a violation. */
+  private static List<ChangingRun> change(List<Long> seeds) throws InterruptedException {
+    List<ChangingRun> runs = Runs.inParallel(seeds, ChangingRun::of);
+    runs.forEach(run -> run.report().violation().ifPresent(found -> fail(run.summary(), found)));
+    return runs;
   }
 
   /** Different seeds have different traces, and the first seeds have the same trace again. */

@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
@@ -37,6 +38,7 @@ public final class BoundaryWatch {
   private static final String NAME = "boundary";
 
   private final List<PublicKey> keys;
+  private final Optional<Succession> succession;
   private final QuorumScheme quorums;
   private final BitSet tampered;
   private final Epochs history;
@@ -52,12 +54,23 @@ public final class BoundaryWatch {
 
   private record Ready(int node, Statement statement) {}
 
-  BoundaryWatch(Genesis genesis, List<PublicKey> keys, QuorumScheme quorums, BitSet tampered) {
+  BoundaryWatch(
+      Genesis genesis,
+      List<PublicKey> keys,
+      Optional<Succession> succession,
+      QuorumScheme quorums,
+      BitSet tampered) {
     this.keys = keys;
+    this.succession = succession;
     this.quorums = quorums;
     this.tampered = tampered;
     history = new Epochs(genesis, quorums, Integer.MAX_VALUE);
     epochs.add(new EpochWatch(history.latest(), keys, quorums));
+  }
+
+  /** Returns the changes that the application names, if there are any. */
+  public Optional<Succession> succession() {
+    return succession;
   }
 
   /** Returns the epochs that any node knows. */
@@ -175,6 +188,17 @@ public final class BoundaryWatch {
     return !statement.epoch().equals(Epoch.FIRST) && !signsIn(node, statement.epoch())
         || statement.type() == StatementType.VOTE
             && lastBlocks.contains(Hash.of(statement.body().toByteArray()));
+  }
+
+  /** An ending block declares the committee that the state after its parent names. */
+  void requireNamed(Block block, Block parent) {
+    Optional<Committee> declared = block.header().end().map(NextEpoch::committee);
+    int step = Succession.namedBy(parent.header().stateCommitment());
+    Violation.unless(
+        declared.isEmpty()
+            || declared.equals(succession.map(steps -> steps.step(step).committee())),
+        NAME,
+        () -> block + " ends its epoch with a committee that the application did not name");
   }
 
   /** A node applies a block. Returns the checkers of its epoch. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim.check;
 
+import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
@@ -9,8 +10,8 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
@@ -57,7 +58,6 @@ public final class Watch {
   private static final String DURABILITY = "durability";
   private static final double SUBSET_CHECKS = 0.02;
 
-  private final Optional<Succession> succession;
   private final WireCodec codec;
   private final UnaryOperator<Disk> disks;
   private final Dice dice;
@@ -76,6 +76,25 @@ public final class Watch {
   private long statements;
   private long restored;
 
+  /** For a network whose members do not change. */
+  public Watch(
+      Genesis genesis,
+      QuorumScheme quorums,
+      WireCodec codec,
+      Universe universe,
+      UnaryOperator<Disk> disks,
+      Dice dice) {
+    this(
+        genesis,
+        genesis.committee().members().stream().map(Member::key).toList(),
+        Optional.empty(),
+        quorums,
+        codec,
+        universe,
+        disks,
+        dice);
+  }
+
   /** With a verifier of its own: the nodes' may be broken. */
   public Watch(
       Genesis genesis,
@@ -88,10 +107,9 @@ public final class Watch {
       Dice dice) {
     this.disks = disks;
     int nodes = keys.size();
-    this.succession = succession;
     this.codec = codec;
     this.dice = dice;
-    boundary = new BoundaryWatch(genesis, keys, quorums, tampered);
+    boundary = new BoundaryWatch(genesis, keys, succession, quorums, tampered);
     altered = () -> universe.faults.has(Fault.BIT_FLIP) || universe.faults.has(Fault.TRUNCATION);
     delivery = new DeliveryWatch(nodes, altered);
     reported = new long[nodes];
@@ -269,7 +287,7 @@ public final class Watch {
         EpochFrames.decode(Bytes.wrap(frame));
         // An altered frame may claim another epoch, and its receiver then asks for the ends.
         Violation.unless(
-            succession.isPresent() || altered.getAsBoolean(),
+            boundary.succession().isPresent() || altered.getAsBoolean(),
             "wire",
             () -> "node " + node + " sent a frame about epochs although nothing changes");
         return;
@@ -431,7 +449,13 @@ public final class Watch {
   }
 
   /** The application of a node is given a block. */
-  public void onDecided(int node, Block block, CommitProof proof, Platter platter) {
+  public void onDecided(int node, DecidedBlock block, Platter platter) {
+    onHeader(node, block.block(), block.proof(), platter);
+    onPayload(node, block.height().value(), block.payload());
+  }
+
+  /** The application of a node is given a block without its payload. */
+  public void onHeader(int node, Block block, CommitProof proof, Platter platter) {
     if (tampered.get(node)) {
       return;
     }
@@ -444,7 +468,7 @@ public final class Watch {
     applied[node] = block.leaf();
     epoch.certificates.onBelieved(proof.childQc());
     delivery.onDecided(node, height);
-    block.header().end().ifPresent(next -> requireNamed(block, next));
+    boundary.requireNamed(block, Objects.requireNonNull(blocks.get(height - 1)));
     if (height > reported[node]
         && (block.header().end().isPresent() || dice.chance(SUBSET_CHECKS))) {
       String whose = "the disk of node " + node + ", which reports height " + height + ",";
@@ -452,17 +476,6 @@ public final class Watch {
       Violation.unless(image.decided() >= height, DURABILITY, () -> whose + " may lose it");
     }
     reported[node] = Math.max(reported[node], height);
-  }
-
-  private void requireNamed(Block ending, NextEpoch next) {
-    Block parent = Objects.requireNonNull(blocks.get(ending.height().value() - 1));
-    int step = Succession.namedBy(parent.header().stateCommitment());
-    Violation.unless(
-        succession
-            .filter(steps -> steps.step(step).committee().equals(next.committee()))
-            .isPresent(),
-        "boundary",
-        () -> ending + " ends its epoch with a committee that the application did not name");
   }
 
   /** The application of a node is given the payload of a decided block. */

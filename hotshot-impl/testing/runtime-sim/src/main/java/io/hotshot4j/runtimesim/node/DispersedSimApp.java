@@ -31,7 +31,7 @@ final class DispersedSimApp extends SimApp implements DispersedApplication {
 
   @Override
   public CompletionStage<Void> onDecideHeader(Block block, CommitProof proof) {
-    witness.onDecided(block, proof);
+    witness.onHeader(block, proof);
     database.missing.add(block.height().value());
     return apply(block, Payload.EMPTY);
   }

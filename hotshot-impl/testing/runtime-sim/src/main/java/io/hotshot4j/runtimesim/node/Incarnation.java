@@ -5,6 +5,7 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Termination;
+import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
@@ -295,12 +296,21 @@ public final class Incarnation
   }
 
   @Override
-  public void onDecided(Block block, CommitProof proof) {
+  public void onDecided(DecidedBlock block) {
+    onDecided(block.block(), () -> world.watch().onDecided(host.index, block, host.platter()));
+  }
+
+  @Override
+  public void onHeader(Block block, CommitProof proof) {
+    onDecided(block, () -> world.watch().onHeader(host.index, block, proof, host.platter()));
+  }
+
+  private void onDecided(Block block, Runnable check) {
     if (!killed) {
       universe.trace.add(host.index);
       universe.trace.add(block.commitment().prefix());
       universe.log(() -> host.index + " decides " + block);
-      universe.guard(() -> world.watch().onDecided(host.index, block, proof, host.platter()));
+      universe.guard(check);
       if (block.header().end().isPresent()) {
         host.onBoundary();
       }

@@ -39,7 +39,10 @@ class SimApp implements Application {
   interface Witness {
     void onStart(long lastDecided, long kept);
 
-    void onDecided(Block block, CommitProof proof);
+    void onDecided(DecidedBlock block);
+
+    /** It is given a block without its payload. */
+    void onHeader(Block block, CommitProof proof);
 
     void onPayload(long height, Payload payload);
 
@@ -107,8 +110,7 @@ class SimApp implements Application {
 
   @Override
   public CompletionStage<Void> onDecide(DecidedBlock block) {
-    witness.onDecided(block.block(), block.proof());
-    witness.onPayload(block.height().value(), block.payload());
+    witness.onDecided(block);
     return apply(block.block(), block.payload());
   }
 

@@ -26,7 +26,6 @@ import java.util.Optional;
  * @param options of every node
  * @param segmentBytes of every log
  * @param mutant how every node is broken
- * @param succession the changes of members, if there are any
  */
 public record World(
     Universe universe,
@@ -38,10 +37,14 @@ public record World(
     Watch watch,
     NodeOptions options,
     long segmentBytes,
-    RuntimeMutant mutant,
-    Optional<Succession> succession) {
+    RuntimeMutant mutant) {
   /** Copies the list. */
   public World {
     signers = List.copyOf(signers);
+  }
+
+  /** The changes of members, if there are any. */
+  public Optional<Succession> succession() {
+    return watch.boundary().succession();
   }
 }
