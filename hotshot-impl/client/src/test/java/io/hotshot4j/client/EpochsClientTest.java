@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.light.FinalityVerifier;
+import io.hotshot4j.light.RangeProof;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -197,6 +200,33 @@ class EpochsClientTest {
           requireTold("failed to prove");
         }
       }
+    }
+  }
+
+  @Test
+  void aFormerCommitteeCannotPassOffABlockAsOneOfTheLatestEpoch() throws Exception {
+    TestChain forged = new TestChain().grow(2, MINE).add(transaction(MINE, "forged"));
+    RangeProof.Content content = forged.range(3, 4, MINE).blocks().get(0);
+    // Below the first end, and in its place.
+    for (int height : List.of(1, 3)) {
+      Leaf parent = chain.range(height - 1, height, MINE).last();
+      Block block =
+          Block.extending(parent, parent.view().next(), new Epoch(3), content.block().header());
+      Epoch former = chain.epochs().at(block.height().next()).epoch();
+      Leaf above =
+          Block.extending(block.leaf(), block.view().next(), former, block.header()).leaf();
+      ScriptedNode bad = node(chain);
+      bad.lie =
+          truth ->
+              new RangeProof(
+                  List.of(new RangeProof.Content(block, content.proof(), content.transactions())),
+                  List.of(above),
+                  Optional.of(chain.proof(above, 0, 1, 2)));
+      try (HotShotClient client = client(bad, node(chain))) {
+        client.epochs();
+        requireTruth(client, chain, height);
+      }
+      requireTold("block " + height + " is not an ancestor of the final block");
     }
   }
 

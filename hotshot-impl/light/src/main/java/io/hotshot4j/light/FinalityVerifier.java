@@ -138,10 +138,11 @@ public final class FinalityVerifier {
     if (isBelowCheckpoint(leaf)) {
       return checkpoint.map(this::root);
     }
-    return epochs
-        .end(leaf.epoch())
+    // By height, because a forged leaf can name any epoch, and can take the place of an end.
+    return epochs.ends(epochs.at(leaf.height()).epoch(), 2).stream()
         .map(EpochEnd::block)
-        .filter(end -> end.height().isAfter(leaf.height()));
+        .filter(end -> end.height().isAfter(leaf.height()) && !isEnd(leaf))
+        .findFirst();
   }
 
   /**
