@@ -230,7 +230,7 @@ final class CatchUp {
 
   /**
    * A later height that an honest one of those who do not keep the next blocks has decided, or says
-   * so; none if there may be no honest one among them.
+   * so. If there may be no honest one among them, only the end of the epoch proves such a height.
    */
   private OptionalLong decidedByOthers() {
     List<Map.Entry<Integer, Long>> highestFirst =
@@ -245,7 +245,10 @@ final class CatchUp {
         return OptionalLong.of(each.getValue());
       }
     }
-    return OptionalLong.empty();
+    // Most of the new committee may be behind as well, and then too few can report anything.
+    return highestFirst.isEmpty() || !state.ending.isKnown()
+        ? OptionalLong.empty()
+        : OptionalLong.of(state.ending.end().orElseThrow().block().height().value());
   }
 
   private boolean includesHonest(TreeSet<Integer> members) {

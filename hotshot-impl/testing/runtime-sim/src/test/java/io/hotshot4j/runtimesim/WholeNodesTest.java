@@ -53,7 +53,9 @@ class WholeNodesTest {
           // A read error made a node give up a payload.
           161L,
           // A new member announced that it was ready before its record was durable.
-          251L);
+          251L,
+          // New members that had fallen behind the pruned blocks never looked for a snapshot.
+          10565L);
 
   @Test
   @Tag("slow")
@@ -66,7 +68,12 @@ class WholeNodesTest {
         run(
             LongStream.concat(
                 LongStream.rangeClosed(FAST_SEEDS + 1, FIXED), LongStream.range(fresh, half)));
-    List<ChangingRun> changing = change(LongStream.range(half, fresh + FRESH).boxed().toList());
+    // The fixed ones wipe a disk, so that every kind of fault occurs.
+    List<ChangingRun> changing =
+        change(
+            LongStream.concat(LongStream.of(3, 4, 8), LongStream.range(half, fresh + FRESH))
+                .boxed()
+                .toList());
     Tally tally = new Tally();
     reports.forEach(tally::add);
     changing.forEach(tally::add);
