@@ -22,11 +22,9 @@ import io.hotshot4j.sim.kit.Violation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -47,10 +45,11 @@ public final class BoundaryWatch {
   /** The latest epoch in which each node has signed since it last lost its disk. */
   private final Map<Integer, Epoch> signedIn = new HashMap<>();
 
-  private final Set<Ready> ready = new HashSet<>();
+  /** The announcements, each with the number of those before it. */
+  private final Map<Ready, Integer> ready = new HashMap<>();
 
-  /** The ending and closing blocks that have been proposed. */
-  private final Set<Hash> lastBlocks = new HashSet<>();
+  /** The ending and closing blocks that have been proposed, and the announcements until then. */
+  private final Map<Hash, Integer> lastBlocks = new HashMap<>();
 
   private record Ready(int node, Statement statement) {}
 
@@ -126,12 +125,14 @@ public final class BoundaryWatch {
         () -> "only stake " + stake + " of " + committee + " was ready for the " + end);
   }
 
+  /** Only an announcement that preceded the ending block counts. */
   private boolean wasReady(int node, EpochEnd end) {
+    int before = lastBlocks.getOrDefault(end.block().commitment(), ready.size());
     SigningDomain domain = of(end.epoch()).membership.domain();
     Hash committee = end.next().committeeHash();
     return IntStream.rangeClosed(end.next().protocolVersion(), Succession.HIGHEST_VERSION)
         .mapToObj(version -> Statement.ready(domain, end.epoch().next(), committee, version))
-        .anyMatch(statement -> ready.contains(new Ready(node, statement)));
+        .anyMatch(statement -> ready.getOrDefault(new Ready(node, statement), before) < before);
   }
 
   /** Returns whether a node has announced that it is ready for the latest epoch. */
@@ -150,7 +151,7 @@ public final class BoundaryWatch {
   }
 
   void onReady(int node, Statement statement) {
-    ready.add(new Ready(node, statement));
+    ready.putIfAbsent(new Ready(node, statement), ready.size());
   }
 
   /** A node signs as a member. Returns the checkers of that epoch. */
@@ -179,7 +180,7 @@ public final class BoundaryWatch {
 
   void onProposed(Block block) {
     if (block.header().end().isPresent() || block.header().isClosing()) {
-      lastBlocks.add(block.commitment());
+      lastBlocks.putIfAbsent(block.commitment(), ready.size());
     }
   }
 
@@ -187,7 +188,7 @@ public final class BoundaryWatch {
   public boolean crosses(int node, Statement statement) {
     return !statement.epoch().equals(Epoch.FIRST) && !signsIn(node, statement.epoch())
         || statement.type() == StatementType.VOTE
-            && lastBlocks.contains(Hash.of(statement.body().toByteArray()));
+            && lastBlocks.containsKey(Hash.of(statement.body().toByteArray()));
   }
 
   /** An ending block declares the committee that the state after its parent names. */

@@ -47,6 +47,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -251,8 +252,11 @@ public final class Watch {
   /** A node that is ready must be able to sign in the next epoch, even after a loss of power. */
   private void onReady(int node, Statement statement, Platter platter) {
     boundary.onReady(node, statement);
+    // A floor from the epoch that is ending can be void only if the announcement comes too late.
+    Predicate<SafetyRecord> good =
+        record -> record.epoch().next().equals(statement.epoch()) || boundary.isUsable(record);
     Violation.unless(
-        tampered.get(node) || vouched.get(node) || hasUsableRecord(node, platter),
+        tampered.get(node) || vouched.get(node) || record(node, platter).filter(good).isPresent(),
         DURABILITY,
         () -> "node " + node + " is ready for epoch " + statement.epoch() + " without a record");
   }
