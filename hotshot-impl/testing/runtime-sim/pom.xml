@@ -43,7 +43,6 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <!-- For the checkers of the runtime itself, which run on the class path only. -->
-                <arg>--add-exports=io.hotshot4j.runtime/io.hotshot4j.runtime.internal.epoch=io.hotshot4j.runtimesim</arg>
                 <arg>--add-exports=io.hotshot4j.runtime/io.hotshot4j.runtime.internal.record=io.hotshot4j.runtimesim</arg>
                 <arg>--add-exports=io.hotshot4j.runtime/io.hotshot4j.runtime.internal.wire=io.hotshot4j.runtimesim</arg>
               </compilerArgs>
