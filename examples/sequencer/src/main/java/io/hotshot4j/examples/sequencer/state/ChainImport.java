@@ -61,6 +61,9 @@ public final class ChainImport {
   /** The highest block that was there before. */
   private long present;
 
+  /** The highest block that this import has written, or 0. */
+  private long added;
+
   private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
   private List<WriteBatch.DecidedRecord> unproven = new ArrayList<>();
 
@@ -110,7 +113,7 @@ public final class ChainImport {
     expected.ifPresent(
         genesis -> requireSame(name, file.genesis(), genesis, "the expected genesis"));
     checkpoint.ifPresent(trusted -> requireCheckpoint(name, file, trusted));
-    return fill(name, file, directory, false, progress);
+    return fill(name, file, directory, false, checkpoint, progress);
   }
 
   private static void requireCheckpoint(String name, ChainFileReader file, Checkpoint trusted) {
@@ -130,6 +133,16 @@ public final class ChainImport {
   /** The same with a file that was opened, whose records may be a node's own. */
   static ChainReport fill(
       String name, ChainFileReader file, Path path, boolean own, Progress progress) {
+    return fill(name, file, path, own, Optional.empty(), progress);
+  }
+
+  private static ChainReport fill(
+      String name,
+      ChainFileReader file,
+      Path path,
+      boolean own,
+      Optional<Checkpoint> checkpoint,
+      Progress progress) {
     try (StateDirectory directory = StateDirectory.open(path)) {
       directory
           .genesis()
@@ -139,7 +152,8 @@ public final class ChainImport {
       Epochs epochs = importedEpochs(directory, file.genesis());
       directory.store(file.genesis());
       try (FileStorage storage = FileStorage.open(directory.consensus())) {
-        return new ChainImport(directory.path(), file, storage, epochs, own, progress).run();
+        return new ChainImport(directory.path(), file, storage, epochs, own, progress)
+            .run(checkpoint);
       }
     } catch (IOException e) {
       throw new SequencerException(String.valueOf(e.getMessage()), e);
@@ -179,6 +193,22 @@ public final class ChainImport {
           directory.path()
               + " belongs to a node that has already run and gets its blocks from the network:"
               + " specify a new directory");
+    }
+  }
+
+  /** A former committee can certify other blocks, which shows only at the end of its epoch. */
+  private ChainReport run(Optional<Checkpoint> checkpoint) throws IOException {
+    try {
+      return run();
+    } catch (SequencerException e) {
+      if (added == 0 || checkpoint.filter(it -> it.height().value() > added).isEmpty()) {
+        throw e;
+      }
+      throw new SequencerException(
+          ("%s. The blocks in %s do not reach the checkpoint and may be forged: do not start a node"
+                  + " on it before an import has succeeded, or delete it")
+              .formatted(e.getMessage(), place),
+          e);
     }
   }
 
@@ -340,6 +370,7 @@ public final class ChainImport {
             List.of(new WriteBatch.BlockRecord(block.commitment(), block.view(), parts)),
             check.isProven() ? unproven : List.of()),
         Durability.BUFFERED);
+    added = height;
     if (check.isProven()) {
       unproven = new ArrayList<>();
     }

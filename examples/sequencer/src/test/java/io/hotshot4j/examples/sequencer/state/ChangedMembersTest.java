@@ -26,16 +26,20 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.examples.sequencer.members.SampleEndings;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.StorageView;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -210,6 +214,26 @@ class ChangedMembersTest {
       SampleFile.load(range(1, 9), directory);
       assertEquals(9, StateCheck.run(directory, QUIET).last());
     }
+  }
+
+  @Test
+  void anImportThatFailsBelowTheCheckpointSaysThatItsBlocksMayBeForged() {
+    SampleChain chain = new SampleChain();
+    List<DecidedBlock> forged = new ArrayList<>(BLOCKS);
+    forged.set(0, chain.next(transaction(1, "forged")));
+    assertTrue(failureWithCheckpoint(forged, "forged").contains("do not start a node on it"));
+
+    List<DecidedBlock> damaged = new ArrayList<>(BLOCKS);
+    damaged.set(3, BLOCKS.get(4));
+    assertFalse(failureWithCheckpoint(damaged, "damaged").contains("do not start"));
+  }
+
+  private String failureWithCheckpoint(List<DecidedBlock> blocks, String directory) {
+    InputStream in = new ByteArrayInputStream(file(ENDS, blocks));
+    Optional<Checkpoint> checkpoint = Optional.of(Checkpoint.of(ENDS.get(0)));
+    Path path = temporary.resolve(directory);
+    Executable job = () -> ChainImport.run("file", in, path, Optional.empty(), checkpoint, QUIET);
+    return String.valueOf(assertThrows(SequencerException.class, job).getMessage());
   }
 
   @Test
