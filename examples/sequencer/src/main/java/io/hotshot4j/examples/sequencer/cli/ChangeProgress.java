@@ -80,8 +80,9 @@ final class ChangeProgress {
     List<String> notUpgraded = held.notUpgraded();
     if (!held.understood()) {
       return waiting(
-          "waiting until a quorum has announced a release with epochs; these members have not, so upgrade or start them: "
-              + ChangeText.some(notUpgraded));
+          "asking whether a quorum runs a release with epochs; no answer yet from "
+              + ChangeText.some(notUpgraded)
+              + ". If this lasts, upgrade or start them");
     }
     return waiting(
         "waiting for the node's turn to put the change into a block"
@@ -91,11 +92,13 @@ final class ChangeProgress {
                     + ChangeText.some(notUpgraded)));
   }
 
-  private static String due(MembersStatus.@Nullable Due due) {
-    return due == null || due.notReady().isEmpty()
+  private String due(MembersStatus.@Nullable Due due) {
+    List<String> awaited = due == null ? List.of() : due.awaited(change.current());
+    return awaited.isEmpty()
         ? "the change is due; waiting for the last block of the epoch"
         : "the change is due; waiting for these members to be ready: "
-            + ChangeText.some(due.notReady());
+            + ChangeText.some(awaited)
+            + ". If this lasts, check that a node runs with each key, and its /readyz";
   }
 
   private Step ended(MembersStatus status) {

@@ -16,6 +16,7 @@ import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.ProtocolException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;
@@ -23,12 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The node that a {@code sequencer members} command talks to. */
 final class MembersNode {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final int MAX_ANSWER = 8 << 20;
+  private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}&&\\S]");
   private static final ObjectMapper JSON =
       JsonMapper.builder()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -90,11 +93,7 @@ final class MembersNode {
     try {
       answer = http.send(request);
     } catch (IOException e) {
-      String why =
-          e instanceof ConnectException
-              ? "the connection failed"
-              : Objects.requireNonNullElse(e.getMessage(), e.toString());
-      throw new UnavailableException("cannot reach the node at %s: %s".formatted(this, why));
+      throw new UnavailableException("cannot reach the node at %s: %s".formatted(this, why(e)));
     }
     JsonNode body;
     try {
@@ -120,6 +119,19 @@ final class MembersNode {
               : "the node at %s answered: %s".formatted(this, message));
     }
     return body;
+  }
+
+  /** Says why a request failed, without the bytes that another kind of server has sent. */
+  private static String why(IOException failure) {
+    if (failure instanceof ConnectException) {
+      return "the connection failed";
+    }
+    String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    // If the connection closes within the first line, the client quotes it in a plain IOException.
+    if (failure instanceof ProtocolException || BINARY.matcher(message).find()) {
+      return "the answer is not HTTP; --url needs the --port of a sequencer, not of the CDN server";
+    }
+    return message;
   }
 
   private <T> T parse(Supplier<T> parser) {

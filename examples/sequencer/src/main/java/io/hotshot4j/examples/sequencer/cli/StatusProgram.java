@@ -8,6 +8,7 @@ import io.hotshot4j.examples.sequencer.members.Roster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -74,7 +75,12 @@ final class StatusProgram extends StateProgram {
     if (due.number() != null) {
       ChangeText.difference(current, next).forEach(this::say);
     }
-    keys("not ready", due.notReady());
+    Set<String> awaited = Set.copyOf(due.awaited(current));
+    keys(
+        "not ready",
+        due.notReady().stream()
+            .map(key -> awaited.contains(key) ? key : key + "  (being removed; not needed)")
+            .toList());
   }
 
   private void keys(String name, List<String> keys) {

@@ -123,7 +123,7 @@ public final class Members {
       return false;
     }
     MembersState state = now.state();
-    requireEpoch(change, state.membership());
+    requireEpoch(change, state);
     change.requireQuorum();
     if (state.due().filter(due -> due.terms().equals(change.terms())).isPresent()) {
       return true;
@@ -154,7 +154,8 @@ public final class Members {
     return true;
   }
 
-  private static void requireEpoch(Change change, Membership membership) {
+  private static void requireEpoch(Change change, MembersState state) {
+    Membership membership = state.membership();
     Hash genesis = membership.domain().genesis();
     if (!change.domain().genesis().equals(genesis)) {
       throw new ChangeException(
@@ -167,8 +168,13 @@ public final class Members {
       throw new ChangeException(
           "replayed",
           ("the change is for epoch %s, which has already ended, and cannot be replayed in epoch"
-                  + " %s: propose and approve a new one")
-              .formatted(change.epoch(), membership.epoch()));
+                  + " %s: %s")
+              .formatted(
+                  change.epoch(),
+                  membership.epoch(),
+                  change.next().equals(state.roster())
+                      ? "the network already has the members that it names, so there is nothing to do"
+                      : "see 'sequencer members status', and propose it again if you still want it"));
     }
     if (order > 0) {
       throw new ChangeException(
@@ -186,7 +192,7 @@ public final class Members {
 
   /** Throws unless headers can still carry the change. */
   private void requireOpen(Change change, Applied now) {
-    requireEpoch(change, now.state().membership());
+    requireEpoch(change, now.state());
     if (now.state().transfer().arriving(change.terms()).isEmpty()) {
       now.state().requireNext(change.terms());
     }

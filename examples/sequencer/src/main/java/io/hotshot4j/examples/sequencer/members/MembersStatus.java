@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.members;
 
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
@@ -9,7 +10,9 @@ import io.hotshot4j.light.Checkpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +71,24 @@ public record MembersStatus(
       List<Entry> members,
       int protocolVersion,
       @Nullable Long sinceMillis,
-      List<String> notReady) {}
+      List<String> notReady) {
+    /**
+     * Returns the members that the change waits for. It needs one that it removes only while the
+     * other current members that are ready lack a quorum.
+     */
+    public List<String> awaited(Committee current) {
+      Set<String> missing = Set.copyOf(notReady);
+      long ready =
+          current.members().stream()
+              .filter(member -> !missing.contains(member.key().toString()))
+              .mapToLong(Member::stake)
+              .sum();
+      Set<String> next = members.stream().map(Entry::key).collect(Collectors.toSet());
+      return ready < current.quorum()
+          ? notReady
+          : notReady.stream().filter(next::contains).toList();
+    }
+  }
 
   /** The node that answers. */
   public record Node(String key, boolean member, boolean mayLeave, List<String> neededFor) {}

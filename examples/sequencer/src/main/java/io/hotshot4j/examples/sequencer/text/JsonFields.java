@@ -28,9 +28,13 @@ public final class JsonFields {
       // Said below.
     }
     throw new IllegalArgumentException(
-        ("key '%s' (%s digits): not a public key; expected the 64 hex digits that"
-                + " keygen prints")
-            .formatted(text, text.length()));
+        "key '%s' (%s digits): not a public key; %s"
+            .formatted(
+                text,
+                text.length(),
+                text.length() == 64
+                    ? "a digit is wrong, so copy the key again"
+                    : "expected the 64 hex digits that keygen prints"));
   }
 
   /**

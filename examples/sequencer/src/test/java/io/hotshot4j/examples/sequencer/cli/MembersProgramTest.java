@@ -130,6 +130,8 @@ class MembersProgramTest {
     assertProposalFails(
         "not a public key", "--add", write("zero.json", entry.replace(NEWCOMER, "0".repeat(64))));
     assertProposalFails("does not begin with '{'", "--add", file("1.pem"));
+    assertProposalFails("a digit is wrong", "--remove", "0".repeat(64));
+    assertFails("not of the CDN server", run("status", "--url", "http://127.0.0.1:" + cdnPort));
     assertFails("unknown command 'list'", run("list", "--url", founder));
     assertFails("is not the HTTP API", run("status", "--url", founder + "/other"));
   }
@@ -209,7 +211,10 @@ class MembersProgramTest {
     assertContains("epoch 2 has begun", succeeded(submit(founder, change, copy)));
     awaitStatus(newcomer, NEWCOMER + ", a member");
     awaitStatus(founder, "may leave:        yes");
-    assertFails("cannot be replayed", submit(newcomer, copy));
+    Run again = submit(newcomer, copy);
+    assertFails("cannot be replayed", again);
+    assertFails("there is nothing to do", again);
+    assertFails("if you still want it", submit(newcomer, file("mistyped.json")));
   }
 
   private void assertProposalFails(String reason, String... options) {

@@ -132,6 +132,7 @@ class ServerRestartTest extends CdnTestBase {
     other.close();
     server(server.port(), 1, options -> options.withGenesis(own.withMaxTransactions(3)));
     node.awaitHeardPart("but the CDN server serves the network");
+    node.awaitHeardPart("use its original genesis");
     assertEquals(own, node.network().genesis());
   }
 

@@ -148,7 +148,8 @@ final class Founding {
     Optional<Genesis> brought = registrant.presented();
     if (brought.isPresent() && !brought.get().hash().equals(known.hash())) {
       return wrongGenesis(
-          "this node's genesis is %s, but the CDN server serves the network %s: connect to the"
+          "this node's genesis is %s, but the CDN server serves the network %s: to join that"
+              + " network, use its original genesis, also as a new member; otherwise connect to the"
               + " server of this node's network; or, if nodes without state have bootstrapped a"
               + " new network on this server, stop them and restart the server",
           brought.get().hash(), known.hash());
