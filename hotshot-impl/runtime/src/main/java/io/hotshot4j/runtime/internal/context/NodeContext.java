@@ -106,11 +106,15 @@ public final class NodeContext {
     return epochs.current().custody().self() >= 0;
   }
 
-  /** Returns the other members of the latest known epoch. */
+  /**
+   * Returns the other members of the latest known epoch, followed by those of the replica's epoch
+   * with no stake. The new members may all lack what the former ones still have.
+   */
   public Sources sources() {
     Committee committee = epochs.history().latest().committee();
     Map<PeerId, Long> stakes = new LinkedHashMap<>();
     committee.members().forEach(each -> stakes.put(each.key().toPeerId(), each.stake()));
+    epochs.current().peers().forEach(former -> stakes.putIfAbsent(former, 0L));
     stakes.remove(components.self().toPeerId());
     return new Sources(stakes, committee.oneHonest());
   }
