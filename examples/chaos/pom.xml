@@ -30,17 +30,16 @@
         <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <!-- What a member is made of that signs what no sequencer would. -->
     <dependency>
+      <!-- Decodes frames, to stop a network at a chosen message. -->
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-runtime</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-crypto</artifactId>
-      <scope>test</scope>
+      <artifactId>hotshot-client</artifactId>
     </dependency>
+    <!-- What a member is made of that signs what no sequencer would. -->
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-transport-cdn</artifactId>

@@ -1,4 +1,4 @@
-/** The programs {@code chaos-proxy} and {@code restart-matrix}. */
+/** The programs {@code chaos-proxy}, {@code restart-matrix} and {@code member-changes}. */
 @NullMarked
 package io.hotshot4j.examples.chaos.cli;
 

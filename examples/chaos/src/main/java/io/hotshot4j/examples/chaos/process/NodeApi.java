@@ -59,6 +59,15 @@ public final class NodeApi {
     return node;
   }
 
+  String url() {
+    return base;
+  }
+
+  /** The body of a successful response; absent otherwise. */
+  Optional<JsonNode> body(String path) {
+    return get(path).filter(Answer::isOk).map(Answer::body);
+  }
+
   int port() {
     return URI.create(base).getPort();
   }
@@ -131,9 +140,9 @@ public final class NodeApi {
     return new NodeChain(node, blocks, digests);
   }
 
-  private JsonNode required(String path) {
-    return Eventually.value(
-        "node " + node + " serves " + path, () -> get(path).filter(Answer::isOk).map(Answer::body));
+  /** Waits for a successful response and returns its body. */
+  JsonNode required(String path) {
+    return Eventually.value("node " + node + " serves " + path, () -> body(path));
   }
 
   private Optional<Answer> send(HttpRequest.Builder request) {

@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.IntStream;
@@ -33,12 +32,13 @@ public final class ProcessNetwork implements AutoCloseable {
   private final Path bin;
   private final Path directory;
   private final int size;
+  private final long proxySeed;
   private final int cdnPort = FreePorts.next();
   private final Program cdn;
   private final Map<Integer, Program> sequencers = new ConcurrentSkipListMap<>();
   private final Set<Program> others = ConcurrentHashMap.newKeySet();
-  private final Map<Integer, NodeApi> apis = new TreeMap<>();
-  private final Map<Integer, ChaosProxy> proxies = new TreeMap<>();
+  private final Map<Integer, NodeApi> apis = new ConcurrentSkipListMap<>();
+  private final Map<Integer, ChaosProxy> proxies = new ConcurrentSkipListMap<>();
   private final HttpClient http =
       HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
 
@@ -62,6 +62,7 @@ public final class ProcessNetwork implements AutoCloseable {
     this.bin = bin;
     this.directory = directory;
     this.size = size;
+    this.proxySeed = proxySeed;
     this.cdn =
         new Program(
             "cdn-server",
@@ -72,16 +73,26 @@ public final class ProcessNetwork implements AutoCloseable {
                 "--port=" + cdnPort,
                 "--num-nodes=" + size));
     for (int node = 1; node <= size; node++) {
-      int target = cdnPort;
-      if (proxySeed >= 0) {
-        ChaosProxy proxy = startProxy(proxySeed + node);
-        proxies.put(node, proxy);
-        target = proxy.port();
-      }
-      int port = FreePorts.next();
-      apis.put(node, new NodeApi(http, node, port));
-      sequencers.put(node, sequencer("sequencer-" + node, port, target, state(node), nodeOptions));
+      add(nodeOptions);
     }
+  }
+
+  /** Adds a node without starting it, and returns its number. Later nodes are not founders. */
+  int add(List<String> options) {
+    int node = apis.size() + 1;
+    if (proxySeed >= 0) {
+      proxies.put(node, startProxy(proxySeed + node));
+    }
+    apis.put(node, new NodeApi(http, node, FreePorts.next()));
+    configure(node, options);
+    return node;
+  }
+
+  /** Sets the options for the next starts of a node that does not run. */
+  void configure(int node, List<String> options) {
+    int target = proxySeed >= 0 ? proxy(node).port() : cdnPort;
+    sequencers.put(
+        node, sequencer("sequencer-" + node, api(node).port(), target, state(node), options));
   }
 
   /** Starts everything; returns when every node is ready. */
@@ -96,7 +107,7 @@ public final class ProcessNetwork implements AutoCloseable {
     members().forEach(this::awaitReady);
   }
 
-  /** The numbers of all members. */
+  /** The numbers of the members in the genesis. */
   public List<Integer> members() {
     return IntStream.rangeClosed(1, size).boxed().toList();
   }
@@ -221,10 +232,8 @@ public final class ProcessNetwork implements AutoCloseable {
 
   /** Starts a node that does not run with other options from now on. */
   void restart(int node, List<String> options) {
-    Program program =
-        sequencer("sequencer-" + node, api(node).port(), cdnPort, state(node), options);
-    sequencers.put(node, program);
-    program.start();
+    configure(node, options);
+    sequencer(node).start();
   }
 
   private static List<String> with(List<String> more, String... command) {

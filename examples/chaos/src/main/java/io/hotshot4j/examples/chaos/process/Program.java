@@ -14,13 +14,23 @@ import java.util.stream.Stream;
 
 /** A program that is started, killed, paused and started again; its log lasts. */
 final class Program {
+  /** Short lives: compiling them well costs more than it gives. */
+  static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1";
+
   private final String name;
   private final Path log;
+  private final Optional<Path> output;
   private final List<String> command;
   private volatile Optional<Process> process = Optional.empty();
   private volatile boolean paused;
 
   Program(String name, Path log, List<String> command) {
+    this(name, log, Optional.empty(), command);
+  }
+
+  /** With {@code output}, the standard output goes to that file instead of the log. */
+  Program(String name, Path log, Optional<Path> output, List<String> command) {
+    this.output = output;
     this.name = name;
     this.log = log;
     this.command = List.copyOf(command);
@@ -61,10 +71,10 @@ final class Program {
     }
     ProcessBuilder builder =
         new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-    // Short lives: compiling them well costs more than it gives.
-    builder.environment().put("HOTSHOT4J_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+            .redirectErrorStream(output.isEmpty())
+            .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(output.orElse(log).toFile()));
+    builder.environment().put("HOTSHOT4J_JAVA_OPTS", JAVA_OPTIONS);
     builder.environment().putAll(environment);
     try {
       process = Optional.of(builder.start());

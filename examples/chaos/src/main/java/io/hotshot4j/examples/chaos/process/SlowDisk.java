@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Delays what a running process syncs to its disk, by strace. */
 final class SlowDisk implements AutoCloseable {
@@ -27,22 +28,34 @@ final class SlowDisk implements AutoCloseable {
    * @throws ScenarioException if strace may not watch the process
    */
   static SlowDisk begin(Program process, Duration delay, Path log) {
+    return begin(process, delay, log, List.of());
+  }
+
+  /** The same for the syncs of one file, which need not exist yet. */
+  static SlowDisk ofFile(Program process, Path file, Duration delay, Path log) {
+    return begin(process, delay, log, List.of("-P", file.toAbsolutePath().toString()));
+  }
+
+  private static SlowDisk begin(Program process, Duration delay, Path log, List<String> only) {
     long pid = process.pid().orElseThrow(() -> new ScenarioException("the process has exited"));
     Program strace =
         new Program(
             "strace",
             log,
-            List.of(
-                "strace",
-                "-f",
-                "-p",
-                "" + pid,
-                "-o",
-                log + ".calls",
-                "-e",
-                "trace=" + CALLS,
-                "-e",
-                "inject=" + CALLS + ":delay_enter=" + delay.toMillis() * 1000));
+            Stream.concat(
+                    Stream.of(
+                        "strace",
+                        "-f",
+                        "-p",
+                        "" + pid,
+                        "-o",
+                        log + ".calls",
+                        "-e",
+                        "trace=" + CALLS,
+                        "-e",
+                        "inject=" + CALLS + ":delay_enter=" + delay.toMillis() * 1000),
+                    only.stream())
+                .toList());
     strace.start();
     Eventually.until(
         "strace attaches to " + process.name() + ": " + strace.log(),
@@ -53,6 +66,11 @@ final class SlowDisk implements AutoCloseable {
           return strace.log().contains("attached");
         });
     return new SlowDisk(strace);
+  }
+
+  /** Kills strace, which may ignore SIGTERM after the process was killed in a delayed call. */
+  void abandon() {
+    strace.kill();
   }
 
   /** The disk is as fast as before. */

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.chaos.proxy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -19,6 +20,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Forwards TCP connections to a server as badly as told: late, slowly, damaged, not at all, or only
@@ -37,6 +40,7 @@ public final class ChaosProxy implements AutoCloseable {
   private final Random random;
   private final Map<Direction, Conditions> conditions = new EnumMap<>(Direction.class);
   private Optional<Duration> longestLife = Optional.empty();
+  private UnaryOperator<InputStream> filter = UnaryOperator.identity();
   private boolean endByReset;
   private int accepted;
   private boolean closed;
@@ -105,6 +109,11 @@ public final class ChaosProxy implements AutoCloseable {
     }
   }
 
+  /** On new connections to a CDN server, forwards only the payloads that {@code passes} accepts. */
+  public synchronized void filterPayloads(Predicate<byte[]> passes) {
+    filter = fromClient -> new RelayedFrames(fromClient, passes);
+  }
+
   /** Ends the open connections at both sides: in order, or with a reset. */
   public void cut(boolean reset) {
     connections().forEach(connection -> connection.cut(reset));
@@ -161,10 +170,12 @@ public final class ChaosProxy implements AutoCloseable {
     long seed;
     boolean reset;
     Optional<Duration> life;
+    UnaryOperator<InputStream> toServer;
     synchronized (this) {
       number = ++accepted;
       seed = random.nextLong();
       reset = endByReset;
+      toServer = filter;
       life = longestLife.map(longest -> random(longest));
     }
     if (life.isPresent() && life.get().isZero()) {
@@ -177,7 +188,7 @@ public final class ChaosProxy implements AutoCloseable {
       server.setTcpNoDelay(true);
       server.connect(new InetSocketAddress(host, targetPort), CONNECT_MILLIS);
       ProxiedConnection connection =
-          new ProxiedConnection(number, client, server, seed, open::remove);
+          new ProxiedConnection(number, client, server, seed, toServer, open::remove);
       if (!admit(connection)) {
         connection.cut(false);
         return;

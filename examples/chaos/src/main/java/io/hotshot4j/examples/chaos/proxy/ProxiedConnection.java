@@ -1,10 +1,12 @@
 package io.hotshot4j.examples.chaos.proxy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** One connection through the proxy. Thread-safe. */
 public final class ProxiedConnection {
@@ -17,7 +19,12 @@ public final class ProxiedConnection {
   private boolean closed;
 
   ProxiedConnection(
-      int number, Socket client, Socket server, long seed, Consumer<ProxiedConnection> onClosed)
+      int number,
+      Socket client,
+      Socket server,
+      long seed,
+      UnaryOperator<InputStream> filter,
+      Consumer<ProxiedConnection> onClosed)
       throws IOException {
     this.number = number;
     this.client = client;
@@ -26,7 +33,7 @@ public final class ProxiedConnection {
     Random seeds = new Random(seed);
     this.toServer =
         new Pipe(
-            client.getInputStream(),
+            filter.apply(client.getInputStream()),
             server.getOutputStream(),
             new Random(seeds.nextLong()),
             this::end);

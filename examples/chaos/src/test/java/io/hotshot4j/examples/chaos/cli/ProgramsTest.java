@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -39,6 +40,23 @@ class ProgramsTest {
     Run attack = Run.of(RestartMatrixProgram.commandLine(), "--one-by-one=kill,flood");
     assertEquals(2, attack.code());
     assertTrue(attack.text().contains("'flood', not one of all, kill, freeze"), attack.text());
+  }
+
+  @Test
+  void memberChangesNamesItsScenariosAndRefusesOthers() {
+    String help = Run.of(MemberChangesProgram.commandLine(), "--help").text();
+    assertTrue(help.contains("catch-up") && help.contains("first-certified"), help);
+    Map.of(
+            "grow", "'grow', not one of replace, kills",
+            "kills --steps=due,late", "'late', not one of submitted, due",
+            "replace --da-committee=5", "--da-committee is 5",
+            "replace --rate=0", "--rate is 0")
+        .forEach(
+            (arguments, message) -> {
+              Run run = Run.of(MemberChangesProgram.commandLine(), arguments.split(" "));
+              assertEquals(2, run.code(), run.text());
+              assertTrue(run.text().contains(message), run.text());
+            });
   }
 
   @Test

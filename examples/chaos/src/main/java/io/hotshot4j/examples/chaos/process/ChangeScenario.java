@@ -1,0 +1,100 @@
+package io.hotshot4j.examples.chaos.process;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The scenarios in which members change. Each starts a network of its own. */
+public enum ChangeScenario {
+  REPLACE("4 members, then 7, then 4 without a founder; then a key is replaced"),
+  KILLS("kill -9 of one member, and of all, at each step of a boundary"),
+  VERSION("members restart one at a time and raise the protocol version"),
+  CATCH_UP("a member is offline for 10 epochs; new nodes and clients follow; always --quick");
+
+  private static final int EPOCHS_OFFLINE = 10;
+
+  private final String description;
+
+  ChangeScenario(String description) {
+    this.description = description;
+  }
+
+  /** Its name on a command line. */
+  public String code() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** What happens in it. */
+  public String description() {
+    return description;
+  }
+
+  /**
+   * Runs the scenario, and prints its figures to {@code out}.
+   *
+   * @param steps the steps for {@link #KILLS}
+   * @return the figures that exceed their limits
+   * @throws ScenarioException if the network fails in another way
+   */
+  public List<String> run(ChangeSetup setup, List<BoundaryStep> steps, Consumer<String> out) {
+    Figures report = new Figures(out);
+    // The offline member is named in every epoch, and the others must not wait 10 minutes for it.
+    List<String> options = this == CATCH_UP ? List.of("--change-patience=1s") : List.of();
+    try (ChangingNetwork network = new ChangingNetwork(setup, this == KILLS, options)) {
+      Runtime.getRuntime().addShutdownHook(new Thread(network::close, "shutdown"));
+      if (this == CATCH_UP && setup.daCommittee() == 0) {
+        network.configure(2, ChangeParts.RETAIN);
+        network.configure(3, ChangeParts.RETAIN);
+      }
+      network.start();
+      ChangeParts parts = new ChangeParts(network, report);
+      switch (this) {
+        case REPLACE -> {
+          parts.grow();
+          parts.dropFounders();
+          parts.replaceKey();
+        }
+        case KILLS -> kills(new BoundaryKills(network, report), steps, report);
+        case VERSION -> parts.raiseVersion();
+        case CATCH_UP -> catchUp(network, parts, report);
+      }
+      report.line(network.check());
+    }
+    return report.faults();
+  }
+
+  private static void kills(BoundaryKills kills, List<BoundaryStep> steps, Figures report) {
+    for (BoundaryStep step : steps) {
+      Optional<String> obstacle =
+          step == BoundaryStep.END_STORED ? SlowDisk.obstacle() : Optional.empty();
+      if (obstacle.isPresent()) {
+        report.fault("step " + step.code() + " was not tried: " + obstacle.get());
+      } else {
+        kills.run(step, false);
+        kills.run(step, true);
+      }
+    }
+  }
+
+  private static void catchUp(ChangingNetwork network, ChangeParts parts, Figures report) {
+    List<Long> ends = parts.outlastAMember(EPOCHS_OFFLINE);
+    int fromGenesis = parts.joinFromGenesis();
+    List<Integer> newcomers = new ArrayList<>(List.of(fromGenesis));
+    Followers followers = new Followers(network, report);
+    // Neither --retain nor the client supports a DA committee.
+    if (network.setup.daCommittee() == 0) {
+      newcomers.add(parts.joinFromSnapshot(ends.get(ends.size() - 1)));
+    }
+    network.change(newcomers, network.members().subList(0, newcomers.size()));
+    newcomers.forEach(parts::requireVoteOf);
+    if (network.setup.daCommittee() == 0) {
+      followers.client(fromGenesis);
+    }
+    long first = network.status(fromGenesis).path("first_height").longValue();
+    followers.verify(
+        fromGenesis, Stream.concat(ends.stream(), Stream.of(first - 1, first)).toList());
+  }
+}
