@@ -1,0 +1,45 @@
+package io.hotshot4j.examples.chaos.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A short form of the scenarios of {@code member-changes}, on one network. */
+@Timeout(600)
+@Tag("slow")
+class MemberChangesTest {
+  /** A shared machine adds seconds to any pause. The scenarios have the real limits. */
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+
+  @Test
+  void allMembersAndTheVersionChangeUnderLoadAndKills(@TempDir Path directory) {
+    long seed = Long.getLong("chaos.seed", System.nanoTime() & 0xffffff);
+    Figures figures = new Figures(System.out::println);
+    figures.line("seed " + seed);
+    var setup = new ChangeSetup(Launch.BIN, directory, seed, true, 0, 10, LIMIT, LIMIT);
+    try (ChangingNetwork network = new ChangingNetwork(setup, true, List.of())) {
+      network.start();
+      ChangeParts parts = new ChangeParts(network, figures);
+      parts.grow();
+      parts.dropFounders();
+
+      // Each kill replaces a key. Founder 1 has been offline since epoch 3 began.
+      BoundaryKills kills = new BoundaryKills(network, figures);
+      kills.run(BoundaryStep.BEGUN, false);
+      parts.bringBack(1);
+      new Followers(network, figures).client(1);
+      network.retire(List.of(1));
+
+      kills.run(BoundaryStep.CERTIFIED, true, ChangeParts.VERSION_2);
+      parts.awaitVersion2();
+      figures.line(network.check());
+    }
+    assertEquals(List.of(), figures.faults());
+  }
+}
