@@ -27,8 +27,14 @@ final class Committer {
   private final ReplicaState state;
   private final Synchronizer synchronizer;
   private final CatchUp catchUp;
+  private final Consumer<QuorumCertificate> learn;
 
-  Committer(ReplicaState state, Synchronizer synchronizer, CatchUp catchUp) {
+  Committer(
+      ReplicaState state,
+      Synchronizer synchronizer,
+      CatchUp catchUp,
+      Consumer<QuorumCertificate> learn) {
+    this.learn = learn;
     this.catchUp = catchUp;
     this.state = state;
     this.synchronizer = synchronizer;
@@ -154,15 +160,16 @@ final class Committer {
     catchUp.alsoAsk(latest, present);
   }
 
-  /** Processes a verified range, and passes the certificate of its proof to {@code learn}. */
-  void onRange(Input.Received input, RangeResponse range, Consumer<QuorumCertificate> learn) {
-    if (range.blocks().stream().anyMatch(each -> state.ending.excludes(each.block()))
-        || catchUp.isEarly(input, range)) {
+  /** Processes a verified range, and has the replica learn the certificate of its proof. */
+  void onRange(Input.Received input, RangeResponse range) {
+    if (state.ending.excludes(range) || catchUp.isEarly(input, range)) {
       return;
     }
     BlockHeight before = state.tree.decided().height();
     decideRange(range);
-    range.proof().ifPresent(proof -> learn.accept(proof.childQc()));
+    if (range.proof().isPresent()) {
+      learn.accept(range.proof().get().childQc());
+    }
     catchUp.onRange(input.message().from(), range, state.tree.decided().height().isAfter(before));
   }
 
@@ -190,7 +197,7 @@ final class Committer {
     }
     CommitProof proof = response.proof().orElseThrow();
     checkNoneBeside(blocks, proof);
-    EpochEnd.of(blocks.get(blocks.size() - 1), proof).ifPresent(state.ending::learn);
+    state.ending.onFinal(blocks.get(blocks.size() - 1), proof);
     for (Block block : blocks) {
       Optional<Entry> known = state.tree.find(block.commitment());
       if (known.filter(Entry::isStored).isEmpty()) {
@@ -221,7 +228,7 @@ final class Committer {
           block + " has a commit proof but cannot descend from " + decided);
     }
     checkNoneBeside(List.of(block), proof);
-    EpochEnd.of(block, proof).ifPresent(state.ending::learn);
+    state.ending.onFinal(block, proof);
     settle(block, proof.path().subList(1, proof.path().size()), proof.child(), proof.childQc());
   }
 
@@ -241,9 +248,10 @@ final class Committer {
   private List<Effect.Decided> proven(
       List<Block> path, List<Leaf> beyond, Leaf child, QuorumCertificate childQc) {
     LinkedList<Effect.Decided> decided = new LinkedList<>();
-    LinkedList<Leaf> leaves =
-        new LinkedList<>(
-            beyond.subList(Math.max(0, beyond.size() - CommitProof.MAX_PATH), beyond.size()));
+    LinkedList<Leaf> leaves = new LinkedList<>(beyond);
+    while (leaves.size() > CommitProof.MAX_PATH) {
+      leaves.removeFirst();
+    }
     Leaf last = child;
     QuorumCertificate certificate = childQc;
     for (int i = path.size() - 1; i >= 0; i--) {

@@ -2,11 +2,13 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.internal.InternalEffect;
+import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.tree.Entry;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +91,13 @@ final class Ending {
             childQc));
   }
 
+  /** Learns the end from a block that came with its proof, if it is an ending block. */
+  void onFinal(Block block, CommitProof proof) {
+    if (state.membership.isEndedBy(block)) {
+      EpochEnd.of(block, proof).ifPresent(this::learn);
+    }
+  }
+
   /** Learns an end whose certificate is verified, unless one is known already. */
   void learn(EpochEnd learnt) {
     if (end.isPresent()) {
@@ -111,12 +120,16 @@ final class Ending {
   }
 
   /**
-   * Returns whether the known end rules out a block. A committee can still sign such a block after
+   * Returns whether the known end rules out a range. A committee can still sign such blocks after
    * its epoch, when its members no longer have to be honest.
    */
-  boolean excludes(Block block) {
+  boolean excludes(RangeResponse range) {
     return end.isPresent()
-        && !isAt(block.commitment())
-        && (closesAfter(block) || !end.get().block().height().isAfter(block.height()));
+        && range.blocks().stream().map(RangeResponse.Entry::block).anyMatch(this::excludes);
+  }
+
+  private boolean excludes(Block block) {
+    return !isAt(block.commitment())
+        && (closesAfter(block) || !end.orElseThrow().block().height().isAfter(block.height()));
   }
 }

@@ -25,12 +25,12 @@ import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * The HotShot protocol as a pure state machine: propose ({@link Leader}), vote ({@link Voter}),
  * certify and lock, decide ({@link Committer}), time out. {@code doc/spec/protocol.md} is the
- * specification. A replica runs one epoch, and does nothing more once it has decided the block that
- * ends it.
+ * specification. A replica runs one epoch, and stops once it has decided the block that ends it.
  *
  * <p>Not thread-safe.
  */
@@ -72,7 +72,7 @@ public final class Replica implements Input.Visitor {
     catchUp = new CatchUp(state, suppliers);
     schedule = new ViewSchedule(state, presence);
     synchronizer = new Synchronizer(state, suppliers, catchUp, schedule);
-    committer = new Committer(state, synchronizer, catchUp);
+    committer = new Committer(state, synchronizer, catchUp, this::learn);
     reminders = new Reminders(state, schedule, synchronizer);
     leader = new Leader(state, synchronizer, schedule);
     misbehaviour = new MisbehaviourReporter(state);
@@ -95,7 +95,7 @@ public final class Replica implements Input.Visitor {
    * @param nowNanos the time on a monotonic clock; only differences matter
    */
   public List<Effect> step(long nowNanos, Input input) {
-    return run(nowNanos, () -> input.accept(this));
+    return run(nowNanos, input, Input::accept);
   }
 
   /**
@@ -106,17 +106,17 @@ public final class Replica implements Input.Visitor {
    * @param present the peers that are reachable now
    */
   public List<Effect> onEnd(long nowNanos, EpochEnd end, Committee latest, Set<PeerId> present) {
-    return run(nowNanos, () -> committer.onEnd(end, latest, present));
+    return run(nowNanos, end, (it, self) -> committer.onEnd(it, latest, present));
   }
 
   /** Processes the members of the committee that is due, or none, like {@link #step}. */
   public List<Effect> onNamed(long nowNanos, Set<PeerId> named) {
-    return run(nowNanos, () -> safetyRecovery.onNamed(named));
+    return run(nowNanos, named, (it, self) -> safetyRecovery.onNamed(it));
   }
 
   /** Takes over the previous epoch's measurements of the members, like {@link #step}. */
   public List<Effect> inherit(long nowNanos, Replica previous) {
-    return run(nowNanos, () -> schedule.inherit(previous.schedule));
+    return run(nowNanos, previous, (it, self) -> schedule.inherit(it.schedule));
   }
 
   /** Returns the epoch's end once it is known. The caller must pass it to {@link #onEnd} too. */
@@ -124,13 +124,13 @@ public final class Replica implements Input.Visitor {
     return state.ending.end();
   }
 
-  private List<Effect> run(long nowNanos, Runnable input) {
+  private <T> List<Effect> run(long nowNanos, T input, BiConsumer<T, Replica> handler) {
     if (state.ending.isComplete()) {
       return state.takeEffects();
     }
     state.now = nowNanos;
     certified = false;
-    input.run();
+    handler.accept(input, this);
     committer.decideWhatCanBe();
     proposals.of(state.view()).ifPresent(availability::vouch);
     voter.consider();
@@ -336,7 +336,7 @@ public final class Replica implements Input.Visitor {
     }
     presence.hear(message, state.leaders, state.view());
     if (message instanceof RangeResponse response) {
-      committer.onRange(input, response, this::learn);
+      committer.onRange(input, response);
     } else {
       hear(input.message().from(), message);
     }

@@ -181,8 +181,13 @@ final class ReplicaState {
   }
 
   OptionalInt member(PeerId peer) {
-    int index = peers.indexOf(peer);
+    int index = indexOf(peer);
     return index < 0 ? OptionalInt.empty() : OptionalInt.of(index);
+  }
+
+  /** The same as {@link #member}, with -1 for a non-member. */
+  int indexOf(PeerId peer) {
+    return peers.indexOf(peer);
   }
 
   boolean isSelf(PeerId peer) {

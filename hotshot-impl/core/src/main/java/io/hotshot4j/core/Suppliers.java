@@ -79,7 +79,7 @@ final class Suppliers {
   /** Returns the index of a supplier, or -1 for any other peer. */
   int indexOf(PeerId peer) {
     int index = later.indexOf(peer);
-    return index < 0 ? state.member(peer).orElse(-1) : state.committee.size() + index;
+    return index < 0 ? state.indexOf(peer) : state.committee.size() + index;
   }
 
   void onPeer(PeerId peer, boolean present) {
