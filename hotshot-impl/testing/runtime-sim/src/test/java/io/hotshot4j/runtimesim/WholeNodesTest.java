@@ -55,7 +55,11 @@ class WholeNodesTest {
           // A new member announced that it was ready before its record was durable.
           251L,
           // New members that had fallen behind the pruned blocks never looked for a snapshot.
-          10565L);
+          10565L,
+          // Only a former member had a snapshot, and nobody asked it.
+          20149L,
+          // A starting node waited for the snapshots of former members that had stopped.
+          20600L);
 
   @Test
   @Tag("slow")

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ public final class SnapshotFetch {
   private final WireCodec codec;
   private final BiConsumer<PeerId, SnapshotRequest> outbound;
   private final Predicate<CommitProof> proofs;
+  private volatile BooleanSupplier abandoned = () -> false;
   private final long maxBytes;
   private final Scheduling scheduling;
   private final Consumer<String> info;
@@ -150,6 +152,16 @@ public final class SnapshotFetch {
     return next;
   }
 
+  /** Finds no more snapshots once this holds. Call it before {@link #start}. */
+  public void abandonIf(BooleanSupplier condition) {
+    abandoned = condition;
+  }
+
+  /** Returns whether the search has been abandoned. Any thread. */
+  public boolean isAbandoned() {
+    return abandoned.getAsBoolean();
+  }
+
   /** A frame has come. Any thread. */
   public void onFrame(PeerId from, Bytes frame) {
     if (replies.add(from, frame)) {
@@ -167,6 +179,10 @@ public final class SnapshotFetch {
   private long turn() {
     CompletableFuture<Optional<SnapshotRecord>> waiting = wanted;
     if (waiting == null || waiting.isDone()) {
+      return Turn.IDLE;
+    }
+    if (isAbandoned()) {
+      waiting.complete(Optional.empty());
       return Turn.IDLE;
     }
     long nanos = scheduling.nanoTime();

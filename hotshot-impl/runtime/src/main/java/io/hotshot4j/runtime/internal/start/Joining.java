@@ -72,7 +72,7 @@ final class Joining {
             .filter(record -> proofs.test(record.proof()));
     own.ifPresent(this::requireNoFork);
     own = own.filter(restorer::restore);
-    if (own.isEmpty()) {
+    if (own.isEmpty() && !fetch.isAbandoned()) {
       node.reports.info(
           "continuing from %s: no member offered a snapshot"
               .formatted(isGenesis() ? "genesis" : "height " + height));

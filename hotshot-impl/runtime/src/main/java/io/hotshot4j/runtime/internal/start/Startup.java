@@ -90,14 +90,15 @@ public final class Startup {
     Epoch known;
     do { // The members of a later epoch may have a snapshot where those asked have none.
       known = node.epochs.latest();
-      begun = join(last, optional, restorer.get());
+      begun = join(last, optional, restorer.get(), known);
     } while (begun.isEmpty() && !ends.settle().equals(known));
     learning = null;
     ends.close();
     return begun;
   }
 
-  private Optional<BlockHeight> join(BlockHeight last, boolean optional, Restorer restorer) {
+  private Optional<BlockHeight> join(
+      BlockHeight last, boolean optional, Restorer restorer, Epoch known) {
     Snapshots snapshots = snapshots(applicationLane);
     // One that is stored may be in the application already, which then does not go back.
     long stored = snapshots.load().map(record -> record.block().height().value()).orElse(0L);
@@ -105,6 +106,8 @@ public final class Startup {
     SnapshotFetch fetch =
         fetch(new BlockHeight(Math.max(Math.max(stored, reached), last.value())), optional);
     node.closers.add(fetch::close);
+    // The members that it asks may be about to stop, and each would cost a minute.
+    fetch.abandonIf(() -> !node.epochs.latest().equals(known));
     fetching = fetch;
     fetch.start();
     Optional<BlockHeight> begun =
