@@ -46,7 +46,11 @@ class ChangeProgressTest {
 
       status =
           status(1, new MembersStatus.Held(1, change.hash().toString(), false, List.of("abc")));
-      assertTrue(progress.next().text().endsWith("upgrade or start them: abc"));
+      assertTrue(
+          progress
+              .next()
+              .text()
+              .endsWith("no answer yet from abc. If this lasts, upgrade or start them"));
       assertEquals(1, submissions.get());
 
       status = status(2, null);
