@@ -8,11 +8,16 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A short form of the scenarios of {@code member-changes}, on one network. */
+/**
+ * A short form of the scenarios of {@code member-changes}, on one network. It starts more JVMs than
+ * CI has time for, so it runs only on request.
+ */
 @Timeout(600)
 @Tag("slow")
+@EnabledIfSystemProperty(named = "chaos.members", matches = "true")
 class MemberChangesTest {
   /** A shared machine adds seconds to any pause. The scenarios have the real limits. */
   private static final Duration LIMIT = Duration.ofSeconds(30);
