@@ -51,7 +51,8 @@ groups:
           summary: "member {{ $labels.member }} has signed conflicting messages"
           description: "Two nodes are using its key, or the member is malicious. Stop it and find out who has the key."
       - alert: HotShotChangePending
-        expr: max(hotshot_change_pending_seconds) > 900
+        expr: max(hotshot_change_pending_seconds) > 0
+        for: 15m
         labels: {severity: warning}
         annotations:
           summary: "a change of members or protocol version has been pending for {{ $value | humanizeDuration }}"

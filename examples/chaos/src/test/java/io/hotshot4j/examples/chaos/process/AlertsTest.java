@@ -57,6 +57,7 @@ class AlertsTest {
   private ProcessNetwork network;
   private Program observer;
   private SmallDisk disk;
+  private ChaosProxy line;
   private Prometheus prometheus;
 
   @BeforeAll
@@ -72,7 +73,7 @@ class AlertsTest {
     disk = new SmallDisk(directory.resolve("small"));
     observer = observer("observer", network.cdnPort(), directory.resolve("small"));
     open.add(observer::stopIfAlive);
-    network.start();
+    network.start(Commands.ENVIRONMENT);
     observer.start(); // Not sooner: the first four that connect are the members.
     NodeApi api = new NodeApi(HttpClient.newHttpClient(), MEMBERS + 1, observerPort);
     Eventually.until("the observer is ready", api::isReady);
@@ -176,7 +177,7 @@ class AlertsTest {
   @Order(5)
   void aNodeCannotKeepUp() throws Exception {
     observer.kill();
-    ChaosProxy line = ChaosProxy.start(0, "127.0.0.1", network.cdnPort(), 1);
+    line = ChaosProxy.start(0, "127.0.0.1", network.cdnPort(), 1);
     open.add(line);
     line.conditions(Conditions.NONE.withRate(20_000));
     Program late = observer("late", line.port(), directory.resolve("late"));
@@ -195,6 +196,29 @@ class AlertsTest {
 
   @Test
   @Order(7)
+  void aChangeWaitsForAMember() {
+    line.conditions(Conditions.NONE);
+    restartWithNextVersion(3);
+    await("HotShotChangePending", alert -> true);
+  }
+
+  /** The observer runs without the version that exists only in tests. */
+  @Test
+  @Order(8)
+  void theNetworkMovesToAVersionThatANodeLacks() {
+    network.sequencer(1).kill();
+    network.sequencer(2).kill();
+    List.of(1, 2, 4).forEach(this::restartWithNextVersion);
+    await("HotShotVersionUnknown", isAbout("instance", "127.0.0.1:" + observerPort));
+  }
+
+  private void restartWithNextVersion(int node) {
+    network.configure(node, List.of(ChangeParts.VERSION_2));
+    network.sequencer(node).start(Commands.ENVIRONMENT);
+  }
+
+  @Test
+  @Order(9)
   void eachRuleHasHadItsFault() {
     assertEquals(prometheus.names(), fired);
   }
