@@ -62,4 +62,17 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The slow tier runs long enough for the optimizing compiler to pay off; the fast tier does not. -->
+    <profile>
+      <id>slow</id>
+      <properties><argLine>${test.jvm}</argLine></properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><argLine>${test.jvm}</argLine></properties>
+    </profile>
+  </profiles>
 </project>
