@@ -70,6 +70,8 @@ class AlertsTest {
             .toList();
     network = new ProcessNetwork(Launch.BIN, directory, MEMBERS, -1, cdn, List.of());
     open.add(network);
+    line = ChaosProxy.start(0, "127.0.0.1", network.cdnPort(), 1);
+    open.add(line);
     disk = new SmallDisk(directory.resolve("small"));
     observer = observer("observer", network.cdnPort(), directory.resolve("small"));
     open.add(observer::stopIfAlive);
@@ -177,8 +179,6 @@ class AlertsTest {
   @Order(5)
   void aNodeCannotKeepUp() throws Exception {
     observer.kill();
-    line = ChaosProxy.start(0, "127.0.0.1", network.cdnPort(), 1);
-    open.add(line);
     line.conditions(Conditions.NONE.withRate(20_000));
     Program late = observer("late", line.port(), directory.resolve("late"));
     open.add(late::stopIfAlive);
