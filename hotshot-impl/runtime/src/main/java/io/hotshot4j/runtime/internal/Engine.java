@@ -164,7 +164,7 @@ final class Engine implements DispersedMode.LatePayloads {
             memory,
             states,
             loop::post);
-    repair = new PeerRepair(node, loop);
+    repair = new PeerRepair(node, loop, log);
     cursor =
         new ApplyCursor(
             execution, log, repair, lane, applied, this::onApplied, this::onApplyFailed);

@@ -7,7 +7,9 @@ import io.hotshot4j.runtime.internal.apply.BlockRepair;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.repair.BlockSearches;
+import io.hotshot4j.runtime.internal.repair.Confirmation;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerRepair implements BlockRepair {
   private final NodeContext node;
   private final ReplicaLoop loop;
+  private final BlockLog log;
   private final BlockSearches searches;
   private final List<Request> requests = new ArrayList<>();
   private final CompletableFuture<Void> needed = new CompletableFuture<>();
@@ -35,15 +38,20 @@ public final class PeerRepair implements BlockRepair {
   /** The last range that was supplied, because damage often covers consecutive blocks. */
   private @Nullable RangeResponse latest;
 
+  /** How many blocks at its start are confirmed. */
+  private int confirmed;
+
   /** The node cannot continue without a block that is {@code essential}. */
   private record Request(
       BlockSearches.Search search,
+      Confirmation confirmation,
       Supplier<Optional<FinalBlock>> again,
       Throwable why,
       boolean essential,
       CompletableFuture<FinalBlock> found) {}
 
-  public PeerRepair(NodeContext node, ReplicaLoop loop) {
+  public PeerRepair(NodeContext node, ReplicaLoop loop, BlockLog log) {
+    this.log = log;
     this.node = node;
     this.loop = loop;
     this.searches = BlockSearches.of(node);
@@ -85,7 +93,8 @@ public final class PeerRepair implements BlockRepair {
     loop.execute(
         () -> {
           BlockSearches.Search search = searches.begin(height, node.scheduling.nanoTime());
-          Request request = new Request(search, again, why, essential, found);
+          Request request =
+              new Request(search, Confirmation.of(node, log), again, why, essential, found);
           requests.add(request);
           round(request);
         });
@@ -159,8 +168,13 @@ public final class PeerRepair implements BlockRepair {
     if (answered.isEmpty()) {
       return false;
     }
+    int count = answered.get(0).confirmation().count(from, range);
+    if (count == 0) {
+      return true;
+    }
     searches.onSupplied(from);
     latest = range;
+    confirmed = count;
     FinalBlock block = supplied(height).orElseThrow();
     answered.forEach(request -> complete(request, block));
     return true;
@@ -173,7 +187,7 @@ public final class PeerRepair implements BlockRepair {
       return Optional.empty();
     }
     long index = height.value() - range.blocks().get(0).block().height().value();
-    if (index < 0 || index >= range.blocks().size()) {
+    if (index < 0 || index >= confirmed) {
       return Optional.empty();
     }
     RangeResponse.Entry entry = range.blocks().get((int) index);

@@ -36,6 +36,7 @@ public final class LastBlockRepair {
   private final BlockLog log;
   private final MessageVerifier verifier;
   private final Set<PeerId> members;
+  private final Confirmation confirmation;
   private final Loop loop;
 
   /** The latest range of each member. Any thread. */
@@ -48,6 +49,7 @@ public final class LastBlockRepair {
     this.node = node;
     this.log = log;
     this.verifier = verifier;
+    this.confirmation = Confirmation.of(node, log);
     this.members = node.sources().members();
     this.search = BlockSearches.of(node).begin(height, node.scheduling.nanoTime());
     this.loop = node.scheduling.loop("repair", this::turn, ended::completeExceptionally);
@@ -115,7 +117,7 @@ public final class LastBlockRepair {
       return;
     }
     RangeResponse.Entry first = range.blocks().get(0);
-    if (first.block().height().equals(search.height)) {
+    if (first.block().height().equals(search.height) && confirmation.count(from, range) > 0) {
       BlockRecord record = new BlockRecord(first.block(), Optional.empty(), first.payload());
       ended.complete(Optional.of(new BlockLog.Decided(record, BlockSearches.proofOf(range, 0))));
     }
