@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
 import io.hotshot4j.storage.MemoryStorage;
@@ -63,6 +64,51 @@ class EpochChangeTest {
           () -> network.roster(8).transactions().containsAll(network.roster(4).transactions()));
       assertEquals(network.roster(4).blocks.get(2L), network.roster(8).blocks.get(2L));
     }
+  }
+
+  /** Members that caught up by ranges have no certificates for the blocks that they serve. */
+  @Test
+  void payloadsOutliveAllMembersThatFirstStoredThem() {
+    try (var network = new ChangingNetwork(new Availability(2))) {
+      Set<String> early = replaceFoundersByLateNodes(network, true);
+      network.start(8);
+      Await.until(
+          "the founders' payloads", () -> network.roster(8).transactions().containsAll(early));
+    }
+  }
+
+  @Test
+  void lostPayloadsDoNotHoldUpLaterOnes() {
+    try (var network = new ChangingNetwork(new Availability(2))) {
+      Set<String> early = replaceFoundersByLateNodes(network, false);
+      network.options = network.options.withRetrieval(true);
+      network.start(8);
+      var unused = network.node(4).submit(Transaction.ofUtf8("later"));
+      Await.until("a later payload", () -> network.roster(8).transactions().contains("later"));
+      assertFalse(network.roster(8).transactions().containsAll(early));
+    }
+  }
+
+  /** Returns the transactions that were decided before the new members started. */
+  private static Set<String> replaceFoundersByLateNodes(ChangingNetwork network, boolean retrieve) {
+    network.start(0, 1, 2, 3);
+    for (int i = 0; i < 5; i++) {
+      network.awaitProgress();
+    }
+    Set<String> early = Set.copyOf(network.submitted);
+    network.options = network.options.withRetrieval(retrieve);
+    network.start(4, 5, 6, 7);
+    if (retrieve) {
+      network.await(
+          "the payloads",
+          node ->
+              network.rosters.values().stream()
+                  .allMatch(each -> each.transactions().containsAll(early)));
+    }
+    network.name(4, 5, 6, 7);
+    network.await("epoch 2", node -> node.epochStatus().membership().epoch().equals(new Epoch(2)));
+    network.stop(0, 1, 2, 3);
+    return early;
   }
 
   @Test

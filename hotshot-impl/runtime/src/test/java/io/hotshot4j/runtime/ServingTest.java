@@ -148,6 +148,7 @@ class ServingTest {
         new Answers(
             new BlockLog(storage, history.block(LENGTH)),
             epoch -> Custody.of(genesis, keys.get(0).publicKey()),
+            epoch -> Optional.empty(),
             snapshots),
         outbound,
         strangers,

@@ -283,7 +283,9 @@ final class Engine implements DispersedMode.LatePayloads {
 
   /** What peers want that the replica need not know of. */
   private Network.Requests newRequests() {
-    Answers answers = new Answers(log, epoch -> node.epochs.parts(epoch).custody(), snapshots);
+    Answers answers =
+        new Answers(
+            log, epoch -> node.epochs.parts(epoch).custody(), node.epochs::rootIfEnded, snapshots);
     Serving serving =
         new Serving(answers, node.outbound, node.strangers, node.scheduling, this::fail);
     node.closers.add(serving::close);

@@ -39,6 +39,12 @@ final class Restoration {
 
   boolean handedOver;
 
+  /** How often all seats have been asked for shares. */
+  int passes;
+
+  /** After so many passes this gives way to payloads that are waiting. */
+  long passesAllowed = 1;
+
   final Custody custody;
   private final PayloadCheck check;
   private final Map<Integer, VidShare> shares = new HashMap<>();
@@ -75,6 +81,7 @@ final class Restoration {
       int member = Math.floorMod(first + passed, members);
       passed = (passed + 1) % members;
       if (passed == 0) {
+        passes++;
         gathering = false; // Those who keep payloads may be back.
       }
       if (member != custody.self() && !shares.containsKey(member)) {

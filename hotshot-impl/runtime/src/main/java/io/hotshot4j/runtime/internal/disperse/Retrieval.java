@@ -26,6 +26,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,6 +66,9 @@ public final class Retrieval implements Wanted {
 
   static final long MOST_PATIENCE_NANOS = 8 * LEAST_PATIENCE_NANOS;
 
+  /** Each attempt at a payload may take twice as many passes as the last, up to this number. */
+  private static final long MOST_PASSES = 16;
+
   /** A block that cannot be read is tried again after a pause that doubles between these. */
   private static final long FIRST_REREAD_NANOS = 1_000_000_000L;
 
@@ -87,6 +91,10 @@ public final class Retrieval implements Wanted {
   private volatile Map<Hash, Custody> commitments = Map.of();
 
   private final Deque<BlockHeight> waiting = new ArrayDeque<>();
+
+  /** Payloads that nobody supplied, with the passes that their next attempt may take. */
+  private final Map<BlockHeight, Long> postponed = new LinkedHashMap<>();
+
   private final Map<BlockHeight, Restoration> active = new TreeMap<>();
   private final Map<Epoch, Holders> holders = new HashMap<>();
   private final Set<BlockHeight> unreadable = new TreeSet<>();
@@ -153,7 +161,7 @@ public final class Retrieval implements Wanted {
           for (BlockHeight height : heights) {
             if (waiting.size() >= MAX_WAITING) {
               askAgain = true;
-            } else if (!active.containsKey(height)) {
+            } else if (!active.containsKey(height) && !postponed.containsKey(height)) {
               waiting.add(height);
             }
           }
@@ -236,11 +244,16 @@ public final class Retrieval implements Wanted {
       unreadable.clear();
       rereadPauseNanos = Math.min(2 * rereadPauseNanos, LONGEST_REREAD_NANOS);
     }
+    postponeFruitless();
+    while (!postponed.isEmpty() && active.size() < MAX_ACTIVE && retries() < MAX_ACTIVE / 2) {
+      BlockHeight height = postponed.keySet().iterator().next();
+      begin(height, Objects.requireNonNull(postponed.remove(height)));
+    }
     while (active.size() < MAX_ACTIVE && !waiting.isEmpty()) {
-      begin(waiting.remove());
+      begin(waiting.remove(), 1);
     }
     publish();
-    if (waiting.isEmpty() && askAgain) {
+    if (waiting.isEmpty() && askAgain && postponed.size() < MAX_WAITING / 2) {
       askAgain = false;
       moreWanted.accept(this);
     }
@@ -250,6 +263,28 @@ public final class Retrieval implements Wanted {
       pause = Math.min(pause, goOn(each, now));
     }
     return pause;
+  }
+
+  /** Payloads may be lost with the members that held them, and must not hold up the others. */
+  private void postponeFruitless() {
+    long now = scheduling.nanoTime();
+    for (Restoration each : List.copyOf(active.values())) {
+      if (!each.handedOver
+          && each.passes >= each.passesAllowed
+          && now - each.askedNanos >= each.patience
+          && !(waiting.isEmpty() && postponed.isEmpty())) {
+        active.remove(each.block.height());
+        if (postponed.size() < MAX_WAITING) {
+          postponed.put(each.block.height(), Math.min(2 * each.passesAllowed, MOST_PASSES));
+        } else {
+          askAgain = true;
+        }
+      }
+    }
+  }
+
+  private long retries() {
+    return active.values().stream().filter(each -> each.passesAllowed > 1).count();
   }
 
   private void publish() {
@@ -265,7 +300,7 @@ public final class Retrieval implements Wanted {
     commitments = byVid;
   }
 
-  private void begin(BlockHeight height) {
+  private void begin(BlockHeight height, long passes) {
     Optional<BlockRecord> stored = read(height);
     if (stored.isEmpty() || active.containsKey(height)) {
       return; // Pruned, so it cannot be verified any more; or asked for twice.
@@ -273,6 +308,7 @@ public final class Retrieval implements Wanted {
     Block block = stored.get().block();
     Custody custody = holders(block).custody;
     Restoration restoration = new Restoration(block, custody, checks.apply(custody));
+    restoration.passesAllowed = passes;
     active.put(height, restoration);
     if (block.header().payloadLength() == 0 || !stored.get().payload().isEmpty()) {
       handOver(restoration, BlockLog.payload(stored.get()));

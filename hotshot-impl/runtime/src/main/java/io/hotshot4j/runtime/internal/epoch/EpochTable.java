@@ -162,6 +162,14 @@ public final class EpochTable implements KnownEpochs {
         || trusted.leaf().equals(epochs.at(trusted.height().next()).root().commitment());
   }
 
+  /** Returns the root certificate of an epoch, if that epoch has ended. */
+  public Optional<QuorumCertificate> rootIfEnded(Epoch epoch) {
+    return epochs
+        .end(epoch)
+        .flatMap(end -> epochs.membership(epoch))
+        .map(Membership::rootCertificate);
+  }
+
   /** Returns the height from which the log must keep blocks because they hold the only ends. */
   public long neededFrom() {
     return storage.keepsEnds()

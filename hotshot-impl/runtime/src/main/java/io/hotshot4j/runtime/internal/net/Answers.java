@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Message;
@@ -33,6 +34,7 @@ public final class Answers {
 
   private final BlockLog log;
   private final Function<Epoch, Custody> custody;
+  private final Function<Epoch, Optional<QuorumCertificate>> rootIfEnded;
   private final boolean dispersed;
   private final Snapshots snapshots;
 
@@ -49,8 +51,14 @@ public final class Answers {
    * From a log.
    *
    * @param custody gives the custody of an epoch
+   * @param rootIfEnded gives the root certificate of an epoch, if that epoch has ended
    */
-  public Answers(BlockLog log, Function<Epoch, Custody> custody, Snapshots snapshots) {
+  public Answers(
+      BlockLog log,
+      Function<Epoch, Custody> custody,
+      Function<Epoch, Optional<QuorumCertificate>> rootIfEnded,
+      Snapshots snapshots) {
+    this.rootIfEnded = rootIfEnded;
     this.log = log;
     this.custody = custody;
     this.dispersed = custody.apply(Epoch.FIRST).isDispersed();
@@ -82,15 +90,26 @@ public final class Answers {
 
   private Optional<Answer> block(BlockRequest request) {
     Optional<BlockRecord> record = log.block(request.leaf());
-    if (record.isEmpty() || record.get().justify().isEmpty()) {
+    Optional<QuorumCertificate> justify = record.flatMap(this::justify);
+    if (justify.isEmpty()) {
       return Optional.empty();
     }
     Bytes payload = request.withPayload() ? record.get().payload() : Bytes.EMPTY;
     return Optional.of(
         new Answer(
-            new BlockResponse(record.get().block(), record.get().justify().get(), payload),
+            new BlockResponse(record.get().block(), justify.get(), payload),
             HEADER_BYTES + payload.length(),
             0));
+  }
+
+  /**
+   * A block that came in a range has no certificate for its parent. Once its epoch has ended, this
+   * node may be the only holder of its payload, and the root certificate stands in.
+   */
+  private Optional<QuorumCertificate> justify(BlockRecord record) {
+    return record.justify().isPresent() || !dispersed
+        ? record.justify()
+        : rootIfEnded.apply(record.block().leaf().epoch());
   }
 
   /** The own share as stored, or that of any member, made of the payload. */

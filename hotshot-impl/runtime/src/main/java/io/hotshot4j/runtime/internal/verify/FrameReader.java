@@ -2,11 +2,13 @@ package io.hotshot4j.runtime.internal.verify;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.internal.MessageEpoch;
@@ -248,6 +250,20 @@ public final class FrameReader {
       bursts.before(vote);
     }
     check.reset();
+    if (message instanceof BlockResponse response && isForRetrievalOnly(response)) {
+      shared.pendingRequests().answered(from, response);
+      Block block = response.block();
+      if (shared.wanted().takes(block.commitment())) {
+        boolean matches = check.matches(block.header(), response.payload());
+        shared
+            .wanted()
+            .onBlock(
+                from,
+                block.commitment(),
+                matches ? check.payload(block.header()) : Optional.empty());
+      }
+      return Optional.empty();
+    }
     Verification verification = by.check(from, message);
     if (verification instanceof Verification.Failed failed) {
       shared.rejections().add(from, failed.rejection().reason());
@@ -264,6 +280,15 @@ public final class FrameReader {
       }
     }
     return Optional.of(passed);
+  }
+
+  /** Whether the root certificate stands in for that of the block's parent. */
+  private boolean isForRetrievalOnly(BlockResponse response) {
+    Leaf leaf = response.block().leaf();
+    QuorumCertificate root = shared.epochs().parts(leaf.epoch()).membership().rootCertificate();
+    return custody.isDispersed()
+        && response.justify().equals(root)
+        && !root.leaf().equals(leaf.parent());
   }
 
   private Optional<Arrival> verify(PeerId from, Message message) {
