@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +49,9 @@ final class Collector {
   static final int MAX_DELAY = 32;
 
   private static final int ENDS_PER_ROUND = 8;
+
+  /** The limit on answers to all non-members together. The engine's does not see these frames. */
+  private static final int NON_MEMBER_BYTES_PER_TICK = 32 << 10;
 
   /** Sends messages, which may be lost. */
   interface Peers {
@@ -76,13 +81,19 @@ final class Collector {
   private final NavigableSet<Epoch> lacking = new TreeSet<>();
 
   /** Those of them whose state is known. */
-  private final Map<Epoch, Open> open = new TreeMap<>();
+  private final NavigableMap<Epoch, Open> open = new TreeMap<>();
 
   private final NavigableSet<Epoch> stored = new TreeSet<>();
   private Epoch current = Epoch.FIRST;
   private Optional<Receipts> receipts = Optional.empty();
   private int delay;
   private int ticksLeft;
+
+  /** The bytes that non-members may still get. A long answer overdraws it for several ticks. */
+  private int allowance;
+
+  /** The members of the current and the previous epoch, whose answers are not limited. */
+  private Set<PeerId> served = Set.of();
 
   /**
    * Creates a collector.
@@ -124,6 +135,7 @@ final class Collector {
   void tick() {
     followEpochs();
     List.copyOf(lacking).stream().filter(end -> !open.containsKey(end)).forEach(this::begin);
+    allowance = Math.min(0, allowance) + NON_MEMBER_BYTES_PER_TICK;
     inbox.drain().forEach(this::handle);
     if (file.save()) {
       List.copyOf(open.keySet()).forEach(this::finish);
@@ -141,6 +153,11 @@ final class Collector {
   private void followEpochs() {
     while (current.compareTo(epochs.latest().epoch()) < 0) {
       lacking.add(current);
+      served =
+          Stream.of(current, current.next())
+              .flatMap(epoch -> membership(epoch).committee().members().stream())
+              .map(member -> member.key().toPeerId())
+              .collect(Collectors.toSet());
       current = current.next();
       inbox.admit(membership(current).committee());
       receipts = Optional.empty();
@@ -225,9 +242,9 @@ final class Collector {
     Optional<Receipts> forEnd = receipts.filter(all -> all.end().equals(end));
     if (message instanceof Fetch) {
       signatures(end)
-          .ifPresent(it -> peers.send(received.from(), new Signatures(end, it.signatures())));
+          .ifPresent(it -> answer(received.from(), new Signatures(end, it.signatures())));
     } else if (message instanceof Poll) {
-      forEnd.flatMap(Receipts::own).ifPresent(own -> peers.send(received.from(), own));
+      forEnd.flatMap(Receipts::own).ifPresent(own -> answer(received.from(), own));
     } else if (received.isMember() && message instanceof Receipt receipt) {
       forEnd.ifPresent(all -> all.add(receipt));
     } else if (received.isMember() && message instanceof Signatures some) {
@@ -236,10 +253,23 @@ final class Collector {
     }
   }
 
-  /** The choice is random, so that neither an end nor a peer that never answers blocks others. */
+  private void answer(PeerId to, Message message) {
+    if (served.contains(to)) {
+      peers.send(to, message);
+    } else if (allowance > 0) {
+      allowance -= message.encoded().length();
+      peers.send(to, message);
+    }
+  }
+
+  /**
+   * Half of a round is for the latest ends, which leavers wait for. The other ends and the peers
+   * are chosen at random, so that neither an end nor a peer that never answers blocks others.
+   */
   private void ask() {
-    List<Map.Entry<Epoch, Open>> ends = new ArrayList<>(open.entrySet());
-    Collections.shuffle(ends, random);
+    List<Map.Entry<Epoch, Open>> ends = new ArrayList<>(open.descendingMap().entrySet());
+    Collections.shuffle(
+        ends.subList(Math.min(ends.size(), ENDS_PER_ROUND / 2), ends.size()), random);
     for (Map.Entry<Epoch, Open> entry : ends.subList(0, Math.min(ends.size(), ENDS_PER_ROUND))) {
       Epoch end = entry.getKey();
       entry.getValue().own().ifPresent(own -> peers.broadcast(new Signatures(end, List.of(own))));

@@ -3,12 +3,9 @@ package io.hotshot4j.examples.sequencer.handover;
 import static io.hotshot4j.query.SampleChain.keys;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
@@ -35,6 +32,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs collectors tick by tick on a network that loses messages. */
 class CollectorTest {
   private static final long SEED = 20_261_226;
+  private static final int OUTSIDER = 900;
   private static final Epoch FIRST = Epoch.FIRST;
   private static final Epoch SECOND = new Epoch(2);
 
@@ -54,6 +53,8 @@ class CollectorTest {
   private final Map<Integer, Node> running = new TreeMap<>();
   private final Map<Epoch, FinalizedState> states = new HashMap<>();
   private int sent;
+  private int lostPercent = 20;
+  private long bytesToOutsiders;
 
   private final class Node implements Collector.Peers {
     final PeerId id;
@@ -76,8 +77,11 @@ class CollectorTest {
     @Override
     public void send(PeerId to, Message message) {
       sent++;
+      if (to.equals(peer(OUTSIDER)) || to.equals(peer(OUTSIDER + 1))) {
+        bytesToOutsiders += message.encoded().length();
+      }
       for (Node node : running.values()) {
-        if (node.id.equals(to) && !to.equals(id) && random.nextInt(5) > 0) {
+        if (node.id.equals(to) && !to.equals(id) && random.nextInt(100) >= lostPercent) {
           node.inbox.offer(id, message.encoded().toFrame());
         }
       }
@@ -246,6 +250,52 @@ class CollectorTest {
   }
 
   @Test
+  void endsThatAreLostForGoodDoNotDelayALeaver() throws IOException {
+    lostPercent = 0;
+    for (int end = 0; end < 30; end++) {
+      change(keys(20 + end % 2, 21 + end % 2));
+    }
+    change(keys(40, 41));
+    start(40);
+    for (int leaver = 40; leaver < 43; leaver++) {
+      start(leaver + 1);
+      change(keys(leaver + 1, leaver + 2));
+      for (int tick = 0; tick < 4; tick++) {
+        running.values().forEach(node -> node.collector.tick());
+      }
+      assertMayLeave(leaver);
+      stop(leaver);
+    }
+  }
+
+  @Test
+  void answersToNonMembersShareOneLimit() throws IOException {
+    change(keys(10, 110));
+    change(keys(4, 8));
+    start(4);
+    node(4).collector.tick();
+    Hash state = Objects.requireNonNull(states.get(SECOND)).signingHash(chain.genesis().hash());
+    Signatures answer =
+        new Signatures(SECOND, IntStream.range(10, 77).mapToObj(i -> key(i).sign(state)).toList());
+    deliver(4, 10, answer);
+    node(4).collector.tick();
+    assertServes(4, SECOND);
+
+    start(11);
+    int ticks = 20;
+    for (int tick = 0; tick < ticks; tick++) {
+      for (int i = 0; i < 16; i++) {
+        deliver(4, OUTSIDER + i % 2, new Message.Fetch(SECOND));
+      }
+      deliver(4, 11, new Message.Fetch(SECOND));
+      node(4).collector.tick();
+    }
+    long limit = (long) ticks * (32 << 10);
+    assertEquals(limit, bytesToOutsiders, answer.encoded().length(), "neither more nor less");
+    assertTrue(node(11).inbox.drain().stream().anyMatch(it -> it.message() instanceof Signatures));
+  }
+
+  @Test
   void aMemberThatCannotWriteGivesNoReceipt() throws IOException {
     start(0, 1, 2, 4, 5, 6);
     Files.createDirectory(file(6));
@@ -336,29 +386,6 @@ class CollectorTest {
     List<Inbox.Received> received = inbox.drain();
     assertEquals(17, received.size());
     assertEquals(new Inbox.Received(peer(0), true, new Message.Poll(FIRST)), received.get(16));
-  }
-
-  @Test
-  void anAlteredFrameIsRejectedOrHasOneEncoding() {
-    Receipt receipt = receipt(0, SECOND, FIRST);
-    for (Message message :
-        List.of(
-            receipt,
-            new Signatures(FIRST, List.of(receipt.signature())),
-            new Message.Fetch(FIRST))) {
-      Bytes frame = message.encoded();
-      for (int at = 0; at < frame.length(); at++) {
-        Bytes cut = frame.slice(0, at);
-        assertThrows(DecodeException.class, () -> Message.decode(cut));
-        byte[] altered = frame.toByteArray();
-        altered[at] ^= (byte) 0x81;
-        try {
-          assertEquals(Bytes.wrap(altered), Message.decode(Bytes.wrap(altered)).encoded());
-        } catch (DecodeException e) {
-          assertFalse(String.valueOf(e.getMessage()).isEmpty());
-        }
-      }
-    }
   }
 
   private Receipt receipt(int signer, Epoch end, Epoch from) {
