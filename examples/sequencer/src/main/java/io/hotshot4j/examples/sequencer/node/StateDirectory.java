@@ -10,6 +10,7 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -41,9 +42,21 @@ public final class StateDirectory implements AutoCloseable {
   /**
    * Opens and locks a directory, creating it if necessary.
    *
-   * @throws SequencerException if it cannot be used or another process has locked it
+   * @throws SequencerException if it cannot be used, another process has locked it, or it holds an
+   *     {@linkplain #unfinishedImport unfinished import}
    */
   public static StateDirectory open(Path directory) {
+    StateDirectory opened = openForImport(directory);
+    Optional<String> unfinished = opened.unfinishedImport();
+    if (unfinished.isPresent()) {
+      opened.close();
+      throw new SequencerException(unfinished.get());
+    }
+    return opened;
+  }
+
+  /** Like {@link #open}, but also opens a directory that holds an unfinished import. */
+  public static StateDirectory openForImport(Path directory) {
     return open(directory, StateDirectory::pause);
   }
 
@@ -185,6 +198,27 @@ public final class StateDirectory implements AutoCloseable {
     return directory.resolve("end-signatures");
   }
 
+  /** Returns the file that holds the checkpoint of an import until that import has succeeded. */
+  public Path importMark() {
+    return directory.resolve("unfinished-import");
+  }
+
+  /** Returns why nothing may use the blocks here, if an import with a checkpoint is unfinished. */
+  public Optional<String> unfinishedImport() {
+    String checkpoint;
+    try {
+      checkpoint = Files.readString(importMark()).strip();
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of("cannot read " + importMark() + ": " + e);
+    }
+    return Optional.of(
+        ("an import with --checkpoint %s into %s has not succeeded, so the blocks there may be"
+                + " forged: import again with that checkpoint or a later one, or use a new directory")
+            .formatted(checkpoint, directory));
+  }
+
   /** Returns the stored genesis, if there is one. */
   public Optional<Genesis> genesis() {
     return Files.exists(genesisFile())
@@ -230,7 +264,8 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  private Path genesisFile() {
+  /** Returns the path of the stored genesis. */
+  public Path genesisFile() {
     return directory.resolve("genesis.json");
   }
 }

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.node.BlockTreeFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
@@ -34,8 +35,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Imports a chain from an untrusted file into a node's storage. A block is written once it is known
  * to be final and to extend the previous block. An interrupted import can be repeated with the same
- * file. A node can also start on a partial import, unless the chain begins above block 1 and the
- * block of its snapshot has not been imported yet.
+ * file. A node can also start on a partial import, unless it had a checkpoint ({@link
+ * ImportGuard}), or the chain begins above block 1 and the block of its snapshot has not been
+ * imported yet.
  */
 public final class ChainImport {
   /** Blocks checked together, by all processors. */
@@ -50,6 +52,7 @@ public final class ChainImport {
   private final Path place;
   private final ChainFileReader file;
   private final FileStorage storage;
+  private final ImportGuard guard;
   private final boolean own;
   private final Progress progress;
   private final Epochs epochs;
@@ -60,9 +63,6 @@ public final class ChainImport {
 
   /** The highest block that was there before. */
   private long present;
-
-  /** The highest block that this import has written, or 0. */
-  private long added;
 
   private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
   private List<WriteBatch.DecidedRecord> unproven = new ArrayList<>();
@@ -78,11 +78,13 @@ public final class ChainImport {
       ChainFileReader file,
       FileStorage storage,
       Epochs epochs,
+      ImportGuard guard,
       boolean own,
       Progress progress) {
     this.place = directory;
     this.file = file;
     this.storage = storage;
+    this.guard = guard;
     this.own = own;
     this.progress = progress;
     this.epochs = epochs;
@@ -101,7 +103,10 @@ public final class ChainImport {
     return run(name, in, directory, expected, Optional.empty(), progress);
   }
 
-  /** The same, but refuses a file that lacks the checkpoint before it writes anything. */
+  /**
+   * The same, but refuses a file that lacks the checkpoint before it writes anything, and leaves
+   * nothing that a node would start from if it fails later.
+   */
   public static ChainReport run(
       String name,
       InputStream in,
@@ -128,6 +133,37 @@ public final class ChainImport {
           "no epoch in %s ends with the checkpoint %s: the file holds another chain, or the checkpoint is not the last block of an epoch"
               .formatted(name, trusted));
     }
+    if (file.first() > 1 && file.snapshot().isPresent()) {
+      requireLinked(name, file, trusted, file.snapshot().get());
+    }
+  }
+
+  /**
+   * Former members can sign false ends and with them certify the real checkpoint. An end below the
+   * checkpoint is therefore real only if it is among the file's blocks. The others may describe the
+   * past, as for a node that fetches a snapshot, but must not name the members that it begins with.
+   */
+  private static void requireLinked(
+      String name, ChainFileReader file, Checkpoint trusted, Bytes snapshot) {
+    BlockHeight height;
+    try {
+      height = StoredRecords.snapshot(snapshot).block().height();
+    } catch (DecodeException e) {
+      throw unreadableSnapshot(file, e);
+    }
+    Membership members = file.epochs().at(height.next());
+    long root = members.root().height().value();
+    if (root > 0 && root < Math.min(file.first(), trusted.height().value())) {
+      throw new SequencerException(
+          ("%s begins with a snapshot of block %s, but nothing links the members of epoch %s to the"
+                  + " checkpoint: use an export with a snapshot at or after the checkpoint, or one"
+                  + " that includes block %s")
+              .formatted(name, height, members.epoch(), root));
+    }
+  }
+
+  private static SequencerException unreadableSnapshot(ChainFileReader file, DecodeException e) {
+    return fault(file.first(), "the snapshot before it cannot be read: " + e.getMessage());
   }
 
   /** The same with a file that was opened, whose records may be a node's own. */
@@ -143,22 +179,47 @@ public final class ChainImport {
       boolean own,
       Optional<Checkpoint> checkpoint,
       Progress progress) {
-    try (StateDirectory directory = StateDirectory.open(path)) {
+    try (StateDirectory directory = StateDirectory.openForImport(path)) {
       directory
           .genesis()
           .ifPresent(
               genesis ->
                   requireSame(name, file.genesis(), genesis, "the genesis in " + directory.path()));
       Epochs epochs = importedEpochs(directory, file.genesis());
-      directory.store(file.genesis());
-      try (FileStorage storage = FileStorage.open(directory.consensus())) {
-        return new ChainImport(directory.path(), file, storage, epochs, own, progress)
-            .run(checkpoint);
+      ImportGuard guard = new ImportGuard(directory, checkpoint);
+      try {
+        return write(directory, file, epochs, guard, own, progress);
+      } catch (SequencerException e) {
+        throw guard.undo(e);
       }
     } catch (IOException e) {
       throw new SequencerException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static ChainReport write(
+      StateDirectory directory,
+      ChainFileReader file,
+      Epochs epochs,
+      ImportGuard guard,
+      boolean own,
+      Progress progress) {
+    try {
+      if (!directory.hasRun()) {
+        guard.beforeWrite();
+      }
+      directory.store(file.genesis());
+      ChainReport report;
+      try (FileStorage storage = FileStorage.open(directory.consensus())) {
+        report =
+            new ChainImport(directory.path(), file, storage, epochs, guard, own, progress).run();
+      }
+      guard.release();
+      return report;
+    } catch (IOException e) {
+      throw new SequencerException(String.valueOf(e.getMessage()), e);
     } catch (CompletionException e) {
-      throw new SequencerException("cannot write to " + path + ": " + e.getCause(), e);
+      throw new SequencerException("cannot write to " + directory.path() + ": " + e.getCause(), e);
     }
   }
 
@@ -193,22 +254,6 @@ public final class ChainImport {
           directory.path()
               + " belongs to a node that has already run and gets its blocks from the network:"
               + " specify a new directory");
-    }
-  }
-
-  /** A former committee can certify other blocks, which shows only at the end of its epoch. */
-  private ChainReport run(Optional<Checkpoint> checkpoint) throws IOException {
-    try {
-      return run();
-    } catch (SequencerException e) {
-      if (added == 0 || checkpoint.filter(it -> it.height().value() > added).isEmpty()) {
-        throw e;
-      }
-      throw new SequencerException(
-          ("%s. The blocks in %s do not reach the checkpoint and may be forged: do not start a node"
-                  + " on it before an import has succeeded, or delete it")
-              .formatted(e.getMessage(), place),
-          e);
     }
   }
 
@@ -284,7 +329,7 @@ public final class ChainImport {
     try {
       check.expect(snapshot.get());
     } catch (DecodeException e) {
-      throw fault(first, "the snapshot before it cannot be read: " + e.getMessage());
+      throw unreadableSnapshot(file, e);
     }
   }
 
@@ -352,6 +397,9 @@ public final class ChainImport {
     if (height == present && !isPresent(block)) {
       throw fault(height, place + " has a different block at this height");
     }
+    if (height > present) {
+      guard.beforeWrite();
+    }
     keepEnds(block.height());
     if (height == present) {
       return;
@@ -370,7 +418,6 @@ public final class ChainImport {
             List.of(new WriteBatch.BlockRecord(block.commitment(), block.view(), parts)),
             check.isProven() ? unproven : List.of()),
         Durability.BUFFERED);
-    added = height;
     if (check.isProven()) {
       unproven = new ArrayList<>();
     }

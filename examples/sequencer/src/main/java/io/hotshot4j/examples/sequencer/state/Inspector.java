@@ -68,6 +68,7 @@ public final class Inspector {
   }
 
   private Inspection inspect() {
+    directory.unfinishedImport().ifPresent(problems::add);
     Optional<Genesis> genesis = genesis();
     Optional<StorageView> storage = storage();
     try {

@@ -47,6 +47,10 @@ final class StoredState implements AutoCloseable {
    */
   static StoredState open(Path path) {
     StateDirectory directory = StateDirectory.look(path);
+    Optional<String> unfinished = directory.unfinishedImport();
+    if (unfinished.isPresent()) {
+      throw new SequencerException(unfinished.get());
+    }
     if (!directory.hasRun()) {
       throw new SequencerException(
           path + " is not the state directory of a sequencer that has run: consensus/ is missing");

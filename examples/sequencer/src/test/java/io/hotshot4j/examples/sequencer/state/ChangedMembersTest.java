@@ -26,20 +26,16 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.examples.sequencer.members.SampleEndings;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.StorageView;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -48,8 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The tools for state directories follow a chain through its epochs. */
 class ChangedMembersTest {
   private static final Progress QUIET = (what, done, total) -> {};
-  private static final List<DecidedBlock> BLOCKS = blocks(new SampleChain(), 9);
-  private static final List<EpochEnd> ENDS = endsIn(BLOCKS);
+  static final List<DecidedBlock> BLOCKS = blocks(new SampleChain(), 9);
+  static final List<EpochEnd> ENDS = endsIn(BLOCKS);
 
   @TempDir private Path temporary = Path.of(".");
 
@@ -73,16 +69,16 @@ class ChangedMembersTest {
         .toList();
   }
 
-  private static SampleFile head(String magic, List<EpochEnd> ends, List<DecidedBlock> blocks) {
+  static SampleFile head(String magic, List<EpochEnd> ends, List<DecidedBlock> blocks) {
     long first = blocks.get(0).height().value();
     return new SampleFile(magic, SampleChain.GENESIS, first, first + blocks.size() - 1).ends(ends);
   }
 
-  private static byte[] file(List<EpochEnd> ends, List<DecidedBlock> blocks) {
+  static byte[] file(List<EpochEnd> ends, List<DecidedBlock> blocks) {
     return head("HS4JCHN1", ends, blocks).all(blocks).bytes();
   }
 
-  private static byte[] range(int first, int last) {
+  static byte[] range(int first, int last) {
     return file(endsIn(BLOCKS.subList(0, last)), BLOCKS.subList(first - 1, last));
   }
 
@@ -98,7 +94,7 @@ class ChangedMembersTest {
     }
   }
 
-  private static void assertRefused(String why, Executable job) {
+  static void assertRefused(String why, Executable job) {
     String message = String.valueOf(assertThrows(SequencerException.class, job).getMessage());
     assertTrue(message.contains(why), message);
   }
@@ -214,26 +210,6 @@ class ChangedMembersTest {
       SampleFile.load(range(1, 9), directory);
       assertEquals(9, StateCheck.run(directory, QUIET).last());
     }
-  }
-
-  @Test
-  void anImportThatFailsBelowTheCheckpointSaysThatItsBlocksMayBeForged() {
-    SampleChain chain = new SampleChain();
-    List<DecidedBlock> forged = new ArrayList<>(BLOCKS);
-    forged.set(0, chain.next(transaction(1, "forged")));
-    assertTrue(failureWithCheckpoint(forged, "forged").contains("do not start a node on it"));
-
-    List<DecidedBlock> damaged = new ArrayList<>(BLOCKS);
-    damaged.set(3, BLOCKS.get(4));
-    assertFalse(failureWithCheckpoint(damaged, "damaged").contains("do not start"));
-  }
-
-  private String failureWithCheckpoint(List<DecidedBlock> blocks, String directory) {
-    InputStream in = new ByteArrayInputStream(file(ENDS, blocks));
-    Optional<Checkpoint> checkpoint = Optional.of(Checkpoint.of(ENDS.get(0)));
-    Path path = temporary.resolve(directory);
-    Executable job = () -> ChainImport.run("file", in, path, Optional.empty(), checkpoint, QUIET);
-    return String.valueOf(assertThrows(SequencerException.class, job).getMessage());
   }
 
   @Test

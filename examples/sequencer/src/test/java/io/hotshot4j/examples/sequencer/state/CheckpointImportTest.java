@@ -1,0 +1,125 @@
+package io.hotshot4j.examples.sequencer.state;
+
+import static io.hotshot4j.examples.sequencer.state.ChangedMembersTest.BLOCKS;
+import static io.hotshot4j.examples.sequencer.state.ChangedMembersTest.ENDS;
+import static io.hotshot4j.examples.sequencer.state.ChangedMembersTest.assertRefused;
+import static io.hotshot4j.examples.sequencer.state.ChangedMembersTest.file;
+import static io.hotshot4j.examples.sequencer.state.ChangedMembersTest.head;
+import static io.hotshot4j.examples.sequencer.state.ChangedMembersTest.range;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.examples.sequencer.node.StateDirectory;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.query.SampleChain;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node starts only from what the checkpoint confirms. Blocks 3 and 6 end the epochs. */
+class CheckpointImportTest {
+  private static final Progress QUIET = (what, done, total) -> {};
+  private static final String UNFINISHED = "an import with --checkpoint 6:";
+
+  @TempDir private Path directory = Path.of(".");
+
+  private static void load(byte[] file, Path path, int epoch, Progress progress) {
+    Optional<Checkpoint> checkpoint = Optional.of(Checkpoint.of(ENDS.get(epoch - 1)));
+    ChainImport.run(
+        "file", new ByteArrayInputStream(file), path, Optional.empty(), checkpoint, progress);
+  }
+
+  /** The first committee has certified another block 1. */
+  private static byte[] forged() {
+    List<DecidedBlock> blocks = new ArrayList<>(BLOCKS);
+    blocks.set(0, new SampleChain().next(SampleChain.transaction(1, "forged")));
+    return file(ENDS, blocks);
+  }
+
+  private static byte[] pruned(int first, int snapshot) {
+    BlockTree below = BlockTree.EMPTY;
+    for (DecidedBlock block : BLOCKS.subList(0, snapshot)) {
+      below = below.append(block.block().leaf().parent());
+    }
+    List<DecidedBlock> kept = BLOCKS.subList(first - 1, 9);
+    return head("HS4JCHN1", ENDS, kept).snapshot(BLOCKS.get(snapshot - 1), below).all(kept).bytes();
+  }
+
+  private void assertUnusableUntilAnImportSucceeds() {
+    assertRefused(UNFINISHED, () -> StateDirectory.open(directory).close());
+    assertRefused(UNFINISHED, () -> StateCheck.run(directory, QUIET));
+    assertRefused(
+        UNFINISHED, () -> StateBackup.write(directory, directory.resolve("copy"), false, QUIET));
+    assertTrue(Inspector.inspect(directory).problems().toString().contains(UNFINISHED));
+    assertRefused(UNFINISHED, () -> SampleFile.load(range(1, 9), directory));
+    assertRefused(UNFINISHED, () -> load(range(1, 9), directory, 1, QUIET));
+
+    load(range(1, 9), directory, 2, QUIET);
+    StateDirectory.open(directory).close();
+    assertEquals(9, StateCheck.run(directory, QUIET).last());
+  }
+
+  @Test
+  void aFailedImportLeavesANewDirectoryAsItWas() throws IOException {
+    Files.writeString(directory.resolve("key.pem"), "the operator's");
+    assertRefused("block 2 of the file", () -> load(forged(), directory, 2, QUIET));
+    try (Stream<Path> files = Files.list(directory)) {
+      assertEquals(
+          List.of("key.pem", "lock"), files.map(it -> "" + it.getFileName()).sorted().toList());
+    }
+    load(range(1, 9), directory, 2, QUIET);
+    assertEquals(9, StateCheck.run(directory, QUIET).last());
+  }
+
+  @Test
+  void aFailedExtensionBlocksTheDirectoryOnlyIfItHasWritten() {
+    SampleFile.load(range(1, 1), directory);
+    assertRefused("has a different block", () -> load(forged(), directory, 2, QUIET));
+    assertEquals(1, StateCheck.run(directory, QUIET).last());
+
+    List<DecidedBlock> broken = new ArrayList<>(BLOCKS);
+    broken.set(3, BLOCKS.get(4));
+    assertRefused(UNFINISHED, () -> load(file(ENDS, broken), directory, 2, QUIET));
+    assertRefused(
+        "block 1 of the file",
+        () ->
+            load(
+                file(ENDS, BLOCKS.subList(0, 9).stream().map(SampleFile::badlySigned).toList()),
+                directory,
+                2,
+                QUIET));
+    assertUnusableUntilAnImportSucceeds();
+  }
+
+  @Test
+  void anImportThatIsKilledBlocksTheDirectory() {
+    Progress killed =
+        (what, done, total) -> {
+          throw new InternalError("no handler runs");
+        };
+    assertThrows(InternalError.class, () -> load(range(1, 9), directory, 2, killed));
+    assertUnusableUntilAnImportSucceeds();
+  }
+
+  @Test
+  void aSnapshotNeedsACommitteeThatIsLinkedToTheCheckpoint() {
+    assertRefused(
+        "nothing links the members of epoch 2", () -> load(pruned(4, 5), directory, 2, QUIET));
+    assertTrue(StateDirectory.isUnused(directory));
+    for (int[] good : new int[][] {{2, 2, 2}, {3, 5, 2}, {4, 5, 1}, {4, 7, 2}, {8, 8, 2}}) {
+      Path path = directory.resolve(good[0] + "-" + good[1]);
+      load(pruned(good[0], good[1]), path, good[2], QUIET);
+      assertEquals(9, StateCheck.run(path, QUIET).last());
+    }
+  }
+}
