@@ -85,9 +85,13 @@ final class Founding {
     return chain != null && chain.isMember(key);
   }
 
-  /** Returns whether the genesis that this one presents becomes the network's when it joins. */
+  /**
+   * Returns whether the genesis that this one presents becomes the network's when it joins. A
+   * genesis of another size is adopted only with verified ends that {@linkplain #fits fit}.
+   */
   boolean wouldAdopt(Registrant registrant) {
-    return chain == null && registrant.provenGenesis().isPresent();
+    return chain == null
+        && registrant.provenGenesis().filter(one -> one.committee().size() == nodes).isPresent();
   }
 
   /**
@@ -108,8 +112,8 @@ final class Founding {
     if (own.isPresent() || chain != null) {
       return own;
     }
-    if (registrant.provenGenesis().isPresent()) {
-      return chainObjection(registrant, registrant.provenGenesis().get().chainId());
+    if (wouldAdopt(registrant)) {
+      return chainObjection(registrant, registrant.provenGenesis().orElseThrow().chainId());
     }
     Optional<Registrant> first =
         present.values().stream()

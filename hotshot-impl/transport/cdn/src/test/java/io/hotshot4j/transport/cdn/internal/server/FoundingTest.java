@@ -106,6 +106,19 @@ class FoundingTest {
   }
 
   @Test
+  void aGenesisOfAnotherSizeIsNotAdoptedOnAClaimAboutItsLatestEpoch() {
+    Optional<Genesis> small = Optional.of(genesisOf(1));
+    Registrant claimant = new Registrant(key(1), CHAIN, instance(1), true, small, Bytes.EMPTY, 3);
+    join(claimant);
+    assertEquals(Optional.empty(), founding.genesis());
+    assertFalse(founding.start(true));
+
+    Genesis real = genesisOf(4, 5, 6);
+    assertEquals(List.of(key(1)), List.copyOf(founding.join(restarted(4, real)).keySet()));
+    assertEquals(Optional.of(real), founding.genesis());
+  }
+
+  @Test
   void tooFewAreWaitedForAfterTheDelay() {
     join(fresh(1), fresh(2));
     assertFalse(founding.start(true));
