@@ -65,7 +65,7 @@ public final class BatchWriter implements AutoCloseable {
     Batches phase2 =
         new StateBatches(
             hotshot::height,
-            () -> hotshot.epochs().latest(),
+            hotshot::epochs,
             new Backlog(Backlog.of(hotshot, id.namespace()), id, rules, progress::stage),
             StateSignatures.onDemand(signatures),
             settings.maxStateAge());

@@ -1,6 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
+import com.google.common.base.Suppliers;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.ethereum.AbiWriter;
@@ -34,19 +36,28 @@ final class StateBatches implements Batches {
   }
 
   private final LongSupplier hotshotHeight;
-  private final Supplier<Membership> hotshotEpoch;
+  private final Supplier<EpochHistory> fetchEpochs;
   private final Backlog backlog;
   private final Certificates certificates;
   private final Duration maxStateAge;
 
+  /** Fetched once. It stays current, because the client fetches the ends that its blocks need. */
+  private final Supplier<EpochHistory> epochs;
+
+  /**
+   * Creates the batches of one rollup.
+   *
+   * @param fetchEpochs asks a node for further ends, with the client that the backlog reads from
+   */
   StateBatches(
       LongSupplier hotshotHeight,
-      Supplier<Membership> hotshotEpoch,
+      Supplier<EpochHistory> fetchEpochs,
       Backlog backlog,
       Certificates certificates,
       Duration maxStateAge) {
     this.hotshotHeight = hotshotHeight;
-    this.hotshotEpoch = hotshotEpoch;
+    this.fetchEpochs = fetchEpochs;
+    this.epochs = Suppliers.memoize(fetchEpochs::get);
     this.backlog = backlog;
     this.certificates = certificates;
     this.maxStateAge = maxStateAge;
@@ -59,12 +70,9 @@ final class StateBatches implements Batches {
     Bytes newest = lightClient.read("newest()", 4);
     long epoch = Contract.number(newest, 0);
     long finalized = Contract.number(newest, 1);
-    // In this order, so that the height is never in a later epoch.
-    long height = hotshotHeight.getAsLong();
-    Membership latest = hotshotEpoch.get();
-    if (epoch < latest.epoch().value()) {
-      AbiWriter end = certificates.atEnd(signers(lightClient, epoch));
-      return Optional.of(new Batch(end.call("update" + ARGUMENTS), true, Optional.of(address)));
+    Membership latest = epochs.get().latest();
+    if (epoch > latest.epoch().value()) {
+      latest = fetchEpochs.get().latest();
     }
     if (epoch > latest.epoch().value()) {
       throw new IOException(
@@ -72,18 +80,55 @@ final class StateBatches implements Batches {
                   + " lasts, put the current members' URLs in --sequencer-url")
               .formatted(epoch, latest.epoch()));
     }
+    if (!hasEnded(epoch)) {
+      try {
+        Optional<Batch> batch = within(latest, finalized, rollup, address);
+        if (!hasEnded(epoch)) {
+          return batch;
+        }
+      } catch (IOException e) {
+        if (!hasEnded(epoch)) {
+          throw e;
+        }
+      }
+    }
+    AbiWriter end = certificates.atEnd(signers(lightClient, epoch));
+    return Optional.of(new Batch(end.call("update" + ARGUMENTS), true, Optional.of(address)));
+  }
+
+  private boolean hasEnded(long epoch) {
+    return epoch < epochs.get().latest().epoch().value();
+  }
+
+  /** Returns the next call if this epoch lasts. The blocks and states may show that it does not. */
+  private Optional<Batch> within(
+      Membership epoch, long finalized, Contract rollup, EthereumAddress address)
+      throws IOException, InterruptedException {
+    Contract lightClient = new Contract(rollup.provider(), address);
+    long height = hotshotHeight.getAsLong();
     // The committee signs only blocks above the end of the previous epoch.
-    boolean isNewer = height > Math.max(finalized, latest.root().height().value());
+    boolean isNewer = height > Math.max(finalized, epoch.root().height().value());
     long written = Contract.number(rollup.read("sequencedUntil()", 1), 0);
     if (backlog.hasTransaction(written, isNewer ? height : Math.min(height, finalized))) {
-      AbiWriter state = isNewer ? certificates.at(signers(lightClient, epoch), height) : noState();
+      AbiWriter state = isNewer ? signed(lightClient, epoch, height) : noState();
       return Optional.of(new Batch(state.call("sequence" + ARGUMENTS), false));
     }
     if (isNewer && isOld(lightClient)) {
-      AbiWriter state = certificates.at(signers(lightClient, epoch), height);
+      AbiWriter state = signed(lightClient, epoch, height);
       return Optional.of(new Batch(state.call("update" + ARGUMENTS), false, Optional.of(address)));
     }
     return Optional.empty();
+  }
+
+  private AbiWriter signed(Contract lightClient, Membership epoch, long height) throws IOException {
+    Signers signers = signers(lightClient, epoch.epoch().value());
+    try {
+      return certificates.at(signers, height);
+    } catch (IOException e) {
+      // The height may be in a later epoch, of which former members return no state at all.
+      fetchEpochs.get();
+      throw e;
+    }
   }
 
   private static Signers signers(Contract lightClient, long epoch) throws IOException {

@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
@@ -38,6 +39,7 @@ import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -76,6 +78,11 @@ class EpochEndsTest {
   private Genesis genesis;
   private volatile int signersOfEnds = 3;
   private long height = 35;
+
+  /** The client's latest epoch, and how often it has asked a node for later ones. */
+  private int known = 1;
+
+  private int fetches;
 
   private static List<KeyPair> keys(int first) {
     return IntStream.range(first, first + 4).mapToObj(Ed25519::insecureKeyPair).toList();
@@ -215,15 +222,43 @@ class EpochEndsTest {
     List<OrderedTransaction> transfer =
         List.of(new OrderedTransaction(5, 0, 5000, TRANSFER, Hash.ZERO));
     Backlog.Source source =
-        (from, more) ->
-            assertFalse(
-                more.test(new NamespaceBlocks(from, height + 1, from <= 5 ? transfer : List.of())));
+        (from, more) -> {
+          known = Math.max(known, Math.min(epochs.size(), (int) height / 10 + 1));
+          assertFalse(
+              more.test(new NamespaceBlocks(from, height + 1, from <= 5 ? transfer : List.of())));
+        };
     return new StateBatches(
         () -> height,
-        () -> epochs.get(epochs.size() - 1),
+        this::fetchEpochs,
         new Backlog(source, id, new Rules(Wallet.CHAIN), () -> Optional.of(Stage.USED)),
         StateSignatures.onDemand(() -> signatures(names)),
         Duration.ZERO);
+  }
+
+  /** Like the client's result, it stays current. */
+  private EpochHistory fetchEpochs() {
+    fetches++;
+    known = epochs.size();
+    return (EpochHistory)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {EpochHistory.class},
+            (proxy, latest, none) -> epochs.get(known - 1));
+  }
+
+  /** Returns batches that have had three rounds in epoch 1, with only that epoch in existence. */
+  private StateBatches batchesBeforeTheChanges(long written) throws Exception {
+    List<Membership> all = List.copyOf(epochs);
+    epochs.subList(1, 4).clear();
+    l1.view("latest", "sequencedUntil()", written);
+    StateBatches batches = batches("8");
+    for (height = 6; height < 9; height++) {
+      next(batches, 1, 9);
+    }
+    assertEquals(1, fetches, "only at the start");
+    epochs.addAll(all.subList(1, 4));
+    height = 35;
+    return batches;
   }
 
   private Optional<Batches.Batch> next(StateBatches batches, int epoch, long finalized)
@@ -257,6 +292,27 @@ class EpochEndsTest {
     assertEquals(
         Optional.of(new Batches.Batch(call("sequence", state(4, 35, 4)), false)),
         next(batches, 4, 30));
+  }
+
+  @Test
+  void anIdleRollupLearnsOfAnEndFromTheBlocks() throws Exception {
+    assertEquals(
+        call("update", end(1)), next(batchesBeforeTheChanges(6), 1, 9).orElseThrow().call());
+    assertEquals(1, fetches);
+  }
+
+  @Test
+  void theEndsAreFetchedWhenTheCommitteeNoLongerSigns() throws Exception {
+    assertEquals(
+        call("update", end(1)), next(batchesBeforeTheChanges(1), 1, 9).orElseThrow().call());
+    assertEquals(2, fetches);
+  }
+
+  @Test
+  void theEndsAreFetchedWhenTheLightClientIsAhead() throws Exception {
+    assertEquals(
+        call("update", end(2)), next(batchesBeforeTheChanges(1), 2, 10).orElseThrow().call());
+    assertEquals(2, fetches);
   }
 
   @Test

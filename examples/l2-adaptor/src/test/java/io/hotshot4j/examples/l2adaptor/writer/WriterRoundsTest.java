@@ -7,14 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.OrderedTransaction;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.ethereum.AbiWriter;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.EthereumKey;
@@ -92,7 +93,11 @@ class WriterRoundsTest {
         account,
         rollup -> Optional.of(new Batches.Batch(TRANSFER, false)),
         new StateBatches(
-            () -> height, () -> Membership.of(GENESIS), backlog, new Signed(), maxStateAge));
+            () -> height,
+            () -> new Epochs(GENESIS, Ed25519.quorumScheme()),
+            backlog,
+            new Signed(),
+            maxStateAge));
   }
 
   private static final class Signed implements StateBatches.Certificates {
