@@ -116,7 +116,9 @@
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-transport-memory</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-transport-cdn</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-transport-nats</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-transport-netty</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-transport-tcp</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-light</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-micrometer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-query</artifactId><version>${project.version}</version></dependency>

@@ -29,7 +29,9 @@
 
     <module>transport/cdn</module>
     <module>transport/memory</module>
+    <module>transport/nats</module>
     <module>transport/netty</module>
+    <module>transport/tcp</module>
 
     <module>testing/runtime-sim</module>
     <module>testing/sim</module>

@@ -107,6 +107,16 @@
       </dependency>
       <dependency>
         <groupId>io.hotshot4j</groupId>
+        <artifactId>hotshot-transport-nats</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotshot4j</groupId>
+        <artifactId>hotshot-transport-tcp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotshot4j</groupId>
         <artifactId>hotshot-transport-netty</artifactId>
         <version>${project.version}</version>
       </dependency>

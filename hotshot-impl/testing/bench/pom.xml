@@ -42,6 +42,14 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-nats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-tcp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-vid</artifactId>
     </dependency>
     <dependency>

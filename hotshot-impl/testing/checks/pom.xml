@@ -81,6 +81,16 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-nats</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-tcp</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-transport-memory</artifactId>
       <scope>test</scope>
     </dependency>

@@ -134,6 +134,17 @@ public record Statement(
         bodyOf(challenge));
   }
 
+  /**
+   * Returns a node's statement that a certificate, session key or address is its own.
+   *
+   * @param domain the signing domain of the genesis, in every epoch
+   * @param subject a hash whose input starts with a tag that names the transport and the purpose
+   */
+  public static Statement transportBinding(SigningDomain domain, Hash subject) {
+    return new Statement(
+        domain, StatementType.TRANSPORT_BINDING, Epoch.FIRST, View.GENESIS, bodyOf(subject));
+  }
+
   private static Bytes bodyOf(Hash hash) {
     return Bytes.wrap(hash.toByteArray());
   }

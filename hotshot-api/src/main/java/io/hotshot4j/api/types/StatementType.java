@@ -32,7 +32,12 @@ public enum StatementType {
    */
   READY(6),
   /** A member approves a change of members; body: a hash that the application defines. */
-  APPROVAL(17);
+  APPROVAL(17),
+  /**
+   * A node vouches for something that its transport uses, such as a TLS certificate or an address;
+   * body: a hash that the transport defines.
+   */
+  TRANSPORT_BINDING(18);
 
   private final int code;
 
