@@ -35,6 +35,11 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- jnats signs the server's nonce with it when it logs in with an NKey. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

@@ -100,6 +100,7 @@ final class HostRules {
         // The spy in front of a simulated node's key, called by the attest lane.
         || name.startsWith(root + ".runtimesim.node.SimSigner")
         || name.startsWith(root + ".testkit.")
+        || name.equals(root + ".transport.nats.internal.Identity")
         || name.equals(root + ".transport.cdn.internal.client.ClientHandshake");
   }
 

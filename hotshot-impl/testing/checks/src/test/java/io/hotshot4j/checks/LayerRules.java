@@ -102,7 +102,9 @@ final class LayerRules {
     return noClasses()
         .that()
         .resideOutsideOfPackages(
-            Part.TRANSPORT_NETTY.packages(root), Part.TRANSPORT_CDN.packages(root))
+            Part.TRANSPORT_NETTY.packages(root),
+            Part.TRANSPORT_CDN.packages(root),
+            Part.TRANSPORT_TCP.packages(root))
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")

@@ -43,6 +43,16 @@ enum Part {
       "transport.cdn..",
       List.of(API, TRANSPORT, TRANSPORT_NETTY),
       List.of("com.google.common..", "io.netty..", "org.slf4j..")),
+  TRANSPORT_TCP(
+      "hotshot-impl/transport/tcp",
+      "transport.tcp..",
+      List.of(API, TRANSPORT, TRANSPORT_NETTY, VID),
+      List.of("io.netty..", "org.slf4j..")),
+  TRANSPORT_NATS(
+      "hotshot-impl/transport/nats",
+      "transport.nats..",
+      List.of(API, TRANSPORT),
+      List.of("io.nats.client..", "org.slf4j..")),
   LIGHT("hotshot-impl/light", "light..", List.of(API), List.of()),
   MICROMETER(
       "hotshot-impl/micrometer", "micrometer..", List.of(API), List.of("io.micrometer.core..")),

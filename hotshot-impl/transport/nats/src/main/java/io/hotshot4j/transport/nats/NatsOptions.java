@@ -1,0 +1,141 @@
+package io.hotshot4j.transport.nats;
+
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.transport.nats.internal.Access;
+import io.hotshot4j.transport.nats.internal.Login;
+import io.hotshot4j.transport.nats.internal.Server;
+import io.hotshot4j.transport.nats.internal.Tls;
+import java.nio.file.Path;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The immutable settings of a {@link NatsTransport}. Passwords and tokens, including those inside a
+ * URL, never appear in {@link #toString}, log lines or exceptions.
+ */
+public final class NatsOptions {
+  /** The first token of every subject, unless {@link #withSubjectPrefix} sets another. */
+  public static final String DEFAULT_SUBJECT_PREFIX = "hotshot";
+
+  private final Genesis genesis;
+  private final CryptoSuite crypto;
+  private final Access access;
+  private final String subjectPrefix;
+
+  private NatsOptions(Genesis genesis, CryptoSuite crypto, Access access, String subjectPrefix) {
+    this.genesis = genesis;
+    this.crypto = crypto;
+    this.access = access;
+    this.subjectPrefix = subjectPrefix;
+  }
+
+  /**
+   * Returns the default settings.
+   *
+   * @param genesis the network, which names the first committee
+   * @param crypto the node's key, which signs once when the transport opens
+   * @param serverUrls servers of one cluster, each {@code nats://HOST[:PORT]} or {@code
+   *     tls://HOST[:PORT]}, optionally with {@code USER:PASSWORD@} or {@code TOKEN@} before the
+   *     host. The default port is 4222. One {@code tls://} URL requires TLS from every server.
+   * @throws IllegalArgumentException if there is no URL, or one is malformed
+   */
+  public static NatsOptions of(Genesis genesis, CryptoSuite crypto, List<String> serverUrls) {
+    return new NatsOptions(genesis, crypto, Access.of(serverUrls), DEFAULT_SUBJECT_PREFIX);
+  }
+
+  /**
+   * Returns a copy that logs in with a {@code .creds} file, which holds a user JWT and its NKey
+   * seed, or with a file that holds only a seed. The file is read again for each connection. This
+   * replaces any other login.
+   *
+   * @throws IllegalArgumentException if the file cannot be read or holds no seed
+   */
+  public NatsOptions withCredentialsFile(Path file) {
+    return with(access.with(Login.ofFile(file)));
+  }
+
+  /**
+   * Returns a copy that logs in with a password. This replaces any other login.
+   *
+   * @throws IllegalArgumentException if the user or the password is empty
+   */
+  public NatsOptions withUser(String user, String password) {
+    return with(access.with(Login.ofUser(user, password)));
+  }
+
+  /**
+   * Returns a copy that logs in with a token. This replaces any other login.
+   *
+   * @throws IllegalArgumentException if the token is empty
+   */
+  public NatsOptions withToken(String token) {
+    return with(access.with(Login.ofToken(token)));
+  }
+
+  /**
+   * Returns a copy that requires TLS and uses this context, which may hold a client certificate.
+   * The server's certificate must also name the host that was dialed.
+   */
+  public NatsOptions withSslContext(SSLContext context) {
+    return with(access.with(context));
+  }
+
+  /**
+   * Returns a copy that requires TLS and trusts only the certificates in a PEM file.
+   *
+   * @throws IllegalArgumentException if the file cannot be read or holds no certificate
+   */
+  public NatsOptions withCaFile(Path file) {
+    return withSslContext(Tls.trusting(file));
+  }
+
+  /**
+   * Returns a copy whose subjects start with this prefix, which must be the same on all nodes.
+   * Networks may share a prefix, because the genesis hash follows it.
+   *
+   * @param prefix at most 64 characters: tokens from {@code A-Z a-z 0-9 _ -}, separated by dots
+   * @throws IllegalArgumentException for any other prefix
+   */
+  public NatsOptions withSubjectPrefix(String prefix) {
+    if (prefix.length() > 64 || !prefix.matches("[\\w-]+(\\.[\\w-]+)*")) {
+      throw new IllegalArgumentException(
+          "a subject prefix must have 1 to 64 characters, as tokens from A-Z a-z 0-9 _ -"
+              + " separated by dots, not '"
+              + prefix
+              + "'");
+    }
+    return new NatsOptions(genesis, crypto, access, prefix);
+  }
+
+  private NatsOptions with(Access other) {
+    return new NatsOptions(genesis, crypto, other, subjectPrefix);
+  }
+
+  /** Returns the URLs of the servers, without credentials. */
+  public List<String> serverUrls() {
+    return access.servers().stream().map(Server::toString).toList();
+  }
+
+  /** Returns the prefix of all subjects. */
+  public String subjectPrefix() {
+    return subjectPrefix;
+  }
+
+  Genesis genesis() {
+    return genesis;
+  }
+
+  CryptoSuite crypto() {
+    return crypto;
+  }
+
+  Access access() {
+    return access;
+  }
+
+  @Override
+  public String toString() {
+    return "NATS servers " + serverUrls() + ", subject prefix " + subjectPrefix;
+  }
+}

@@ -1,0 +1,42 @@
+package io.hotshot4j.transport.nats.internal;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How to reach a cluster and log in.
+ *
+ * @param context the TLS context, or null for the JVM's default
+ */
+public record Access(List<Server> servers, @Nullable SSLContext context) {
+  /** Parses the URLs. One without a login takes the first login among the others. */
+  public static Access of(List<String> urls) {
+    if (urls.isEmpty()) {
+      throw new IllegalArgumentException(
+          "at least one NATS server URL is needed, such as nats://localhost:4222");
+    }
+    List<Server> servers =
+        IntStream.range(0, urls.size()).mapToObj(i -> Server.parse(urls.get(i), i + 1)).toList();
+    Login shared =
+        servers.stream().map(Server::login).filter(Login::isGiven).findFirst().orElse(Login.NONE);
+    return new Access(
+        servers.stream().map(each -> each.login().isGiven() ? each : each.with(shared)).toList(),
+        null);
+  }
+
+  /** Returns a copy with this login for every server. */
+  public Access with(Login login) {
+    return new Access(servers.stream().map(server -> server.with(login)).toList(), context);
+  }
+
+  /** Returns a copy that requires TLS. */
+  public Access with(SSLContext other) {
+    return new Access(servers, other);
+  }
+
+  boolean requiresTls() {
+    return context != null || servers.stream().anyMatch(Server::tls);
+  }
+}

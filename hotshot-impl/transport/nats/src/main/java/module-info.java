@@ -1,0 +1,12 @@
+/** A transport over a NATS cluster. */
+module io.hotshot4j.transport.nats {
+  requires static transitive org.jspecify;
+  requires transitive io.hotshot4j.api;
+  requires io.nats.jnats;
+  requires org.slf4j;
+
+  // jnats needs it for credentials files, but as an automatic module cannot say so.
+  requires org.bouncycastle.provider;
+
+  exports io.hotshot4j.transport.nats;
+}
