@@ -35,7 +35,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- jnats signs the server's nonce with it when it logs in with an NKey. -->
+      <!-- For session keys, and for jnats when it logs in with an NKey. -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>

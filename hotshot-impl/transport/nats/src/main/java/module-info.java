@@ -4,8 +4,6 @@ module io.hotshot4j.transport.nats {
   requires transitive io.hotshot4j.api;
   requires io.nats.jnats;
   requires org.slf4j;
-
-  // jnats needs it for credentials files, but as an automatic module cannot say so.
   requires org.bouncycastle.provider;
 
   exports io.hotshot4j.transport.nats;

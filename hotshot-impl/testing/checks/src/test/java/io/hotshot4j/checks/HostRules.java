@@ -101,6 +101,7 @@ final class HostRules {
         || name.startsWith(root + ".runtimesim.node.SimSigner")
         || name.startsWith(root + ".testkit.")
         || name.equals(root + ".transport.nats.internal.Identity")
+        || name.equals(root + ".transport.tcp.internal.mesh.Identity")
         || name.equals(root + ".transport.cdn.internal.client.ClientHandshake");
   }
 

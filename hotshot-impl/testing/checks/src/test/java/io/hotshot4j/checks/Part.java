@@ -52,7 +52,7 @@ enum Part {
       "hotshot-impl/transport/nats",
       "transport.nats..",
       List.of(API, TRANSPORT),
-      List.of("io.nats.client..", "org.slf4j..")),
+      List.of("io.nats.client..", "org.bouncycastle.math.ec..", "org.slf4j..")),
   LIGHT("hotshot-impl/light", "light..", List.of(API), List.of()),
   MICROMETER(
       "hotshot-impl/micrometer", "micrometer..", List.of(API), List.of("io.micrometer.core..")),

@@ -5,52 +5,77 @@ import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.ReportingTransport;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
-import io.hotshot4j.transport.TransportException;
+import io.hotshot4j.transport.nats.internal.Client;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** A transport over a NATS cluster. This version does not connect. */
+/**
+ * A transport over a NATS cluster. Members reach every node; two observers meet only when one sends
+ * to the other.
+ *
+ * <p>The stage of {@link #start} waits while no server can be reached. It fails if every server
+ * refuses the credentials, the TLS settings or a subscription. After that stage has completed, the
+ * transport retries whatever fails, and tells the {@linkplain #reportTo listener} why.
+ */
 public final class NatsTransport implements ReportingTransport {
-  private final NatsOptions options;
+  private final Client client;
 
-  private NatsTransport(NatsOptions options) {
-    this.options = options;
+  private NatsTransport(Client client) {
+    this.client = client;
   }
 
   /** Returns a transport that connects in the background, and keeps trying until it is closed. */
   public static NatsTransport open(NatsOptions options) {
-    return new NatsTransport(options);
+    return new NatsTransport(
+        Client.open(
+            options.genesis(), options.crypto(), options.access(), options.subjectPrefix()));
   }
 
   @Override
   public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
-    return CompletableFuture.failedFuture(new TransportException("not connected to " + options));
+    return client.start(topics, handler);
   }
 
   @Override
   public SendResult send(PeerId to, ByteBuffer frame) {
-    return SendResult.CLOSED;
+    return client.send(to, frame);
   }
 
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
-    return SendResult.CLOSED;
+    return client.broadcast(topic, frame);
   }
 
   @Override
   public int maxFrameLength() {
-    return Math.max(options.genesis().maxBlockBytes(), 1 << 20) + (4 << 20);
+    return client.maxFrameLength();
+  }
+
+  @Override
+  public long unsentBytes() {
+    return client.unsentBytes();
+  }
+
+  @Override
+  public void subscribe(Set<Topic> topics) {
+    client.subscribe(topics);
+  }
+
+  @Override
+  public void onEpochEnd(ByteBuffer end) {
+    client.onEpochEnd(end);
   }
 
   @Override
   public void reportTo(Consumer<Optional<String>> listener) {
-    listener.accept(Optional.of("not connected yet"));
+    client.reportTo(listener);
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    client.close();
+  }
 }

@@ -2,6 +2,7 @@ package io.hotshot4j.transport.nats.internal;
 
 import io.nats.client.Nats;
 import io.nats.client.Options;
+import io.nats.client.support.Encoding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,7 +38,8 @@ public final class Login {
     if (token.isEmpty()) {
       throw new IllegalArgumentException("the NATS token must not be empty");
     }
-    return new Login(options -> options.token(token.toCharArray()));
+    // jnats escapes a user and a password for its CONNECT line, but not a token.
+    return new Login(options -> options.token(Encoding.jsonEncode(token).toCharArray()));
   }
 
   /** Returns a login by a file, which is checked now and read again for each connection. */

@@ -1,0 +1,39 @@
+package io.hotshot4j.transport.nats.internal;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+
+/**
+ * The payload of a heartbeat or a handshake message. A heartbeat has zero in all four numbers.
+ *
+ * @param ask a stamp that the receiver is to echo, or 0
+ * @param echo the receiver's stamp that this message answers, or 0
+ * @param controlFloor the sender's next sequence number on the control lane
+ * @param bulkFloor the same for the bulk lane
+ */
+record Greeting(Card card, long ask, long echo, long controlFloor, long bulkFloor) {
+  static Greeting decode(Bytes encoded) throws DecodeException {
+    // A card outlives its message, so it must not refer to it.
+    CanonicalReader reader = new CanonicalReader(Bytes.wrap(encoded.toByteArray()));
+    Greeting greeting =
+        new Greeting(
+            Card.read(reader),
+            reader.counter("ask"),
+            reader.counter("echo"),
+            reader.counter("control floor"),
+            reader.counter("bulk floor"));
+    reader.end();
+    return greeting;
+  }
+
+  Bytes encoded() {
+    return card.write(new CanonicalWriter(256))
+        .i64(ask)
+        .i64(echo)
+        .i64(controlFloor)
+        .i64(bulkFloor)
+        .toBytes();
+  }
+}

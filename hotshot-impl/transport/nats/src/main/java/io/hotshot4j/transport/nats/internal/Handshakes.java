@@ -1,0 +1,175 @@
+package io.hotshot4j.transport.nats.internal;
+
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.transport.PeerId;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens sessions. A process answers an unknown card with a stamp, and opens the session when the
+ * stamp comes back under the pairwise key. Nothing is stored for a stamp, so replayed cards take no
+ * place from real ones. Cards are verified by another thread than the one that delivers frames.
+ */
+final class Handshakes {
+  static final int MAX_WAITING_PER_MEMBER = 8;
+  static final int MAX_WAITING_OBSERVERS = 512;
+  static final int OBSERVER_CARDS_PER_TICK = 256;
+  private static final int MAX_CONTACTS = 1_024;
+
+  private record Arrival(
+      String subject, Subjects.Route route, Envelope envelope, Greeting greeting, PeerId peer) {}
+
+  private final Identity identity;
+  private final Predicate<Card> isGenuine;
+  private final Peers peers;
+  private final Sealer sealer;
+  private final Consumer<Outgoing> out;
+  private final Runnable onWork;
+
+  /** In the order in which the members take turns. */
+  private final Map<PeerId, Queue<Arrival>> fromMembers = new LinkedHashMap<>();
+
+  private final Queue<Arrival> fromObservers = new ArrayDeque<>();
+
+  // Verified cards, least recently used first. One that is forgotten is verified again.
+  private final Map<SessionId, Contact> memberContacts = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<SessionId, Contact> observerContacts = new LinkedHashMap<>(16, 0.75f, true);
+
+  private int observerCards;
+
+  Handshakes(
+      Identity identity,
+      Predicate<Card> isGenuine,
+      Peers peers,
+      Sealer sealer,
+      Consumer<Outgoing> out,
+      Runnable onWork) {
+    this.identity = identity;
+    this.isGenuine = isGenuine;
+    this.peers = peers;
+    this.sealer = sealer;
+    this.out = out;
+    this.onWork = onWork;
+  }
+
+  /** Takes a handshake message, or the heartbeat of a process that has no session. */
+  void receive(String subject, Subjects.Route route, Envelope envelope) throws DecodeException {
+    Greeting greeting = Greeting.decode(envelope.payload());
+    Card card = greeting.card();
+    PeerId peer = card.key().toPeerId();
+    if (card.session().equals(envelope.header().session())
+        && !card.key().equals(identity.card().key())
+        && peers.hasRoomFor(peer)) {
+      handleOrQueue(new Arrival(subject, route, envelope, greeting, peer));
+    }
+  }
+
+  private synchronized void handleOrQueue(Arrival arrival) {
+    Contact contact = known(arrival);
+    if (contact != null) {
+      handle(arrival, contact);
+      return;
+    }
+    boolean isMember = arrival.route().fromMember() && peers.isMember(arrival.peer());
+    Queue<Arrival> queue =
+        isMember
+            ? fromMembers.computeIfAbsent(arrival.peer(), peer -> new ArrayDeque<>())
+            : fromObservers;
+    if (queue.size() < (isMember ? MAX_WAITING_PER_MEMBER : MAX_WAITING_OBSERVERS)) {
+      queue.add(arrival);
+      onWork.run();
+    }
+  }
+
+  private synchronized @Nullable Contact known(Arrival arrival) {
+    SessionId id = arrival.envelope().header().session();
+    Session session = peers.session(id);
+    return session != null ? session.contact : contacts(arrival.peer()).get(id);
+  }
+
+  private Map<SessionId, Contact> contacts(PeerId peer) {
+    return peers.isMember(peer) ? memberContacts : observerContacts;
+  }
+
+  /** Verifies one waiting card, and returns false if there was none whose turn it is. */
+  boolean verifyNext() {
+    Arrival arrival = next();
+    if (arrival == null) {
+      return false;
+    }
+    Card card = arrival.greeting().card();
+    Optional.ofNullable(known(arrival))
+        .or(() -> isGenuine.test(card) ? identity.contact(card) : Optional.empty())
+        .ifPresent(contact -> verified(arrival, contact));
+    return true;
+  }
+
+  private synchronized @Nullable Arrival next() {
+    if (!fromMembers.isEmpty()) {
+      PeerId member = fromMembers.keySet().iterator().next();
+      Queue<Arrival> queue = Objects.requireNonNull(fromMembers.remove(member));
+      if (queue.size() > 1) {
+        fromMembers.put(member, queue);
+      }
+      return queue.remove();
+    }
+    if (fromObservers.isEmpty() || observerCards == OBSERVER_CARDS_PER_TICK) {
+      return null;
+    }
+    observerCards++;
+    return fromObservers.remove();
+  }
+
+  private synchronized void verified(Arrival arrival, Contact contact) {
+    Map<SessionId, Contact> contacts = contacts(contact.peer());
+    contacts.put(contact.session(), contact);
+    if (contacts.size() > MAX_CONTACTS) {
+      contacts.remove(contacts.keySet().iterator().next());
+    }
+    handle(arrival, contact);
+  }
+
+  private void handle(Arrival arrival, Contact contact) {
+    if (peers.isReplaced(contact) || !peers.hasRoomFor(contact.peer())) {
+      return;
+    }
+    boolean isOpen = peers.session(contact.session()) != null;
+    Envelope envelope = arrival.envelope();
+    if (envelope.header().kind() == Envelope.Kind.HEARTBEAT) {
+      if (!isOpen && contact.mayAsk(peers.now())) {
+        greet(contact, peers.stamp(), 0);
+      }
+    } else if (contact.hasTagged(envelope, envelope.digest(arrival.subject()))) {
+      Greeting greeting = arrival.greeting();
+      boolean opens = !isOpen && peers.isFresh(contact.peer(), greeting.echo());
+      // The answer goes first, so that the peer has its session before frames arrive.
+      if (contact.mayAnswer(greeting.ask(), peers.now())) {
+        greet(contact, isOpen || opens ? 0 : peers.stamp(), greeting.ask());
+      }
+      if (opens) {
+        peers.open(contact, greeting, arrival.route().fromMember());
+      }
+    }
+  }
+
+  private void greet(Contact contact, long ask, long echo) {
+    out.accept(
+        new Outgoing(
+            Envelope.Kind.HANDSHAKE,
+            contact.destination(),
+            contact,
+            peers.isMember(contact.peer()),
+            sealer.greeting(ask, echo).encoded()));
+  }
+
+  synchronized void tick() {
+    observerCards = 0;
+  }
+}

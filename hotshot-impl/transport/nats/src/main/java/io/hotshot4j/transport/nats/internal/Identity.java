@@ -1,0 +1,91 @@
+package io.hotshot4j.transport.nats.internal;
+
+import io.hotshot4j.api.crypto.Signer;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.SigningDomain;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.bouncycastle.math.ec.rfc7748.X25519;
+import org.bouncycastle.math.ec.rfc8032.Ed25519;
+
+/**
+ * The secret session keys of this process, and its card. The curves are BouncyCastle's, which are
+ * several times as fast as those of JDK 17.
+ */
+final class Identity {
+  private final byte[] exchangeSecret;
+  private final byte[] broadcastSecret;
+  private final Card card;
+  private final SessionId session;
+
+  private Identity(byte[] exchangeSecret, byte[] broadcastSecret, Card card) {
+    this.exchangeSecret = exchangeSecret;
+    this.broadcastSecret = broadcastSecret;
+    this.card = card;
+    this.session = card.session();
+  }
+
+  /** Makes new session keys and asks the node's signer to sign them. */
+  static CompletionStage<Identity> create(Signer signer, SigningDomain domain) {
+    SecureRandom random = new SecureRandom();
+    byte[] exchangeSecret = new byte[Card.KEY_LENGTH];
+    byte[] exchangeKey = new byte[Card.KEY_LENGTH];
+    X25519.generatePrivateKey(random, exchangeSecret);
+    X25519.generatePublicKey(exchangeSecret, 0, exchangeKey, 0);
+    byte[] broadcastSecret = new byte[Card.KEY_LENGTH];
+    byte[] broadcastKey = new byte[Card.KEY_LENGTH];
+    Ed25519.generatePrivateKey(random, broadcastSecret);
+    Ed25519.generatePublicKey(broadcastSecret, 0, broadcastKey, 0);
+    Card unsigned =
+        new Card(
+            signer.publicKey(),
+            Bytes.wrap(exchangeKey),
+            Bytes.wrap(broadcastKey),
+            new Signature(Bytes.EMPTY));
+    return signer
+        .sign(unsigned.statement(domain))
+        .thenApply(
+            signature ->
+                new Identity(
+                    exchangeSecret,
+                    broadcastSecret,
+                    new Card(
+                        unsigned.key(),
+                        unsigned.exchangeKey(),
+                        unsigned.broadcastKey(),
+                        signature)));
+  }
+
+  Card card() {
+    return card;
+  }
+
+  SessionId session() {
+    return session;
+  }
+
+  /** Derives the keys shared with a verified card; empty if its exchange key has small order. */
+  Optional<Contact> contact(Card other) {
+    byte[] shared = new byte[Card.KEY_LENGTH];
+    byte[] theirs = other.exchangeKey().toByteArray();
+    return X25519.calculateAgreement(exchangeSecret, 0, theirs, 0, shared, 0)
+        ? Optional.of(new Contact(card, other, shared))
+        : Optional.empty();
+  }
+
+  void sign(Envelope envelope, byte[] digest) {
+    byte[] key = card.broadcastKey().toByteArray();
+    Ed25519.sign(
+        broadcastSecret,
+        0,
+        key,
+        0,
+        digest,
+        0,
+        digest.length,
+        envelope.message(),
+        envelope.signatureAt());
+  }
+}

@@ -1,0 +1,134 @@
+package io.hotshot4j.transport.nats.internal;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.PeerId;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+
+/**
+ * Authenticates messages and delivers their frames, on the thread that reads the connection. A
+ * message changes nothing about a peer until it has proved to be the peer's, and new.
+ */
+final class Inbound {
+  static final int SIGNATURES_PER_TICK = 256;
+  static final long PAUSE_NANOS = 10_000_000;
+  private static final int MAX_BANNED = 1_024;
+
+  private final PeerId self;
+  private final int maxFrame;
+  private final Peers peers;
+  private final Handshakes handshakes;
+  private final BiFunction<PeerId, ByteBuffer, Admission> handler;
+  private final LongSupplier nanos;
+  private final AtomicInteger signatures = new AtomicInteger();
+  private final Set<PeerId> banned = ConcurrentHashMap.newKeySet();
+  private final Queue<PeerId> bannedObservers = new ArrayDeque<>(); // Guarded by this.
+
+  Inbound(
+      PeerId self,
+      int maxFrame,
+      Peers peers,
+      Handshakes handshakes,
+      BiFunction<PeerId, ByteBuffer, Admission> handler,
+      LongSupplier nanos) {
+    this.self = self;
+    this.maxFrame = maxFrame;
+    this.peers = peers;
+    this.handshakes = handshakes;
+    this.handler = handler;
+    this.nanos = nanos;
+  }
+
+  void receive(String subject, Subjects.Route route, byte[] message) throws DecodeException {
+    Lane lane = route.lane();
+    Envelope envelope =
+        Envelope.decode(message, lane == Lane.CONTROL ? Lane.MAX_CONTROL_FRAME : maxFrame);
+    Envelope.Header header = envelope.header();
+    Session session = peers.session(header.session());
+    if (header.kind() == Envelope.Kind.HANDSHAKE
+        || (header.kind() == Envelope.Kind.HEARTBEAT && session == null)) {
+      handshakes.receive(subject, route, envelope);
+      return;
+    }
+    boolean isFrame = header.kind() == Envelope.Kind.FRAME;
+    if (session == null
+        || (isFrame && banned.contains(session.contact.peer()))
+        || !session.window(lane).isNew(header.sequence())
+        || !isAuthentic(session.contact, subject, route, envelope)
+        || !session.window(lane).accept(header.sequence())) {
+      return;
+    }
+    if (header.kind() == Envelope.Kind.GOODBYE) {
+      peers.close(session);
+      return;
+    }
+    session.heardAt = peers.now();
+    session.claimsMembership = route.fromMember();
+    if (isFrame) {
+      boolean isMember = peers.isMember(session.contact.peer());
+      Bytes payload = envelope.payload();
+      Bytes frame =
+          payload.length() == header.total()
+              ? payload
+              : session.unfinished(lane).add(envelope, isMember);
+      if (frame != null) {
+        deliver(session, frame, isMember);
+      }
+    }
+  }
+
+  private boolean isAuthentic(
+      Contact sender, String subject, Subjects.Route route, Envelope envelope) {
+    byte[] digest = envelope.digest(subject);
+    if (sender.hasTagged(envelope, digest)) {
+      return true;
+    }
+    if (!route.isBroadcast() || !envelope.header().signed()) {
+      return false;
+    }
+    // A signature costs a hundred times as much as a tag, so those that nobody depends on to hear
+    // a member are rationed.
+    boolean isNeeded =
+        route.fromMember() && peers.isMember(sender.peer()) && !peers.isAlwaysTagged(self);
+    return (isNeeded || signatures.incrementAndGet() <= SIGNATURES_PER_TICK)
+        && sender.hasSigned(envelope, digest);
+  }
+
+  private void deliver(Session session, Bytes frame, boolean isMember) {
+    PeerId sender = session.contact.peer();
+    synchronized (session.delivery) {
+      if (banned.contains(sender) || (!isMember && session.isPaused(nanos.getAsLong()))) {
+        return;
+      }
+      Admission admission = handler.apply(sender, frame.toFrame());
+      if (admission == Admission.BANNED) {
+        ban(sender, isMember);
+      } else if (admission == Admission.OVERLOADED && !isMember) {
+        // All peers share the connection, so pausing means dropping. A member's next frame may be
+        // a vote for which the engine has room.
+        session.pauseUntil(nanos.getAsLong() + PAUSE_NANOS);
+      }
+    }
+  }
+
+  private synchronized void ban(PeerId peer, boolean isMember) {
+    if (banned.add(peer) && !isMember) {
+      bannedObservers.add(peer);
+      if (bannedObservers.size() > MAX_BANNED) {
+        banned.remove(bannedObservers.remove());
+      }
+    }
+  }
+
+  void tick() {
+    signatures.set(0);
+  }
+}

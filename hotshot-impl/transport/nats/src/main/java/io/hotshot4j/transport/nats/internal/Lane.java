@@ -1,0 +1,27 @@
+package io.hotshot4j.transport.nats.internal;
+
+/** The two connections of a node: small frames never wait behind large ones. */
+enum Lane {
+  /** Handshakes, presence and frames of up to {@link #MAX_CONTROL_FRAME} bytes. */
+  CONTROL("control"),
+  /** Larger frames. */
+  BULK("bulk");
+
+  static final int MAX_CONTROL_FRAME = 16 << 10;
+
+  private final String token;
+
+  Lane(String token) {
+    this.token = token;
+  }
+
+  static Lane of(int frameLength) {
+    return frameLength <= MAX_CONTROL_FRAME ? CONTROL : BULK;
+  }
+
+  /** Returns the lane's name in subjects and messages. */
+  @Override
+  public String toString() {
+    return token;
+  }
+}

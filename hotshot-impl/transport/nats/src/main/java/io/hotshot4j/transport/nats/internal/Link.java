@@ -1,0 +1,326 @@
+package io.hotshot4j.transport.nats.internal;
+
+import io.nats.client.Connection;
+import io.nats.client.ConnectionListener;
+import io.nats.client.ErrorListener;
+import io.nats.client.Message;
+import io.nats.client.Nats;
+import io.nats.client.Options;
+import io.nats.client.ReadListener;
+import io.nats.client.Subscription;
+import io.nats.client.impl.NatsStatistics;
+import java.io.IOException;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection to one server. It never reconnects: jnats would keep messages that were cut for
+ * the old server's {@code max_payload}, and gives up after two refused logins.
+ */
+final class Link {
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+  /** The bytes that may wait inside jnats, whose own queue is bounded only in messages. */
+  private static final int WINDOW = 256 << 10;
+
+  private static final int MAX_TEXT = 200;
+
+  /** Why a server cannot be used. */
+  static final class Failure extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    /** Whether the settings are at fault, so that waiting will hardly help. */
+    final boolean isRefusal;
+
+    Failure(String reason, boolean isRefusal) {
+      super(reason);
+      this.isRefusal = isRefusal;
+    }
+  }
+
+  private final Cluster.Target target;
+  private final Runnable onChange;
+  private final Map<String, Subscription> subscriptions = new HashMap<>();
+  private final AtomicLong unwritten = new AtomicLong();
+  private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
+  private volatile @Nullable Connection connection;
+  private volatile @Nullable Socket underTls;
+  private volatile @Nullable String denial;
+
+  /** Creates a link that calls {@code onChange} when its state changes or it has room again. */
+  Link(Cluster.Target target, Runnable onChange) {
+    this.target = target;
+    this.onChange = onChange;
+  }
+
+  /** Connects and logs in. The receiver runs on the thread that reads the socket. */
+  void connect(
+      Access access, String name, Lane lane, Threads threads, BiConsumer<String, byte[]> receiver)
+      throws Failure {
+    Listener listener = new Listener(receiver);
+    Server server = target.server();
+    Options.Builder options =
+        new Options.Builder()
+            .server("nats://" + server.host() + ":" + server.port())
+            .connectionName(name)
+            .noReconnect()
+            .ignoreDiscoveredServers()
+            .noEcho()
+            .connectionTimeout(TIMEOUT)
+            .pingInterval(Duration.ofSeconds(lane == Lane.CONTROL ? 1 : 2))
+            .maxPingsOut(3)
+            .maxControlLine(16 << 10)
+            .discardMessagesWhenOutgoingQueueFull()
+            .executor(threads.pool)
+            .connectExecutor(threads.pool)
+            .scheduledExecutor(threads.timer)
+            .callbackExecutor(threads.direct)
+            .errorListener(listener)
+            .connectionListener(listener)
+            .readListener(listener)
+            .statisticsCollector(new Writes());
+    try {
+      server.login().applyTo(options);
+      if (access.requiresTls()) {
+        SSLContext base = access.context() == null ? SSLContext.getDefault() : access.context();
+        options.sslContext(
+            new VerifyingContext(base, target.certifiedName(), socket -> underTls = socket));
+      }
+      Connection made = Nats.connect(options.build());
+      failure.set(null); // Another address of the host may have failed first.
+      connection = made;
+      if (made.getStatus() != Connection.Status.CONNECTED) {
+        fail("the server closed the connection", false);
+      }
+    } catch (IllegalArgumentException | GeneralSecurityException e) {
+      fail(String.valueOf(e.getMessage()), true);
+    } catch (IOException e) {
+      fail(e);
+    } catch (InterruptedException e) {
+      fail("interrupted", false);
+      Thread.currentThread().interrupt();
+    }
+    check();
+  }
+
+  /** Throws if the connection is of no more use. */
+  void check() throws Failure {
+    if (connection != null && maxPayload() < Envelope.MIN_MAX_PAYLOAD) {
+      fail("its max_payload is " + maxPayload() + "; raise it to at least 4096", true);
+    }
+    Failure found = failure.get();
+    if (found != null) {
+      throw found;
+    }
+  }
+
+  Cluster.Target target() {
+    return target;
+  }
+
+  private Connection connection() {
+    return Objects.requireNonNull(connection);
+  }
+
+  /** Returns the limit from the latest INFO. A server may lower it after the login. */
+  long maxPayload() {
+    long limit = connection().getMaxPayload();
+    return limit > 0 ? limit : Integer.MAX_VALUE;
+  }
+
+  List<String> announcedServers() {
+    return connection().getServerInfo().getConnectURLs();
+  }
+
+  boolean isLameDuck() {
+    return connection().getServerInfo().isLameDuckMode();
+  }
+
+  /** Returns the server's last complaint about permissions, which leaves the connection open. */
+  Optional<String> denial() {
+    return Optional.ofNullable(denial);
+  }
+
+  /** Replaces the subscriptions. */
+  void subscribe(Set<String> subjects) {
+    try {
+      for (String subject : subjects) {
+        if (!subscriptions.containsKey(subject)) {
+          Subscription subscription = connection().subscribe(subject);
+          // The read listener takes the messages. Nobody reads this queue, so it must not grow.
+          subscription.setPendingLimits(1, 0);
+          subscriptions.put(subject, subscription);
+        }
+      }
+      for (String subject : List.copyOf(subscriptions.keySet())) {
+        if (!subjects.contains(subject)) {
+          Objects.requireNonNull(subscriptions.remove(subject)).unsubscribe();
+        }
+      }
+    } catch (IllegalStateException e) {
+      fail(e);
+    }
+  }
+
+  /** Waits until the server has processed everything that was sent. */
+  void flush(Duration timeout) {
+    try {
+      connection().flush(timeout);
+    } catch (TimeoutException | IllegalStateException e) {
+      fail(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  boolean hasRoom() {
+    return unwritten.get() < WINDOW && failure.get() == null;
+  }
+
+  long unwrittenBytes() {
+    return unwritten.get();
+  }
+
+  /** Hands a message to the thread that writes the socket. */
+  void publish(String subject, byte[] message) {
+    // PUB <subject> <length>\r\n<message>\r\n
+    long bytes = 9L + subject.length() + Integer.toString(message.length).length() + message.length;
+    unwritten.addAndGet(bytes);
+    try {
+      connection().publish(subject, message);
+    } catch (IllegalStateException | IllegalArgumentException e) {
+      fail(e);
+    }
+  }
+
+  /** Closes the connection, which can take seconds if its threads are stuck. */
+  void close() {
+    try {
+      Socket socket = underTls;
+      if (socket != null) {
+        // jnats cannot wake a thread that reads or writes TLS.
+        socket.close();
+      }
+    } catch (IOException e) {
+      fail(e);
+    }
+    try {
+      Connection made = connection;
+      if (made != null) {
+        made.close();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void fail(Exception exception) {
+    Throwable cause = exception;
+    boolean isCertificate = false;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
+      isCertificate |= cause instanceof CertificateException;
+    }
+    String text = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
+    if (isCertificate) {
+      fail("its certificate is not accepted: " + text, true);
+    } else if (text.startsWith("SSL required")) {
+      fail("it requires TLS; use a tls:// URL", true);
+    } else if (text.startsWith("SSL connection wanted")) {
+      fail("it does not offer TLS", true);
+    } else if (cause instanceof TimeoutException) {
+      fail("it does not answer", false);
+    } else {
+      fail(text, false);
+    }
+  }
+
+  /** Keeps the first reason, since later ones are its consequences. */
+  private void fail(String reason, boolean isRefusal) {
+    Failure next = new Failure(printable(reason), isRefusal);
+    failure.updateAndGet(first -> first == null || (isRefusal && !first.isRefusal) ? next : first);
+    onChange.run();
+  }
+
+  private static String printable(String text) {
+    return text.substring(0, Math.min(text.length(), MAX_TEXT)).replaceAll("[^ -~]", "?");
+  }
+
+  /** Learns what jnats has written, which its own methods tell only under the writer's lock. */
+  private final class Writes extends NatsStatistics {
+    @Override
+    public void registerWrite(long bytes) {
+      // Pings and subscriptions are written without having been counted.
+      if (unwritten.getAndUpdate(count -> Math.max(0, count - bytes)) >= WINDOW) {
+        onChange.run();
+      }
+    }
+  }
+
+  /** Also replaces the default error listener, which logs through java.util.logging. */
+  private final class Listener implements ErrorListener, ConnectionListener, ReadListener {
+    private final BiConsumer<String, byte[]> receiver;
+
+    Listener(BiConsumer<String, byte[]> receiver) {
+      this.receiver = receiver;
+    }
+
+    @Override
+    public void message(String operation, Message message) {
+      receiver.accept(message.getSubject(), message.getData());
+    }
+
+    @Override
+    public void protocol(String operation, @Nullable String text) {
+      if (operation.equals("INFO")) {
+        onChange.run();
+      }
+    }
+
+    @Override
+    public void errorOccurred(Connection source, String error) {
+      String lower = error.toLowerCase(Locale.ROOT);
+      if (lower.startsWith("permissions violation")) {
+        denial = printable(error);
+        onChange.run();
+      } else if (lower.contains("auth") && !lower.contains("timeout")) {
+        fail(error + "; check the credentials", true);
+      } else {
+        fail(error, false);
+      }
+    }
+
+    @Override
+    public void exceptionOccurred(Connection source, Exception exception) {
+      fail(exception);
+    }
+
+    @Override
+    public void messageDiscarded(Connection source, Message message) {
+      fail("the client's queue is full", false);
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // The interface still requires it.
+    public void connectionEvent(Connection source, Events event) {
+      if (connection != null && (event == Events.DISCONNECTED || event == Events.CLOSED)) {
+        fail("the connection was closed", false);
+      }
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.hotshot4j.transport.nats.internal;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The items that wait for one connection. Members and non-members have separate room, and while
+ * both wait, members get four fifths of the bytes.
+ */
+final class Outbox {
+  /** What an item costs beyond its payload. */
+  static final int OVERHEAD = 128;
+
+  private static final int MEMBERS_SHARE = 4;
+
+  private final Queue<Outgoing> members = new ArrayDeque<>();
+  private final Queue<Outgoing> observers = new ArrayDeque<>();
+  private final long membersRoom;
+  private final long observersRoom;
+  private @Nullable Outgoing current;
+  private long membersBytes;
+  private long observersBytes;
+
+  /** The bytes for members that have passed the first waiting item for a non-member. */
+  private long passed;
+
+  Outbox(long membersRoom, long observersRoom) {
+    this.membersRoom = membersRoom;
+    this.observersRoom = observersRoom;
+  }
+
+  synchronized boolean add(Outgoing item) {
+    long free = item.forMember ? membersRoom - membersBytes : observersRoom - observersBytes;
+    if (cost(item) > free) {
+      return false;
+    }
+    (item.forMember ? members : observers).add(item);
+    count(item, 1);
+    return true;
+  }
+
+  /** Returns the item to publish, which stays the same until it is {@linkplain #done done}. */
+  synchronized @Nullable Outgoing current() {
+    if (current == null) {
+      Outgoing waiting = observers.peek();
+      if (waiting != null && (members.isEmpty() || passed >= MEMBERS_SHARE * cost(waiting))) {
+        passed = 0;
+        current = observers.remove();
+      } else {
+        current = members.poll();
+        passed += current == null || waiting == null ? 0 : cost(current);
+      }
+    }
+    return current;
+  }
+
+  synchronized void done() {
+    if (current != null) {
+      count(current, -1);
+      current = null;
+    }
+  }
+
+  synchronized void clear() {
+    members.clear();
+    observers.clear();
+    current = null;
+    membersBytes = 0;
+    observersBytes = 0;
+  }
+
+  synchronized long bytes() {
+    return membersBytes + observersBytes;
+  }
+
+  private void count(Outgoing item, int sign) {
+    if (item.forMember) {
+      membersBytes += sign * cost(item);
+    } else {
+      observersBytes += sign * cost(item);
+    }
+  }
+
+  private static long cost(Outgoing item) {
+    return (long) item.payload.length() + OVERHEAD;
+  }
+}

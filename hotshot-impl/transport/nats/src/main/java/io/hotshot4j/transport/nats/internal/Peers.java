@@ -1,0 +1,222 @@
+package io.hotshot4j.transport.nats.internal;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.transport.PeerId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The committee and the session of each present peer. Time is counted in ticks of this process, so
+ * a pause of its own makes no peer absent. Lookups take no lock.
+ */
+final class Peers {
+  /** A peer is absent after more than this many ticks of silence. */
+  static final int SILENT_TICKS = 6;
+
+  /** An echo proves that a process runs if its stamp is at most this many ticks old. */
+  static final int FRESH_TICKS = 10;
+
+  /** The number of non-members for which there is always room. */
+  static final int MAX_OBSERVERS = 4_096;
+
+  /** With more non-members than this, one signature is cheaper than their tags. */
+  static final int MAX_TAGGED_OBSERVERS = 16;
+
+  private static final int STAMP_BITS = 24;
+
+  /** The receivers that get a tag on a broadcast, and whether others need a signature. */
+  record Audience(List<Contact> tagged, boolean signed) {
+    boolean isEmpty() {
+      return tagged.isEmpty() && !signed;
+    }
+  }
+
+  /** A change for the handler. */
+  record Change(PeerId peer, boolean present) {}
+
+  /** It outlives its session for as long as the echo that opened the session could be replayed. */
+  private static final class Entry {
+    volatile @Nullable Session session;
+    @Nullable Session reported;
+    @Nullable SessionId replaced;
+    long openedAt;
+  }
+
+  private final Map<PeerId, Entry> entries = new ConcurrentHashMap<>();
+  private final Map<SessionId, Session> sessions = new ConcurrentHashMap<>();
+  private final Set<PeerId> changed = new LinkedHashSet<>();
+  private final int maxFrame;
+  private final int maxObservers;
+  private final Semaphore observersRoom;
+  private final Runnable onChange;
+  private volatile Set<PeerId> members = Set.of();
+  private volatile Audience audience = new Audience(List.of(), false);
+  private volatile long tick;
+  private long stamp;
+
+  Peers(int maxFrame, int maxObservers, Runnable onChange) {
+    this.maxFrame = maxFrame;
+    this.maxObservers = maxObservers;
+    this.observersRoom = new Semaphore(4 * maxFrame);
+    this.onChange = onChange;
+  }
+
+  synchronized void follow(Committee committee) {
+    members =
+        committee.members().stream().map(each -> each.key().toPeerId()).collect(Collectors.toSet());
+    chooseAudience();
+  }
+
+  boolean isMember(PeerId peer) {
+    return members.contains(peer);
+  }
+
+  /** Returns whether every other member tags its broadcasts for this peer. */
+  boolean isAlwaysTagged(PeerId peer) {
+    return isMember(peer) && members.size() <= Envelope.MAX_TAGS;
+  }
+
+  boolean hasRoomFor(PeerId peer) {
+    return isMember(peer)
+        || entries.containsKey(peer)
+        || entries.size() < maxObservers + members.size();
+  }
+
+  @Nullable Session session(SessionId id) {
+    return sessions.get(id);
+  }
+
+  @Nullable Session session(PeerId peer) {
+    Entry entry = entries.get(peer);
+    return entry == null ? null : entry.session;
+  }
+
+  Collection<Session> sessions() {
+    return sessions.values();
+  }
+
+  Audience audience() {
+    return audience;
+  }
+
+  long now() {
+    return tick;
+  }
+
+  /** Returns a number that is higher than all earlier ones and contains the tick. */
+  synchronized long stamp() {
+    stamp = Math.max(stamp + 1, tick << STAMP_BITS);
+    return stamp;
+  }
+
+  /** Returns whether the contact gave way to another process with its key, which still runs. */
+  synchronized boolean isReplaced(Contact contact) {
+    Entry entry = entries.get(contact.peer());
+    return entry != null && entry.session != null && contact.session().equals(entry.replaced);
+  }
+
+  /** Returns whether an echo answers a recent stamp, made after the peer's last session opened. */
+  synchronized boolean isFresh(PeerId peer, long echo) {
+    Entry entry = entries.get(peer);
+    return echo > (entry == null ? 0 : entry.openedAt) && echo <= stamp && isRecent(echo);
+  }
+
+  private boolean isRecent(long someStamp) {
+    return tick - (someStamp >> STAMP_BITS) <= FRESH_TICKS;
+  }
+
+  /** Opens a session, which replaces any other of the peer. */
+  synchronized void open(Contact contact, Greeting proof, boolean claimsMembership) {
+    Entry entry = entries.computeIfAbsent(contact.peer(), peer -> new Entry());
+    Session earlier = entry.session;
+    entry.replaced = earlier == null ? null : earlier.contact.session();
+    if (earlier != null) {
+      close(earlier);
+    }
+    Session session = new Session(contact, proof, entry, maxFrame, observersRoom);
+    session.heardAt = tick;
+    session.claimsMembership = claimsMembership;
+    entry.openedAt = stamp();
+    entry.session = session;
+    sessions.put(contact.session(), session);
+    note(contact.peer());
+  }
+
+  synchronized void close(Session session) {
+    Entry entry = entries.get(session.contact.peer());
+    if (entry != null && sessions.remove(session.contact.session(), session)) {
+      entry.session = null;
+      session.close();
+      note(session.contact.peer());
+    }
+  }
+
+  private void note(PeerId peer) {
+    chooseAudience();
+    changed.add(peer);
+    onChange.run();
+  }
+
+  private void chooseAudience() {
+    List<Contact> tagged = new ArrayList<>();
+    for (PeerId member : members) {
+      Session session = session(member);
+      if (session != null) {
+        tagged.add(session.contact);
+      }
+    }
+    if (sessions.size() - tagged.size() <= MAX_TAGGED_OBSERVERS) {
+      for (Session session : sessions.values()) {
+        if (!isMember(session.contact.peer())) {
+          tagged.add(session.contact);
+        }
+      }
+    }
+    int count = Math.min(tagged.size(), Envelope.MAX_TAGS);
+    audience = new Audience(List.copyOf(tagged.subList(0, count)), count < sessions.size());
+  }
+
+  synchronized void tick() {
+    long now = tick + 1;
+    tick = now;
+    for (Session session : sessions.values()) {
+      session.tick();
+      if (now - session.heardAt > SILENT_TICKS) {
+        close(session);
+      }
+    }
+    entries
+        .entrySet()
+        .removeIf(
+            each ->
+                each.getValue().session == null
+                    && !changed.contains(each.getKey())
+                    && !isRecent(each.getValue().openedAt));
+  }
+
+  /** Returns what has changed since the last call. A new session of a peer is two changes. */
+  synchronized List<Change> changes() {
+    List<Change> changes = new ArrayList<>();
+    for (PeerId peer : changed) {
+      Entry entry = Objects.requireNonNull(entries.get(peer));
+      if (entry.reported != null) {
+        changes.add(new Change(peer, false));
+      }
+      entry.reported = entry.session;
+      if (entry.reported != null) {
+        changes.add(new Change(peer, true));
+      }
+    }
+    changed.clear();
+    return changes;
+  }
+}

@@ -1,0 +1,124 @@
+package io.hotshot4j.transport.nats.internal;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.Topic;
+import java.nio.ByteBuffer;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/** One node's side of the protocol, without connections, threads or clocks. */
+final class Protocol {
+  private static final int MAX_CALLS_PER_TICK = 16;
+
+  /** What the protocol needs from its surroundings. Any thread calls it, and it never blocks. */
+  interface Host {
+    /** Queues an item, which is later passed to {@link Protocol#seal}. */
+    SendResult queue(Outgoing item);
+
+    Admission deliver(PeerId from, ByteBuffer frame);
+
+    /** Asks for calls of {@link Protocol#verifyNext}. */
+    void wake();
+
+    long nanos();
+  }
+
+  private final PeerId self;
+  private final Peers peers;
+  private final Host host;
+  private final Sealer sealer;
+  private final Handshakes handshakes;
+  private final Inbound inbound;
+  private final Bytes heartbeat;
+  private final Set<PeerId> called = ConcurrentHashMap.newKeySet();
+
+  Protocol(
+      Identity identity,
+      Predicate<Card> isGenuine,
+      Subjects subjects,
+      Peers peers,
+      int maxFrame,
+      Host host) {
+    this.self = identity.card().key().toPeerId();
+    this.peers = peers;
+    this.host = host;
+    sealer = new Sealer(identity, subjects, peers);
+    handshakes = new Handshakes(identity, isGenuine, peers, sealer, host::queue, host::wake);
+    inbound = new Inbound(self, maxFrame, peers, handshakes, host::deliver, host::nanos);
+    heartbeat = new Greeting(identity.card(), 0, 0, 0, 0).encoded();
+  }
+
+  SendResult send(PeerId to, Bytes frame) {
+    Session session = peers.session(to);
+    if (session != null) {
+      return send(Envelope.Kind.FRAME, session.contact, frame);
+    }
+    // Two observers do not hear each other's heartbeats, so they meet when one calls the other.
+    if (!peers.isMember(self)
+        && !to.equals(self)
+        && called.size() < MAX_CALLS_PER_TICK
+        && called.add(to)) {
+      host.queue(new Outgoing(Envelope.Kind.HEARTBEAT, Subjects.of(to), null, false, heartbeat));
+    }
+    return SendResult.UNREACHABLE;
+  }
+
+  private SendResult send(Envelope.Kind kind, Contact to, Bytes payload) {
+    return host.queue(new Outgoing(kind, to.destination(), to, peers.isMember(to.peer()), payload));
+  }
+
+  SendResult broadcast(Topic topic, Bytes frame) {
+    return peers.audience().isEmpty()
+        ? SendResult.UNREACHABLE
+        : host.queue(new Outgoing(Envelope.Kind.FRAME, Subjects.of(topic), null, true, frame));
+  }
+
+  Sealer.Sealed seal(Outgoing item, long maxPayload) {
+    return sealer.next(item, maxPayload);
+  }
+
+  void receive(String subject, Subjects.Route route, byte[] message) {
+    try {
+      inbound.receive(subject, route, message);
+    } catch (DecodeException e) {
+      // Anybody may have published it, so there is nobody to blame or to tell.
+    }
+  }
+
+  /** Verifies one waiting card, and returns whether to call again. */
+  boolean verifyNext() {
+    return handshakes.verifyNext();
+  }
+
+  /** Lets one tick pass. */
+  void tick() {
+    peers.tick();
+    handshakes.tick();
+    inbound.tick();
+    called.clear();
+  }
+
+  void heartbeat() {
+    tellAll(Envelope.Kind.HEARTBEAT, heartbeat);
+  }
+
+  void goodbye() {
+    tellAll(Envelope.Kind.GOODBYE, Bytes.EMPTY);
+  }
+
+  private void tellAll(Envelope.Kind kind, Bytes payload) {
+    host.queue(new Outgoing(kind, Subjects.ALL, null, true, payload));
+    if (!peers.isMember(self)) {
+      for (Session session : peers.sessions()) {
+        if (!session.claimsMembership) {
+          send(kind, session.contact, payload);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package io.hotshot4j.transport.nats.internal;
+
+import java.util.concurrent.Semaphore;
+
+/** A contact that has shown that it runs, and what has been received from it since. */
+final class Session {
+  final Contact contact;
+
+  /** Held during {@code onFrame}. Successive sessions of a peer share it. */
+  final Object delivery;
+
+  /** The tick of the last authenticated message. */
+  volatile long heardAt;
+
+  /** Whether the peer takes itself for a member, and so exchanges heartbeats with everybody. */
+  volatile boolean claimsMembership;
+
+  private final ReplayWindow[] windows;
+  private final Reassembly[] unfinished;
+  private boolean paused; // Guarded by delivery, like the next.
+  private long pausedUntil;
+
+  Session(Contact contact, Greeting proof, Object delivery, int maxFrame, Semaphore sharedRoom) {
+    this.contact = contact;
+    this.delivery = delivery;
+    windows =
+        new ReplayWindow[] {
+          new ReplayWindow(proof.controlFloor()), new ReplayWindow(proof.bulkFloor())
+        };
+    unfinished =
+        new Reassembly[] {
+          new Reassembly(Lane.MAX_CONTROL_FRAME, sharedRoom), new Reassembly(maxFrame, sharedRoom)
+        };
+  }
+
+  ReplayWindow window(Lane lane) {
+    return windows[lane == Lane.CONTROL ? 0 : 1];
+  }
+
+  Reassembly unfinished(Lane lane) {
+    return unfinished[lane == Lane.CONTROL ? 0 : 1];
+  }
+
+  void pauseUntil(long nanos) {
+    paused = true;
+    pausedUntil = nanos;
+  }
+
+  boolean isPaused(long nanos) {
+    paused &= nanos - pausedUntil < 0;
+    return paused;
+  }
+
+  void tick() {
+    for (Reassembly each : unfinished) {
+      each.tick();
+    }
+  }
+
+  void close() {
+    for (Reassembly each : unfinished) {
+      each.close();
+    }
+  }
+}

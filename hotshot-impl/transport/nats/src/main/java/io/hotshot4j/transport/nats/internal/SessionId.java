@@ -1,0 +1,4 @@
+package io.hotshot4j.transport.nats.internal;
+
+/** Names one process of a node: the first 16 bytes of the hash of its {@link Card}. */
+record SessionId(long high, long low) {}

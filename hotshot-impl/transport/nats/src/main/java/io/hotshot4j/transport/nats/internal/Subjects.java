@@ -1,0 +1,65 @@
+package io.hotshot4j.transport.nats.internal;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.Topic;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The subjects of one network: {@code PREFIX.NETWORK.ROLE.LANE.DESTINATION}. */
+final class Subjects {
+  /** The destination of heartbeats. */
+  static final String ALL = "all";
+
+  /**
+   * What a subject says about its messages.
+   *
+   * @param fromMember whether the publisher claims to be a member, which permissions may restrict
+   */
+  record Route(Lane lane, boolean fromMember, boolean isBroadcast) {}
+
+  private final String root;
+
+  Subjects(String prefix, Hash genesis) {
+    root = prefix + "." + abbreviated(genesis.toByteArray());
+  }
+
+  /** Peers that share these 8 bytes receive each other's messages, and drop them. */
+  static String of(PeerId peer) {
+    return "peer." + abbreviated(peer.toByteArray());
+  }
+
+  /** A topic's dots are replaced, since it may have them where a subject must not. */
+  static String of(Topic topic) {
+    return "topic." + topic.name().replace('.', '_');
+  }
+
+  private static String abbreviated(byte[] bytes) {
+    return HexFormat.of().formatHex(bytes, 0, Math.min(8, bytes.length));
+  }
+
+  String name(boolean fromMember, Lane lane, String destination) {
+    return root + (fromMember ? ".member." : ".observer.") + lane + "." + destination;
+  }
+
+  /** Returns the subjects that a node subscribes to. Only members hear observers' heartbeats. */
+  Map<String, Route> wantedBy(PeerId self, boolean isMember, Set<Topic> topics) {
+    Map<String, Route> routes = new HashMap<>();
+    for (boolean fromMember : List.of(true, false)) {
+      for (Lane lane : Lane.values()) {
+        routes.put(name(fromMember, lane, of(self)), new Route(lane, fromMember, false));
+        for (Topic topic : topics) {
+          routes.put(name(fromMember, lane, of(topic)), new Route(lane, fromMember, true));
+        }
+      }
+      if (fromMember || isMember) {
+        routes.put(name(fromMember, Lane.CONTROL, ALL), new Route(Lane.CONTROL, fromMember, true));
+      }
+    }
+    return Collections.unmodifiableMap(routes);
+  }
+}

@@ -1,0 +1,105 @@
+package io.hotshot4j.transport.nats.internal;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** All threads of one transport, including those on which jnats runs. */
+final class Threads {
+  private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Runs a task on the calling thread. */
+  private static final class Direct extends AbstractExecutorService {
+    @Override
+    public void execute(Runnable task) {
+      task.run();
+    }
+
+    @Override
+    public void shutdown() {}
+
+    @Override
+    public List<Runnable> shutdownNow() {
+      return List.of();
+    }
+
+    @Override
+    public boolean isShutdown() {
+      return false;
+    }
+
+    @Override
+    public boolean isTerminated() {
+      return false;
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) {
+      return false;
+    }
+  }
+
+  private final Set<Thread> all = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger numbers = new AtomicInteger();
+
+  final ExecutorService direct = new Direct();
+  final ExecutorService pool =
+      new ThreadPoolExecutor(
+          0,
+          Integer.MAX_VALUE,
+          1,
+          TimeUnit.SECONDS,
+          new SynchronousQueue<>(),
+          task -> create("io-" + numbers.incrementAndGet(), task));
+  final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(1, task -> create("timer", task));
+
+  Threads() {
+    timer.setRemoveOnCancelPolicy(true);
+  }
+
+  Thread create(String name, Runnable task) {
+    all.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
+    Thread thread = new Thread(task, "hotshot-nats-" + name);
+    thread.setDaemon(true);
+    all.add(thread);
+    return thread;
+  }
+
+  void shutDown() {
+    timer.shutdownNow();
+    pool.shutdownNow();
+  }
+
+  /** Waits until all threads have ended, unless one of them calls. */
+  void join() {
+    if (!all.contains(Thread.currentThread())) {
+      long deadline = System.nanoTime() + JOIN_NANOS;
+      while (all.stream().anyMatch(Thread::isAlive) && deadline - System.nanoTime() > 0) {
+        all.forEach(thread -> join(thread, deadline));
+      }
+    }
+  }
+
+  /** Waits for a thread until a deadline, and keeps the caller's interrupt status. */
+  static void join(Thread thread, long deadline) {
+    boolean interrupted = false;
+    while (thread.isAlive() && deadline - System.nanoTime() > 0) {
+      try {
+        TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
