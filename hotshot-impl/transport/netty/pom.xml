@@ -91,16 +91,28 @@
                       requires java.logging;
                       requires jdk.unsupported;
                       requires org.slf4j;
-                      exports io.hotshot4j.transport.netty.internal to io.hotshot4j.transport.cdn;
-                      exports io.hotshot4j.transport.netty.internal.shaded.bootstrap to io.hotshot4j.transport.cdn;
-                      exports io.hotshot4j.transport.netty.internal.shaded.buffer to io.hotshot4j.transport.cdn;
-                      exports io.hotshot4j.transport.netty.internal.shaded.channel to io.hotshot4j.transport.cdn;
-                      exports io.hotshot4j.transport.netty.internal.shaded.channel.group to io.hotshot4j.transport.cdn;
-                      exports io.hotshot4j.transport.netty.internal.shaded.channel.socket to io.hotshot4j.transport.cdn;
-                      exports io.hotshot4j.transport.netty.internal.shaded.channel.socket.nio to io.hotshot4j.transport.cdn;
-                      exports io.hotshot4j.transport.netty.internal.shaded.util to io.hotshot4j.transport.cdn;
-                      exports io.hotshot4j.transport.netty.internal.shaded.util.concurrent to io.hotshot4j.transport.cdn;
-                      exports io.hotshot4j.transport.netty.internal.shaded.util.internal to io.hotshot4j.transport.cdn;
+                      exports io.hotshot4j.transport.netty.internal
+                          to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
+                      exports io.hotshot4j.transport.netty.internal.shaded.bootstrap
+                          to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
+                      exports io.hotshot4j.transport.netty.internal.shaded.buffer
+                          to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
+                      exports io.hotshot4j.transport.netty.internal.shaded.channel
+                          to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
+                      exports io.hotshot4j.transport.netty.internal.shaded.channel.group
+                          to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
+                      exports io.hotshot4j.transport.netty.internal.shaded.channel.nio
+                          to io.hotshot4j.transport.tcp;
+                      exports io.hotshot4j.transport.netty.internal.shaded.channel.socket
+                          to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
+                      exports io.hotshot4j.transport.netty.internal.shaded.channel.socket.nio
+                          to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
+                      exports io.hotshot4j.transport.netty.internal.shaded.util
+                          to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
+                      exports io.hotshot4j.transport.netty.internal.shaded.util.concurrent
+                          to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
+                      exports io.hotshot4j.transport.netty.internal.shaded.util.internal
+                          to io.hotshot4j.transport.cdn, io.hotshot4j.transport.tcp;
                     }
                     </moduleInfoSource>
                   </module>

@@ -8,5 +8,6 @@ module io.hotshot4j.transport.netty {
 
   // The published jar contains Netty and has its own descriptor, in pom.xml.
   exports io.hotshot4j.transport.netty.internal to
-      io.hotshot4j.transport.cdn;
+      io.hotshot4j.transport.cdn,
+      io.hotshot4j.transport.tcp;
 }

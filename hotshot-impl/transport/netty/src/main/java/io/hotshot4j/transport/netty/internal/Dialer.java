@@ -34,11 +34,17 @@ public final class Dialer {
 
   /** {@code shortcutBytes} is the longest frame that a sender writes without the event loop. */
   public Dialer(EventLoop loop, Resolver resolver, String host, int port, int shortcutBytes) {
+    this(loop, resolver, host, port, () -> new SharedSocket(shortcutBytes));
+  }
+
+  /** With sockets of the transport's own. */
+  public Dialer(
+      EventLoop loop, Resolver resolver, String host, int port, ChannelFactory<Channel> sockets) {
     this.loop = loop;
     this.resolver = resolver;
     this.host = host;
     this.port = port;
-    this.sockets = () -> new SharedSocket(shortcutBytes);
+    this.sockets = sockets;
   }
 
   /**

@@ -26,12 +26,17 @@ public record FrameRoom(
 
   /** For the end of a single connection. */
   public static FrameRoom of(ByteBufAllocator allocator, int largestPart) {
+    return of(allocator, largestPart, TimeShare.unlimited());
+  }
+
+  /** For a bounded number of connections that share some of the threads' time. */
+  public static FrameRoom of(ByteBufAllocator allocator, int largestPart, TimeShare time) {
     return new FrameRoom(
         bytes -> allocator.buffer(bytes, bytes),
         largestPart,
         new UnfinishedFrames(Long.MAX_VALUE, 0),
         false,
-        TimeShare.unlimited());
+        time);
   }
 
   /**

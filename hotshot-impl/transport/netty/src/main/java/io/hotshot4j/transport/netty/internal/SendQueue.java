@@ -14,11 +14,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way out of a client on one connection, for any thread. What waits stays on the heap, where it
- * is shared with the engine: only what the socket takes soon is copied to direct memory, in pieces
- * of a size that is pooled. Many small frames share a piece, and cost one wake-up of the event loop
- * and one flush. A small frame that comes alone is written by its sender: waking the loop for a
- * vote costs as much as sending it.
+ * The way out of a node on one connection, for any thread. What waits stays on the heap, where it
+ * is shared with the engine: only what the socket takes soon is copied, in pieces of a size that is
+ * pooled. Many small frames share a piece, and cost one wake-up of the event loop and one flush. A
+ * small frame that comes alone is written by its sender: waking the loop for a vote costs as much
+ * as sending it.
  */
 public final class SendQueue {
   /** The channel takes frames until so much is ahead of the socket, one frame more at most. */
@@ -30,7 +30,7 @@ public final class SendQueue {
   static final long BURST_NANOS = 20_000;
 
   /** A channel that can be written to without its event loop. */
-  interface Shortcut {
+  public interface Shortcut {
 
     /** Has a whole frame put into a buffer and sends it, or does neither. Never blocks. */
     boolean tryWrite(Consumer<ByteBuf> frame);
@@ -42,7 +42,7 @@ public final class SendQueue {
 
     void writeHeader(ByteBuf out);
 
-    /** Returns the same buffer each time; the queue advances its position. */
+    /** Returns the same buffer each time; the queue consumes it when it writes or drops it. */
     ByteBuffer payload();
   }
 
@@ -78,6 +78,31 @@ public final class SendQueue {
     return taken;
   }
 
+  /**
+   * Takes a frame, and drops the oldest waiting ones to make room.
+   *
+   * @return how many frames were dropped; one that exceeds the limit by itself drops only itself
+   */
+  public int offerNewest(Frame frame) {
+    int size = size(frame);
+    int dropped = 0;
+    while (size <= limit && queuedBytes.get() + size > limit) {
+      Frame oldest = queue.poll();
+      if (oldest == null) {
+        break;
+      }
+      queuedBytes.addAndGet(-size(oldest));
+      oldest.payload().position(oldest.payload().limit());
+      unflushed.decrementAndGet();
+      dropped++;
+    }
+    return offer(frame) ? dropped : dropped + 1;
+  }
+
+  private static int size(Frame frame) {
+    return frame.headerBytes() + frame.payload().remaining();
+  }
+
   private boolean writeAlone(Frame frame) {
     ByteBuffer payload = frame.payload();
     if (!(channel instanceof Shortcut shortcut)
@@ -94,7 +119,7 @@ public final class SendQueue {
   }
 
   private boolean enqueue(Frame frame) {
-    int size = frame.headerBytes() + frame.payload().remaining();
+    int size = size(frame);
     if (queuedBytes.addAndGet(size) > limit) {
       queuedBytes.addAndGet(-size);
       return false;
@@ -154,7 +179,7 @@ public final class SendQueue {
     if (current == null || current.writableBytes() < bytes) {
       endPiece();
       int size = (int) Math.min(PIECE_BYTES, Math.max(bytes, queuedBytes.get()));
-      current = channel.alloc().directBuffer(size, size);
+      current = channel.alloc().buffer(size, size);
       piece = current;
     }
     return current;

@@ -1,0 +1,183 @@
+package io.hotshot4j.transport.tcp;
+
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.ReportingTransport;
+import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.TransportException;
+import io.hotshot4j.transport.netty.internal.Loops;
+import io.hotshot4j.transport.tcp.internal.Directory;
+import io.hotshot4j.transport.tcp.internal.Frames;
+import io.hotshot4j.transport.tcp.internal.Problem;
+import io.hotshot4j.transport.tcp.internal.fallback.Router;
+import java.nio.ByteBuffer;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reaches each peer over a first transport where that works, and over a second one otherwise.
+ * Either may fail without stopping the node. Peers may have just one of the two.
+ *
+ * <p>The first transport is probed. While an answer is overdue, small frames take both transports
+ * and large ones the second, and the receiver drops duplicates. While any peer needs the second
+ * transport, broadcasts take both. If the first is a {@link MeshTransport}, members exchange their
+ * addresses over the second.
+ */
+public final class FallbackTransport implements ReportingTransport {
+  private static final Logger LOG = LoggerFactory.getLogger(FallbackTransport.class);
+
+  /** How a peer is reached. */
+  public enum Path {
+    /** Over the first transport. */
+    FIRST,
+    /** Over both, because the first is connected but does not answer in time. */
+    BOTH,
+    /** Over the second transport. */
+    SECOND
+  }
+
+  private final Transport first;
+  private final Transport second;
+  private final Loops timer = new Loops(1, "hotshot-fallback");
+  private final Problem problem = new Problem();
+  private final Map<Path, String> problems = new EnumMap<>(Path.class); // Guarded by itself.
+  private volatile @Nullable Router router;
+  private volatile boolean isClosed;
+
+  private FallbackTransport(Transport first, Transport second) {
+    this.first = first;
+    this.second = second;
+  }
+
+  /** Combines two transports that have not been started. Closing the result closes both. */
+  public static FallbackTransport of(Transport first, Transport second) {
+    FallbackTransport both = new FallbackTransport(first, second);
+    both.problem.set(Optional.empty());
+    both.watch(first, Path.FIRST);
+    both.watch(second, Path.SECOND);
+    return both;
+  }
+
+  private void watch(Transport transport, Path path) {
+    if (transport instanceof ReportingTransport reporting) {
+      reporting.reportTo(now -> onProblem(path, now));
+    }
+  }
+
+  private void onProblem(Path path, Optional<String> now) {
+    synchronized (problems) {
+      problems.compute(path, (key, before) -> now.orElse(null));
+      problem.set(
+          problems.size() < 2
+              ? Optional.empty()
+              : Optional.of(problems.get(Path.SECOND) + "; " + problems.get(Path.FIRST)));
+    }
+  }
+
+  /** Returns how a peer is reached, or empty if it is not. */
+  public Optional<Path> path(PeerId peer) {
+    Router running = router;
+    if (running == null || isClosed) {
+      return Optional.empty();
+    }
+    boolean usesSecond = running.usesSecond(peer);
+    return running.usesFirst(peer)
+        ? Optional.of(usesSecond ? Path.BOTH : Path.FIRST)
+        : Optional.of(Path.SECOND).filter(any -> usesSecond);
+  }
+
+  /** Starts both transports. The stage is that of the first, since the second may be down. */
+  @Override
+  public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
+    Directory directory = first instanceof MeshTransport mesh ? mesh.directory() : Directory.none();
+    Router created = new Router(first, second, directory, handler, System::nanoTime);
+    synchronized (this) {
+      if (isClosed || router != null) {
+        return CompletableFuture.failedFuture(
+            new TransportException(
+                isClosed ? "the transport is closed" : "the transport was already started"));
+      }
+      router = created;
+      timer.scheduleWithFixedDelay(created::tick, 0, Router.TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+    second
+        .start(Router.withOwn(topics), created.handler(false))
+        .whenComplete(this::onSecondStarted);
+    return first.start(topics, created.handler(true));
+  }
+
+  private void onSecondStarted(@Nullable Void nothing, @Nullable Throwable failure) {
+    if (failure != null && !isClosed) {
+      LOG.warn(
+          "continuing without the fallback transport, which did not start: {}", failure.toString());
+    }
+  }
+
+  @Override
+  public SendResult send(PeerId to, ByteBuffer frame) {
+    Frames.check(frame, maxFrameLength());
+    Router running = router;
+    return running == null || isClosed ? SendResult.CLOSED : running.send(to, frame);
+  }
+
+  @Override
+  public SendResult broadcast(Topic topic, ByteBuffer frame) {
+    Frames.check(frame, maxFrameLength());
+    Router running = router;
+    return running == null || isClosed ? SendResult.CLOSED : running.broadcast(topic, frame);
+  }
+
+  /** Returns the limit of the first transport. The second is not used for frames beyond its own. */
+  @Override
+  public int maxFrameLength() {
+    return first.maxFrameLength();
+  }
+
+  @Override
+  public long unsentBytes() {
+    return first.unsentBytes() + second.unsentBytes();
+  }
+
+  @Override
+  public void subscribe(Set<Topic> topics) {
+    first.subscribe(topics);
+    second.subscribe(Router.withOwn(topics));
+  }
+
+  @Override
+  public void onEpochEnd(ByteBuffer end) {
+    first.onEpochEnd(end.duplicate());
+    second.onEpochEnd(end.duplicate());
+  }
+
+  /** Reports a problem only while both transports have one. */
+  @Override
+  public void reportTo(Consumer<Optional<String>> listener) {
+    problem.reportTo(listener);
+  }
+
+  @Override
+  public void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
+    Optional.ofNullable(router).ifPresent(Router::close);
+    timer.stop();
+    try {
+      first.close();
+    } finally {
+      second.close();
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package io.hotshot4j.transport.tcp;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.ReportingTransport;
+import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.tcp.internal.Directory;
+import io.hotshot4j.transport.tcp.internal.address.Endpoint;
+import io.hotshot4j.transport.tcp.internal.mesh.Counters;
+import io.hotshot4j.transport.tcp.internal.mesh.Mesh;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * Connects a node directly to every member over TLS 1.3. Both ends are authenticated by their
+ * nodes' keys, so there are no certificates to manage. The transport follows changes of membership,
+ * and keeps reconnecting until it is closed.
+ */
+public final class MeshTransport implements ReportingTransport {
+  private final Mesh mesh;
+
+  MeshTransport(Mesh mesh) {
+    this.mesh = mesh;
+  }
+
+  /**
+   * Binds the port. Connections are made and accepted once the transport is started.
+   *
+   * @throws TransportException if the port or the interface is not available
+   */
+  public static MeshTransport open(MeshOptions options) {
+    return new MeshTransport(new Mesh(options.settings()));
+  }
+
+  /** Returns the interface and port that this node listens on. */
+  public PeerAddress address() {
+    Endpoint endpoint = mesh.endpoint();
+    return new PeerAddress(endpoint.host(), endpoint.port());
+  }
+
+  /** Adds an address to those of {@link MeshOptions#withPeers}. */
+  public void addPeer(PeerAddress address) {
+    mesh.addPeer(address.endpoint());
+  }
+
+  /**
+   * Treats the members of a change that is due as members, until the next call or the end of the
+   * epoch. Call it on {@code NodeEvent.ChangeDue}, so that they can connect and get ready.
+   */
+  public void admit(Committee named) {
+    mesh.admit(named);
+  }
+
+  /** Returns who is connected, and the totals so far. */
+  public MeshStatus status() {
+    Counters counters = mesh.counters();
+    return new MeshStatus(
+        mesh.connected(),
+        counters.sentBytes.sum(),
+        counters.receivedBytes.sum(),
+        counters.droppedFrames.sum(),
+        counters.refusedConnections.sum());
+  }
+
+  Directory directory() {
+    return mesh;
+  }
+
+  @Override
+  public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
+    return mesh.start(topics, handler);
+  }
+
+  @Override
+  public SendResult send(PeerId to, ByteBuffer frame) {
+    return mesh.send(to, frame);
+  }
+
+  @Override
+  public SendResult broadcast(Topic topic, ByteBuffer frame) {
+    return mesh.broadcast(topic, frame);
+  }
+
+  @Override
+  public int maxFrameLength() {
+    return mesh.longestFrame();
+  }
+
+  @Override
+  public long unsentBytes() {
+    return mesh.unsentBytes();
+  }
+
+  @Override
+  public void subscribe(Set<Topic> topics) {
+    mesh.subscribe(topics);
+  }
+
+  @Override
+  public void onEpochEnd(ByteBuffer end) {
+    try {
+      mesh.onEpochBegun(EpochEnd.decode(Bytes.wrap(end)).next().committee());
+    } catch (DecodeException e) {
+      throw new IllegalArgumentException("not the end of an epoch: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void reportTo(Consumer<Optional<String>> listener) {
+    mesh.problem().reportTo(listener);
+  }
+
+  @Override
+  public void close() {
+    mesh.close();
+  }
+}

@@ -1,0 +1,34 @@
+package io.hotshot4j.transport.tcp.internal;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.transport.PeerId;
+
+/** A transport that needs another one to learn where its peers are. Any thread. */
+public interface Directory {
+  /** Returns what others need in order to reach this node, or nothing if they should not try. */
+  Bytes announcement();
+
+  /** Takes a peer's announcement, which anybody may have forged. */
+  void learn(PeerId from, Bytes announcement);
+
+  /** Returns a number that changes when announcements that were ignored so far may be of use. */
+  long generation();
+
+  /** Returns the directory of a transport that finds its peers by itself. */
+  static Directory none() {
+    return new Directory() {
+      @Override
+      public Bytes announcement() {
+        return Bytes.EMPTY;
+      }
+
+      @Override
+      public void learn(PeerId from, Bytes announcement) {}
+
+      @Override
+      public long generation() {
+        return 0;
+      }
+    };
+  }
+}

@@ -1,0 +1,54 @@
+package io.hotshot4j.transport.tcp.internal.address;
+
+import io.hotshot4j.transport.PeerId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The latest record of each member, and which records have changed since when. One thread. */
+public final class AddressBook {
+  private record Entry(AddressRecord record, long revision) {}
+
+  private final Map<PeerId, Entry> entries = new HashMap<>();
+  private final Predicate<AddressRecord> isSigned;
+  private long revision;
+
+  public AddressBook(Predicate<AddressRecord> isSigned) {
+    this.isSigned = isSigned;
+  }
+
+  /** Stores a record if it is newer than the known one and validly signed, and says whether. */
+  public boolean add(AddressRecord record) {
+    boolean isNewer =
+        get(record.key()).filter(known -> known.sequence() >= record.sequence()).isEmpty();
+    if (!isNewer || !isSigned.test(record)) {
+      return false;
+    }
+    entries.put(record.key(), new Entry(record, ++revision));
+    return true;
+  }
+
+  public Optional<AddressRecord> get(PeerId member) {
+    return Optional.ofNullable(entries.get(member)).map(Entry::record);
+  }
+
+  /** Forgets all other peers. */
+  public void retain(Predicate<PeerId> isMember) {
+    entries.keySet().removeIf(isMember.negate());
+  }
+
+  /** Returns a number that rises with every new record. */
+  public long revision() {
+    return revision;
+  }
+
+  /** Returns the records that were added after a revision; all of them for 0. */
+  public List<AddressRecord> since(long known) {
+    return entries.values().stream()
+        .filter(entry -> entry.revision() > known)
+        .map(Entry::record)
+        .toList();
+  }
+}

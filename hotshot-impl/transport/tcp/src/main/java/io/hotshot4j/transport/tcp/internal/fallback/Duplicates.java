@@ -1,0 +1,65 @@
+package io.hotshot4j.transport.tcp.internal.fallback;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Pairs the frames that one peer has sent over both transports. A frame cancels one equal frame
+ * from the other transport, so retransmissions still arrive. Whole frames are compared: with a
+ * checksum, a relay could cancel a frame by sending another. One thread at a time.
+ */
+final class Duplicates {
+  static final long WINDOW_NANOS = 2_000_000_000L;
+  static final int MOST_FRAMES = 64;
+
+  private final Deque<Seen> first = new ArrayDeque<>();
+  private final Deque<Seen> second = new ArrayDeque<>();
+  private final AtomicLong freeBytes;
+
+  private record Seen(ByteBuffer frame, long nanos) {}
+
+  /** All peers share {@code freeBytes}. Without room, a duplicate is delivered. */
+  Duplicates(AtomicLong freeBytes) {
+    this.freeBytes = freeBytes;
+  }
+
+  /** Returns whether the other transport has delivered this frame, and forgets it if so. */
+  boolean cancels(boolean isFirst, ByteBuffer frame) {
+    for (Iterator<Seen> others = (isFirst ? second : first).iterator(); others.hasNext(); ) {
+      if (others.next().frame().equals(frame)) {
+        others.remove();
+        freeBytes.addAndGet(frame.remaining());
+        return true;
+      }
+    }
+    return false;
+  }
+
+  void add(boolean isFirst, ByteBuffer frame, long now) {
+    Deque<Seen> own = isFirst ? first : second;
+    if (own.size() == MOST_FRAMES) {
+      forgetOldest(own);
+    }
+    if (freeBytes.addAndGet(-frame.remaining()) >= 0) {
+      own.add(new Seen(frame, now));
+    } else {
+      freeBytes.addAndGet(frame.remaining());
+    }
+  }
+
+  void expire(long now) {
+    for (Deque<Seen> each : List.of(first, second)) {
+      while (!each.isEmpty() && now - each.element().nanos() >= WINDOW_NANOS) {
+        forgetOldest(each);
+      }
+    }
+  }
+
+  private void forgetOldest(Deque<Seen> frames) {
+    freeBytes.addAndGet(frames.remove().frame().remaining());
+  }
+}

@@ -1,0 +1,84 @@
+package io.hotshot4j.transport.tcp.internal.fallback;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.tcp.internal.Directory;
+import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Broadcasts this node's addresses over the second transport. The topic is one that only fallback
+ * transports subscribe to, so neither older nodes nor the relay have to know about it.
+ */
+final class Greetings {
+  static final Topic TOPIC = new Topic("hotshot-peers");
+
+  /** Whoever asks, a node greets no more often than this. */
+  private static final long LEAST_PAUSE_NANOS = 500_000_000L;
+
+  /** A greeting may be lost. It is repeated after pauses that double up to this. */
+  private static final long LONGEST_PAUSE_NANOS = 32_000_000_000L;
+
+  private static final int LONGEST_ANNOUNCEMENT = 4 << 10;
+
+  private final Directory directory;
+  private final Transport second;
+  private final AtomicBoolean isAsked = new AtomicBoolean();
+  private final AtomicBoolean mustAsk = new AtomicBoolean(true);
+
+  // On the timer thread only.
+  private long generation;
+  private Bytes announced = Bytes.EMPTY;
+  private long sentNanos;
+  private long pauseNanos;
+
+  Greetings(Directory directory, Transport second, long now) {
+    this.directory = directory;
+    this.second = second;
+    this.sentNanos = now - LEAST_PAUSE_NANOS;
+  }
+
+  /** The second transport has connected, and this node may have missed greetings. Any thread. */
+  void onConnected() {
+    mustAsk.set(true);
+  }
+
+  /** Any thread. */
+  void onGreeting(PeerId from, ByteBuffer body) {
+    if (body.hasRemaining() && body.remaining() <= LONGEST_ANNOUNCEMENT) {
+      if (body.get() != 0) {
+        isAsked.set(true);
+      }
+      directory.learn(from, Bytes.wrap(body));
+    }
+  }
+
+  /** Nodes that nobody connects to only ask, so that many observers cause little traffic. */
+  void tick(long now, boolean hasDirectPeers) {
+    if (now - sentNanos < LEAST_PAUSE_NANOS) {
+      return;
+    }
+    long current = directory.generation();
+    Bytes announcement = directory.announcement();
+    boolean asks =
+        mustAsk.getAndSet(false) || current != generation || !announcement.equals(announced);
+    boolean isOfInterest = hasDirectPeers || !announcement.isEmpty();
+    if (!asks && !(isOfInterest && (isAsked.get() || now - sentNanos >= pauseNanos))) {
+      return;
+    }
+    isAsked.set(false);
+    generation = current;
+    announced = announcement;
+    sentNanos = now;
+    pauseNanos = asks ? 2 * LEAST_PAUSE_NANOS : Math.min(LONGEST_PAUSE_NANOS, 2 * pauseNanos);
+    ByteBuffer body =
+        new CanonicalWriter(256).u8(asks ? 1 : 0).raw(announcement).toBytes().toFrame();
+    if (second.broadcast(TOPIC, Envelope.of(Envelope.GREETING, body)) != SendResult.SENT && asks) {
+      mustAsk.set(true);
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.hotshot4j.transport.tcp.internal.fallback;
+
+/**
+ * Probes the first path to one peer, and doubts it while an answer is overdue. The timeout follows
+ * the measured round trips, as TCP's does (RFC 6298). Any thread.
+ */
+final class RoundTrips {
+  private static final long MILLISECOND = 1_000_000L;
+  static final long BUSY_INTERVAL = 200 * MILLISECOND;
+  static final long IDLE_INTERVAL = 1_000 * MILLISECOND;
+
+  /** Shorter pauses of a process are common, and sending twice would not help then. */
+  static final long LEAST_TIMEOUT = 150 * MILLISECOND;
+
+  static final long FIRST_TIMEOUT = 500 * MILLISECOND;
+  static final long MOST_TIMEOUT = 2_000 * MILLISECOND;
+
+  private volatile boolean isInDoubt;
+  private volatile boolean wasUsed = true;
+
+  // Guarded by this.
+  private long smoothed = -1;
+  private long variation;
+  private long probedAt;
+  private long unansweredSince;
+  private boolean isWaiting;
+
+  RoundTrips(long now) {
+    this.probedAt = now - IDLE_INTERVAL;
+  }
+
+  boolean isInDoubt() {
+    return isInDoubt;
+  }
+
+  void onUsed() {
+    if (!wasUsed) {
+      wasUsed = true;
+    }
+  }
+
+  /** Updates the doubt, and returns whether to send a probe now. */
+  synchronized boolean isProbeDue(long now) {
+    if (isWaiting && now - unansweredSince > timeout()) {
+      isInDoubt = true;
+    }
+    if (now - probedAt < (wasUsed || isWaiting || isInDoubt ? BUSY_INTERVAL : IDLE_INTERVAL)) {
+      return false;
+    }
+    if (!isWaiting) {
+      isWaiting = true;
+      unansweredSince = now;
+    }
+    probedAt = now;
+    wasUsed = false;
+    return true;
+  }
+
+  /** Only an answer that comes in time ends a doubt, not one that has waited out a failure. */
+  synchronized void onAnswer(long sentAt, long now) {
+    long sample = now - sentAt;
+    if (sample < 0 || sentAt - probedAt > 0) {
+      return;
+    }
+    isInDoubt = sample > timeout();
+    isWaiting = sentAt != probedAt;
+    unansweredSince = probedAt;
+    if (sample <= MOST_TIMEOUT) {
+      variation = smoothed < 0 ? sample / 2 : (3 * variation + Math.abs(smoothed - sample)) / 4;
+      smoothed = smoothed < 0 ? sample : (7 * smoothed + sample) / 8;
+    }
+  }
+
+  private long timeout() {
+    return smoothed < 0
+        ? FIRST_TIMEOUT
+        : Math.min(MOST_TIMEOUT, smoothed + Math.max(LEAST_TIMEOUT, 4 * variation));
+  }
+}

@@ -1,0 +1,271 @@
+package io.hotshot4j.transport.tcp.internal.fallback;
+
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.tcp.internal.Directory;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** Chooses the transport for each frame, and merges what the two deliver. Any thread. */
+public final class Router {
+  /** How often {@link #tick} should be called. */
+  public static final long TICK_MILLIS = 50;
+
+  private static final int LOCKS = 64;
+  private static final long DUPLICATE_BYTES = 32 << 20;
+
+  private final Transport first;
+  private final Transport second;
+  private final InboundHandler handler;
+  private final LongSupplier nanoTime;
+  private final Greetings greetings;
+  private final Map<PeerId, Route> routes = new ConcurrentHashMap<>();
+  private final AtomicLong freeBytes = new AtomicLong(DUPLICATE_BYTES);
+  private final AtomicInteger secondPeers = new AtomicInteger();
+
+  /** The peers of the first transport, which are few, and how many only the second one has. */
+  private final Map<PeerId, Route> direct = new ConcurrentHashMap<>();
+
+  private final AtomicInteger indirect = new AtomicInteger();
+
+  /** The engine expects the calls for one peer to be serial. */
+  private final List<ReentrantLock> locks =
+      Stream.generate(ReentrantLock::new).limit(LOCKS).toList();
+
+  private volatile boolean isClosed;
+
+  public Router(
+      Transport first,
+      Transport second,
+      Directory directory,
+      InboundHandler handler,
+      LongSupplier nanoTime) {
+    this.first = first;
+    this.second = second;
+    this.handler = handler;
+    this.nanoTime = nanoTime;
+    this.greetings = new Greetings(directory, second, nanoTime.getAsLong());
+  }
+
+  /** Returns the topics that the second transport needs. */
+  public static Set<Topic> withOwn(Set<Topic> topics) {
+    Set<Topic> all = new HashSet<>(topics);
+    all.add(Greetings.TOPIC);
+    return all;
+  }
+
+  /** Returns the handler for the first or the second transport. */
+  public InboundHandler handler(boolean isFirst) {
+    return new InboundHandler() {
+      @Override
+      public Admission onFrame(PeerId from, ByteBuffer frame) {
+        if (!Envelope.isOne(frame)) {
+          return deliver(isFirst, from, frame);
+        }
+        if (Envelope.kind(frame) == Envelope.ESCAPED) {
+          return deliver(isFirst, from, Envelope.body(frame));
+        }
+        onOwnFrame(isFirst, from, Envelope.kind(frame), Envelope.body(frame));
+        return Admission.ACCEPTED;
+      }
+
+      @Override
+      public void onPeer(PeerId peer, boolean present) {
+        if (lock(peer)) {
+          try {
+            note(isFirst, peer, present);
+          } finally {
+            lockOf(peer).unlock();
+          }
+        }
+      }
+    };
+  }
+
+  private ReentrantLock lockOf(PeerId peer) {
+    return locks.get(Math.floorMod(peer.hashCode(), LOCKS));
+  }
+
+  /** Gives up at the close: the holder may be a callback that closes and waits for this thread. */
+  private boolean lock(PeerId peer) {
+    ReentrantLock lock = lockOf(peer);
+    boolean wasInterrupted = false;
+    boolean isHeld = !isClosed && lock.tryLock();
+    while (!isHeld && !isClosed) {
+      try {
+        isHeld = lock.tryLock(TICK_MILLIS, TimeUnit.MILLISECONDS);
+      } catch (InterruptedException e) {
+        wasInterrupted = true;
+      }
+    }
+    if (wasInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return isHeld;
+  }
+
+  private void note(boolean isFirst, PeerId peer, boolean present) {
+    long now = nanoTime.getAsLong();
+    Route route = routes.computeIfAbsent(peer, key -> new Route(freeBytes, now));
+    boolean wasPresent = route.hasFirst || route.hasSecond;
+    int wasIndirect = route.hasSecond && !route.hasFirst ? 1 : 0;
+    if (isFirst) {
+      route.roundTrips = new RoundTrips(now);
+      route.hasFirst = present;
+      direct.compute(peer, (key, any) -> present ? route : null);
+    } else if (route.hasSecond != present) {
+      route.hasSecond = present;
+      if (secondPeers.getAndAdd(present ? 1 : -1) == 0) {
+        greetings.onConnected();
+      }
+    }
+    indirect.addAndGet((route.hasSecond && !route.hasFirst ? 1 : 0) - wasIndirect);
+    if (!present) {
+      route.duplicates.expire(now + Duplicates.WINDOW_NANOS);
+    }
+    boolean isPresent = route.hasFirst || route.hasSecond;
+    if (!isPresent) {
+      routes.remove(peer);
+    }
+    if (isPresent != wasPresent) {
+      handler.onPeer(peer, isPresent);
+    }
+  }
+
+  private Admission deliver(boolean isFirst, PeerId from, ByteBuffer frame) {
+    if (!lock(from)) {
+      return Admission.ACCEPTED;
+    }
+    try {
+      Route route = direct.get(from);
+      if (route == null || !route.hasSecond) {
+        return handler.onFrame(from, frame);
+      }
+      long now = nanoTime.getAsLong();
+      if (!route.admits(isFirst, frame, now)) {
+        return Admission.ACCEPTED;
+      }
+      Admission admission = handler.onFrame(from, frame.duplicate());
+      if (admission == Admission.ACCEPTED) {
+        route.onDelivered(isFirst, frame, now);
+      }
+      return admission;
+    } finally {
+      lockOf(from).unlock();
+    }
+  }
+
+  /** Unknown kinds are ignored, because they may come from a later release. */
+  private void onOwnFrame(boolean isFirst, PeerId from, byte kind, ByteBuffer body) {
+    Route route = routes.get(from);
+    boolean isClock = isFirst && body.remaining() == Long.BYTES;
+    if (kind == Envelope.GREETING && !isFirst) {
+      greetings.onGreeting(from, body);
+    } else if (kind == Envelope.PROBE && isClock) {
+      first.send(from, Envelope.of(Envelope.ANSWER, body));
+    } else if (kind == Envelope.ANSWER && isClock && route != null) {
+      route.roundTrips.onAnswer(body.getLong(), nanoTime.getAsLong());
+    }
+    if (route != null) {
+      route.hasGreeted = true;
+    }
+  }
+
+  /** Greets and probes. One thread at a time. */
+  public void tick() {
+    long now = nanoTime.getAsLong();
+    greetings.tick(now, !direct.isEmpty());
+    direct.forEach(
+        (peer, route) -> {
+          if (route.hasGreeted && route.roundTrips.isProbeDue(now)) {
+            first.send(
+                peer, Envelope.of(Envelope.PROBE, ByteBuffer.allocate(Long.BYTES).putLong(0, now)));
+          }
+          ReentrantLock lock = lockOf(peer);
+          if (lock.tryLock()) {
+            try {
+              route.duplicates.expire(now);
+            } finally {
+              lock.unlock();
+            }
+          }
+        });
+  }
+
+  public SendResult send(PeerId to, ByteBuffer frame) {
+    ByteBuffer escaped = Envelope.escape(frame);
+    Route route = direct.get(to);
+    if (route == null) {
+      return send(second, to, escaped);
+    }
+    route.roundTrips.onUsed();
+    if (!route.needsSecond()) {
+      SendResult result = send(first, to, escaped);
+      return result == SendResult.UNREACHABLE ? send(second, to, escaped) : result;
+    }
+    SendResult result = send(second, to, escaped);
+    boolean isDone = result == SendResult.SENT && frame.remaining() > Route.SMALL_BYTES;
+    return isDone ? result : better(send(first, to, escaped), result);
+  }
+
+  private static SendResult send(Transport over, PeerId to, ByteBuffer frame) {
+    return frame.remaining() > over.maxFrameLength()
+        ? SendResult.UNREACHABLE
+        : running(over.send(to, frame));
+  }
+
+  /** Peers that are reached directly never depend on the second transport for a broadcast. */
+  public SendResult broadcast(Topic topic, ByteBuffer frame) {
+    ByteBuffer escaped = Envelope.escape(frame);
+    SendResult result = broadcast(first, topic, escaped);
+    boolean needsSecond = indirect.get() > 0 || result != SendResult.SENT;
+    for (Route route : direct.values()) {
+      route.roundTrips.onUsed();
+      needsSecond |= route.needsSecond();
+    }
+    return needsSecond ? better(result, broadcast(second, topic, escaped)) : result;
+  }
+
+  private static SendResult broadcast(Transport over, Topic topic, ByteBuffer frame) {
+    return frame.remaining() > over.maxFrameLength()
+        ? SendResult.UNREACHABLE
+        : running(over.broadcast(topic, frame));
+  }
+
+  /** One transport that is closed, or not started yet, does not make the pair closed. */
+  private static SendResult running(SendResult result) {
+    return result == SendResult.CLOSED ? SendResult.UNREACHABLE : result;
+  }
+
+  private static SendResult better(SendResult one, SendResult other) {
+    return one == SendResult.SENT || other == SendResult.UNREACHABLE ? one : other;
+  }
+
+  public boolean usesFirst(PeerId peer) {
+    return direct.containsKey(peer);
+  }
+
+  public boolean usesSecond(PeerId peer) {
+    Route route = routes.get(peer);
+    return route != null && route.needsSecond();
+  }
+
+  /** Nothing is delivered from now on. */
+  public void close() {
+    isClosed = true;
+  }
+}

@@ -1,0 +1,135 @@
+package io.hotshot4j.transport.tcp.internal.mesh;
+
+import io.hotshot4j.transport.tcp.internal.address.AddressBook;
+import io.hotshot4j.transport.tcp.internal.address.AddressFile;
+import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
+import io.hotshot4j.transport.tcp.internal.address.Endpoint;
+import io.hotshot4j.transport.tcp.internal.wire.Lane;
+import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Learns, passes on and stores the members' addresses. Event loop only, unless stated otherwise.
+ */
+final class Addresses {
+  /** Changes are stored together, so that no member can keep the disk busy. */
+  private static final long STORE_NANOS = 500_000_000L;
+
+  private final Settings settings;
+  private final Identity identity;
+  private final Endpoint listening;
+  private final List<Endpoint> advertised;
+  private final Executor loop;
+  private final Executor disk;
+  private final AddressBook book;
+  private volatile @Nullable AddressRecord own;
+  private boolean isSigning;
+  private long storedRevision;
+  private long storedNanos = System.nanoTime() - STORE_NANOS;
+
+  Addresses(
+      Settings settings,
+      Identity identity,
+      Listener listener,
+      List<AddressRecord> remembered,
+      Executor loop,
+      Executor disk) {
+    this.settings = settings;
+    this.identity = identity;
+    this.listening = listener.endpoint();
+    this.advertised = listener.advertised();
+    this.loop = loop;
+    this.disk = disk;
+    this.book = new AddressBook(identity::isSigned);
+    remembered.forEach(book::add);
+  }
+
+  /** Signs a new record for this node, unless the latest known one is still right. */
+  CompletionStage<Void> announce() {
+    boolean admitsObservers = settings.observers() > 0;
+    Optional<AddressRecord> known = book.get(identity.self);
+    if (known
+        .filter(
+            last ->
+                last.endpoints().equals(advertised) && last.admitsObservers() == admitsObservers)
+        .isPresent()) {
+      own = known.get();
+      return CompletableFuture.completedStage(null);
+    }
+    // The clock only spares a node that has lost its file the detour of being told its old record.
+    long sequence =
+        Math.max(System.currentTimeMillis(), known.map(last -> last.sequence() + 1).orElse(0L));
+    isSigning = true;
+    return identity
+        .record(sequence, admitsObservers, advertised)
+        .whenCompleteAsync((record, failure) -> isSigning = false, loop)
+        .thenAccept(
+            record -> {
+              book.add(record);
+              own = record;
+            });
+  }
+
+  /** Returns this node's record once it is signed. Any thread. */
+  Optional<AddressRecord> own() {
+    return Optional.ofNullable(own);
+  }
+
+  /** Takes a record from anybody. If it is an outdated one of this node, replaces it. */
+  void learn(AddressRecord record, Roster roster) {
+    if (record.key().equals(identity.self)) {
+      if (!isSigning && book.add(record)) {
+        var unused = announce();
+      }
+    } else if (roster.isMember(record.key())) {
+      book.add(record);
+    }
+  }
+
+  void forgetAllBut(Roster roster) {
+    book.retain(key -> key.equals(identity.self) || roster.isMember(key));
+  }
+
+  long revision() {
+    return book.revision();
+  }
+
+  /** Returns the records of the other members that would admit this node. */
+  List<AddressRecord> toDial(Roster roster) {
+    return book.since(0).stream()
+        .filter(record -> !record.key().equals(identity.self))
+        .filter(record -> record.admitsObservers() || roster.isKnown(identity.self))
+        .toList();
+  }
+
+  /** Sends a peer the records that it has not been sent, unless it is slow to read. */
+  void tell(Peer peer) {
+    Link link = peer.link(Lane.CONTROL);
+    if (link != null && peer.toldRevision < book.revision() && link.isWritable()) {
+      book.since(peer.toldRevision).forEach(record -> link.write(Wire.ADDRESS, record.encoded()));
+      peer.toldRevision = book.revision();
+    }
+  }
+
+  void storeIfDue(long now) {
+    if (now - storedNanos >= STORE_NANOS) {
+      storedNanos = now;
+      store();
+    }
+  }
+
+  void store() {
+    if (storedRevision < book.revision()) {
+      storedRevision = book.revision();
+      AddressFile.Content content = new AddressFile.Content(listening, book.since(0));
+      settings
+          .addressFile()
+          .ifPresent(file -> disk.execute(() -> AddressFile.write(file, content)));
+    }
+  }
+}

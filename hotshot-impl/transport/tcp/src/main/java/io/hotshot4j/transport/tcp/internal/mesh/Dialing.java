@@ -1,0 +1,224 @@
+package io.hotshot4j.transport.tcp.internal.mesh;
+
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.netty.internal.Backoff;
+import io.hotshot4j.transport.netty.internal.Dialer;
+import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
+import io.hotshot4j.transport.tcp.internal.address.Endpoint;
+import io.hotshot4j.transport.tcp.internal.address.Interfaces;
+import io.hotshot4j.transport.tcp.internal.tls.TlsSocket;
+import io.hotshot4j.transport.tcp.internal.wire.Lane;
+import io.netty.channel.EventLoop;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens the connections that are missing: to each member whose address is known, and to each
+ * configured address. Either end may dial, so it is enough that one can reach the other. Event loop
+ * only.
+ */
+final class Dialing {
+  /** The higher key waits, so that two members rarely dial each other at once. */
+  private static final long YIELD_NANOS = 300_000_000L;
+
+  private final Link.Shared shared;
+  private final EventLoop loop;
+  private final Map<PeerId, Peer> peers;
+  private final Dialer.Resolver resolver;
+  private final boolean listensOnLoopback;
+  private final Consumer<String> onFailure;
+  private final Map<PeerId, Target> members = new HashMap<>();
+  private final List<Target> configured = new ArrayList<>();
+  private final Map<Link, Target> attempts = new HashMap<>();
+
+  private static final class Target {
+    final boolean isConfigured;
+    final Backoff backoff = Backoff.ofConnections();
+
+    /** A refusal has cost both ends a handshake, and its reason rarely goes away at once. */
+    final Backoff afterRefusal = new Backoff(500, 10_000);
+
+    List<Endpoint> endpoints = List.of();
+
+    /** The member, or whoever last answered at a configured address. */
+    @Nullable PeerId key;
+
+    int failures;
+    boolean isBusy;
+    boolean isWanted;
+    long dueNanos;
+
+    Target(boolean isConfigured) {
+      this.isConfigured = isConfigured;
+    }
+  }
+
+  Dialing(
+      Link.Shared shared,
+      EventLoop loop,
+      Map<PeerId, Peer> peers,
+      Dialer.Resolver resolver,
+      boolean listensOnLoopback,
+      Consumer<String> onFailure) {
+    this.shared = shared;
+    this.loop = loop;
+    this.peers = peers;
+    this.resolver = resolver;
+    this.listensOnLoopback = listensOnLoopback;
+    this.onFailure = onFailure;
+  }
+
+  void add(Endpoint address) {
+    if (configured.stream().noneMatch(target -> target.endpoints.contains(address))) {
+      Target target = new Target(true);
+      target.endpoints = List.of(address);
+      configured.add(target);
+    }
+  }
+
+  /** Replaces the members to connect to. One whose addresses have changed is tried at once. */
+  void setMembers(List<AddressRecord> records) {
+    members
+        .keySet()
+        .retainAll(records.stream().map(AddressRecord::key).collect(Collectors.toSet()));
+    for (AddressRecord record : records) {
+      Target target = members.computeIfAbsent(record.key(), key -> new Target(false));
+      if (!target.endpoints.equals(record.endpoints())) {
+        target.key = record.key();
+        target.endpoints = record.endpoints();
+        target.failures = 0;
+        target.isWanted = false;
+      }
+    }
+  }
+
+  /** Dials what is missing and due. */
+  void run() {
+    long now = System.nanoTime();
+    members.values().forEach(target -> run(target, now));
+    configured.forEach(target -> run(target, now));
+  }
+
+  private void run(Target target, long now) {
+    PeerId key = target.key;
+    Peer peer = key == null ? null : peers.get(key);
+    boolean hasControl = peer != null && peer.link(Lane.CONTROL) != null;
+    if (Objects.equals(shared.identity().self, key)
+        || peer != null && hasControl && peer.link(Lane.BULK) != null) {
+      target.isWanted = false;
+      return;
+    }
+    if (!target.isWanted) {
+      target.isWanted = true;
+      target.backoff.reset();
+      boolean yields =
+          key != null && (target.isConfigured || shared.identity().self.compareTo(key) > 0);
+      target.dueNanos = now + (yields ? YIELD_NANOS : 0);
+    }
+    if (!target.isBusy && now - target.dueNanos >= 0 && !target.endpoints.isEmpty()) {
+      Endpoint at = target.endpoints.get(target.failures % target.endpoints.size());
+      Optional<PeerId> expected =
+          Optional.ofNullable(key).filter(any -> hasControl || !target.isConfigured);
+      target.isBusy = true;
+      resolve(target, new Link.Purpose(hasControl ? Lane.BULK : Lane.CONTROL, expected, at));
+    }
+  }
+
+  /**
+   * Each attempt looks the name up again, on a thread of its own: one slow name delays no other.
+   */
+  private void resolve(Target target, Link.Purpose purpose) {
+    InetAddress literal = NetUtil.createInetAddressFromIpAddressString(purpose.at().host());
+    if (literal != null) {
+      connect(target, purpose, List.of(literal));
+      return;
+    }
+    Thread lookup = new Thread(() -> lookUp(target, purpose), "hotshot-mesh-resolver");
+    lookup.setDaemon(true);
+    lookup.start();
+  }
+
+  private void lookUp(Target target, Link.Purpose purpose) {
+    Runnable next;
+    try {
+      List<InetAddress> found = List.of(resolver.resolve(purpose.at().host()));
+      next = () -> connect(target, purpose, found);
+    } catch (UnknownHostException e) {
+      next = () -> failed(target, purpose, "the host name is unknown", target.backoff);
+    }
+    try {
+      loop.execute(next);
+    } catch (RejectedExecutionException e) {
+      // The transport has been closed meanwhile.
+    }
+  }
+
+  private void connect(Target target, Link.Purpose purpose, List<InetAddress> found) {
+    InetAddress[] allowed =
+        found.stream()
+            .filter(each -> target.isConfigured || Interfaces.mayDial(each, listensOnLoopback))
+            .toArray(InetAddress[]::new);
+    if (allowed.length == 0) {
+      failed(target, purpose, "the address is local to that machine", target.afterRefusal);
+      return;
+    }
+    new Dialer(
+            loop,
+            host -> allowed,
+            purpose.at().host(),
+            purpose.at().port(),
+            shared.sockets()::outgoing)
+        .dial(
+            channel -> {
+              Link link = new Link(shared, (TlsSocket) channel, Optional.of(purpose));
+              attempts.values().remove(target);
+              attempts.put(link, target);
+              return link.handlers();
+            },
+            why -> failed(target, purpose, why, target.backoff));
+  }
+
+  /** The bulk connection follows at once, to the same address. */
+  void onIdentified(Link link) {
+    Target target = attempts.remove(link);
+    if (target != null) {
+      target.key = link.peer();
+      target.isBusy = false;
+      target.afterRefusal.reset();
+    }
+    run();
+  }
+
+  void onClosed(Link link) {
+    Target target = attempts.remove(link);
+    if (target != null) {
+      Backoff wait = link.isRefused() ? target.afterRefusal : target.backoff;
+      failed(target, link.purpose.orElseThrow(), link.closeReason(), wait);
+    }
+  }
+
+  /** Returns whether this key was the last to answer at a configured address. */
+  boolean isConfigured(PeerId key) {
+    return configured.stream().anyMatch(target -> Objects.equals(key, target.key));
+  }
+
+  private void failed(Target target, Link.Purpose purpose, String why, Backoff wait) {
+    attempts.values().remove(target);
+    target.isBusy = false;
+    target.failures = (target.failures + 1) % Math.max(1, target.endpoints.size());
+    target.dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(wait.nextMillis());
+    onFailure.accept("cannot connect to the peer at " + purpose.at() + ": " + why);
+  }
+}

@@ -1,0 +1,369 @@
+package io.hotshot4j.transport.tcp.internal.mesh;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.netty.internal.Admissions;
+import io.hotshot4j.transport.netty.internal.FrameDecoder;
+import io.hotshot4j.transport.netty.internal.FrameRoom;
+import io.hotshot4j.transport.netty.internal.Heartbeat;
+import io.hotshot4j.transport.netty.internal.Portions;
+import io.hotshot4j.transport.netty.internal.RefusedException;
+import io.hotshot4j.transport.netty.internal.SendQueue;
+import io.hotshot4j.transport.tcp.internal.address.Endpoint;
+import io.hotshot4j.transport.tcp.internal.tls.Sockets;
+import io.hotshot4j.transport.tcp.internal.tls.TlsReader;
+import io.hotshot4j.transport.tcp.internal.tls.TlsSocket;
+import io.hotshot4j.transport.tcp.internal.wire.Hello;
+import io.hotshot4j.transport.tcp.internal.wire.Lane;
+import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
+import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.WriteBufferWaterMark;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One connection: identifies both ends, and then passes frames to its owner. Event loop only,
+ * except for {@link #send}.
+ */
+final class Link extends ChannelInboundHandlerAdapter implements Admissions.Guest {
+  private static final Logger LOG = LoggerFactory.getLogger(Link.class);
+
+  private static final long FIRST_BYTE_MILLIS = 2_000;
+  private static final long HANDSHAKE_MILLIS = 10_000;
+  private static final long GOODBYE_MILLIS = 500;
+  private static final long OVERLOAD_PAUSE_MILLIS = 10;
+  private static final Duration HEARTBEAT = Duration.ofSeconds(1);
+  private static final Duration IDLE = Duration.ofSeconds(5);
+  private static final Duration QUESTION = Duration.ofMillis(1_500);
+
+  private static final int SHORTCUT_BYTES = 8 << 10;
+  private static final int CONTROL_QUEUE_BYTES = 4 << 20;
+  private static final int BULK_QUEUE_FRAMES = 3;
+  private static final int READS_PER_TURN = 4;
+
+  /** Frames are handed to the engine, so each is an array of its own. */
+  static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
+
+  /** What all links of a node share. */
+  record Shared(
+      Identity identity,
+      Identity.Credentials credentials,
+      Sockets sockets,
+      Executor handshakes,
+      int longestFrame,
+      Owner owner) {}
+
+  interface Owner {
+    /** Returns why a peer that claims this key must not connect, before its claim is verified. */
+    Optional<String> objectionTo(Link link, PeerId key);
+
+    /** The same once it is verified. */
+    Optional<String> conflictWith(Link link, PeerId key);
+
+    void onIdentified(Link link);
+
+    void onFrame(Link link, int type, ByteBuffer body) throws DecodeException;
+
+    /** The last call for every link. */
+    void onClosed(Link link);
+  }
+
+  /**
+   * Why this node has opened a connection.
+   *
+   * @param expected empty for a configured address, where any key may answer
+   */
+  record Purpose(Lane lane, Optional<PeerId> expected, Endpoint at) {}
+
+  final Optional<Purpose> purpose;
+  private final Shared shared;
+  private final TlsSocket socket;
+  private final TlsReader tls;
+  private final FrameDecoder decoder;
+  private final Heartbeat heartbeat =
+      new Heartbeat(HEARTBEAT, IDLE, () -> Wire.frame(Wire.PING, Bytes.EMPTY));
+
+  private @Nullable Hash fingerprint;
+  private @Nullable Identified identified;
+  private @Nullable String closeReason;
+  private boolean isRefused;
+
+  /** Relayed pieces have a queue of their own, so that they never displace this node's frames. */
+  private record Identified(PeerId peer, Lane lane, SendQueue own, SendQueue relayed) {}
+
+  Link(Shared shared, TlsSocket socket, Optional<Purpose> purpose) {
+    this.shared = shared;
+    this.socket = socket;
+    this.purpose = purpose;
+    this.tls =
+        new TlsReader(socket, shared.credentials().tls(), purpose.isPresent(), shared.handshakes());
+    this.decoder =
+        new FrameDecoder(FrameRoom.of(HEAP, Integer.MAX_VALUE), Wire.HELLO_BYTES, System::nanoTime);
+    int ahead = SendQueue.AHEAD_BYTES;
+    socket
+        .config()
+        .setAllocator(shared.sockets().allocator())
+        .setRecvByteBufAllocator(new Portions(decoder).maxMessagesPerRead(READS_PER_TURN))
+        .setWriteBufferWaterMark(new WriteBufferWaterMark(ahead / 2, ahead));
+  }
+
+  List<ChannelHandler> handlers() {
+    return List.of(tls, decoder, this);
+  }
+
+  boolean isIdentified() {
+    return identified != null;
+  }
+
+  PeerId peer() {
+    return identified().peer();
+  }
+
+  Lane lane() {
+    return identified().lane();
+  }
+
+  /** Returns the hash of the peer's TLS key, which differs for each of its processes. */
+  Hash process() {
+    return Objects.requireNonNull(fingerprint);
+  }
+
+  /** Returns whether this process is at both ends, as when its own address is among its peers. */
+  boolean isLoopedBack() {
+    return process().equals(shared.credentials().tls().fingerprint());
+  }
+
+  private Identified identified() {
+    return Objects.requireNonNull(identified);
+  }
+
+  String closeReason() {
+    return closeReason == null ? "the connection was closed" : closeReason;
+  }
+
+  /** Returns whether either end has rejected the other, as opposed to losing the connection. */
+  boolean isRefused() {
+    return isRefused;
+  }
+
+  String remote() {
+    return String.valueOf(socket.remoteAddress());
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    List<Future<?>> limits =
+        List.of(
+            later(FIRST_BYTE_MILLIS, () -> closeUnless(tls.hasBegun(), "it sent nothing")),
+            later(HANDSHAKE_MILLIS, () -> closeUnless(isIdentified(), "the handshake timed out")));
+    socket.closeFuture().addListener(closed -> limits.forEach(limit -> limit.cancel(false)));
+  }
+
+  private Future<?> later(long millis, Runnable task) {
+    return socket.eventLoop().schedule(task, millis, TimeUnit.MILLISECONDS);
+  }
+
+  private void closeUnless(boolean isFine, String why) {
+    if (!isFine) {
+      close(why);
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof TlsReader.Established established) {
+      fingerprint = established.fingerprint();
+      purpose.ifPresent(own -> sayHello(own.lane(), own.expected()));
+    }
+  }
+
+  private void sayHello(Lane lane, Optional<PeerId> expected) {
+    write(Wire.HELLO, shared.identity().hello(shared.credentials(), lane, expected).encoded());
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    ByteBuf frame = (ByteBuf) message;
+    try {
+      int type = frame.skipBytes(FrameDecoder.LENGTH_BYTES).readUnsignedByte();
+      if (closeReason == null) {
+        receive(type, bodyOf(frame));
+      }
+    } catch (DecodeException e) {
+      refuse("malformed frame: " + e.getMessage());
+    } finally {
+      frame.release();
+    }
+  }
+
+  private static ByteBuffer bodyOf(ByteBuf frame) {
+    if (frame.hasArray()) {
+      int offset = frame.arrayOffset() + frame.readerIndex();
+      return ByteBuffer.wrap(frame.array(), offset, frame.readableBytes());
+    }
+    byte[] body = new byte[frame.readableBytes()];
+    frame.readBytes(body);
+    return ByteBuffer.wrap(body);
+  }
+
+  private void receive(int type, ByteBuffer body) throws DecodeException {
+    if (type == Wire.CLOSE) {
+      isRefused = true;
+      close("it refused this node: " + Wire.printable(Bytes.wrap(body)));
+    } else if (isIdentified()) {
+      shared.owner().onFrame(this, type, body);
+    } else if (type == Wire.HELLO) {
+      Hello hello = Hello.decode(Bytes.wrap(body));
+      objectionTo(hello).ifPresentOrElse(this::refuse, () -> accept(hello));
+    } else {
+      throw new DecodeException("the first frame must be a hello, not of type " + type);
+    }
+  }
+
+  private Optional<String> objectionTo(Hello hello) {
+    Identity identity = shared.identity();
+    if (!identity.isOfThisNetwork(hello)) {
+      return Optional.of("the two nodes have different genesis files");
+    }
+    if (hello.expected().filter(key -> !key.equals(identity.self)).isPresent()
+        || purpose.flatMap(Purpose::expected).filter(key -> !key.equals(hello.key())).isPresent()) {
+      return Optional.of("another node than the expected one listens at this address");
+    }
+    return shared
+        .owner()
+        .objectionTo(this, hello.key())
+        .or(
+            () ->
+                Optional.of("invalid signature")
+                    .filter(any -> !identity.isSigned(hello, process())))
+        .or(() -> shared.owner().conflictWith(this, hello.key()));
+  }
+
+  private void accept(Hello hello) {
+    Lane lane = purpose.map(Purpose::lane).orElse(hello.lane());
+    boolean isControl = lane == Lane.CONTROL;
+    int longest = isControl ? Wire.CONTROL_BYTES : shared.longestFrame();
+    int queued = isControl ? CONTROL_QUEUE_BYTES : BULK_QUEUE_FRAMES * longest;
+    identified =
+        new Identified(
+            hello.key(),
+            lane,
+            new SendQueue(socket, queued, isControl ? SHORTCUT_BYTES : -1, System::nanoTime),
+            new SendQueue(socket, queued, -1, System::nanoTime));
+    decoder.trust(() -> longest + Wire.PREFIX_BYTES);
+    if (purpose.isEmpty()) {
+      sayHello(lane, Optional.of(hello.key()));
+    }
+    if (isControl) {
+      socket.openShortcut(Wire.HEADER_BYTES + Wire.PREFIX_BYTES + SHORTCUT_BYTES);
+    }
+    socket.pipeline().addFirst(heartbeat);
+    shared.owner().onIdentified(this);
+  }
+
+  void readInto(FrameRoom room) {
+    decoder.moveTo(room);
+  }
+
+  /** Queues a frame, and returns how many older ones had to go. Any thread. */
+  int send(Outgoing frame) {
+    return identified().own().offerNewest(frame);
+  }
+
+  boolean relay(Outgoing frame) {
+    return identified().relayed().offer(frame);
+  }
+
+  long unsentBytes() {
+    return identified().own().unsentBytes();
+  }
+
+  /** Sends a frame of the protocol, which is never dropped. */
+  void write(int type, Bytes body) {
+    socket.writeAndFlush(Wire.frame(type, body));
+  }
+
+  boolean isWritable() {
+    return socket.isWritable();
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    if (identified != null && socket.isWritable()) {
+      identified.own().drain();
+      identified.relayed().drain();
+    }
+  }
+
+  void pauseReading() {
+    socket.config().setAutoRead(false);
+    var unused = later(OVERLOAD_PAUSE_MILLIS, () -> socket.config().setAutoRead(true));
+  }
+
+  /** Closes the connection soon unless the peer shows that it is alive. */
+  void question() {
+    ChannelHandlerContext context = socket.pipeline().context(heartbeat);
+    if (context != null) {
+      heartbeat.question(context, QUESTION.toNanos());
+    }
+  }
+
+  /** Tells the peer why, and closes. */
+  void refuse(String why) {
+    if (closeReason == null) {
+      closeReason = why;
+      isRefused = true;
+      decoder.discard();
+      socket.config().setAutoRead(false);
+      socket
+          .writeAndFlush(Wire.frame(Wire.CLOSE, Bytes.ofUtf8(why)))
+          .addListener(ChannelFutureListener.CLOSE);
+      var unused = later(GOODBYE_MILLIS, socket::close);
+    }
+  }
+
+  void close(String why) {
+    if (closeReason == null) {
+      closeReason = why;
+    }
+    decoder.discard();
+    socket.close();
+  }
+
+  @Override
+  public void turnAway(RefusedException reason) {
+    close(String.valueOf(reason.getMessage()));
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    shared.owner().onClosed(this);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (!(cause instanceof RefusedException || cause instanceof IOException)) {
+      // A defect here or in the engine's handler costs this connection, and a new one is made.
+      LOG.error("closing the connection with {} after an unexpected failure", remote(), cause);
+    }
+    close(Wire.printable(Bytes.ofUtf8(String.valueOf(cause.getMessage()))));
+  }
+}

@@ -1,0 +1,362 @@
+package io.hotshot4j.transport.tcp.internal.mesh;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.TransportException;
+import io.hotshot4j.transport.netty.internal.Loops;
+import io.hotshot4j.transport.tcp.internal.Directory;
+import io.hotshot4j.transport.tcp.internal.Frames;
+import io.hotshot4j.transport.tcp.internal.Problem;
+import io.hotshot4j.transport.tcp.internal.address.AddressFile;
+import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
+import io.hotshot4j.transport.tcp.internal.address.Endpoint;
+import io.hotshot4j.transport.tcp.internal.pieces.Coder;
+import io.hotshot4j.transport.tcp.internal.pieces.Members;
+import io.hotshot4j.transport.tcp.internal.pieces.Splitter;
+import io.hotshot4j.transport.tcp.internal.tls.Sockets;
+import io.hotshot4j.transport.tcp.internal.tls.TlsContext;
+import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
+import io.hotshot4j.transport.tcp.internal.wire.Topics;
+import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.netty.channel.EventLoop;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the parts of one node's mesh, and takes calls from other threads to them. */
+public final class Mesh implements Directory {
+  /** Announcements that wait for the event loop; they are repeated if there are more. */
+  private static final int MOST_WAITING = 1_024;
+
+  /** What the event loop works with. */
+  record Parts(
+      Settings settings,
+      Identity identity,
+      EventLoop loop,
+      Executor onLoop,
+      Executor handshakes,
+      Sockets sockets,
+      Listener listener,
+      Addresses addresses,
+      Map<PeerId, Peer> peers,
+      Outbox outbox,
+      Members members,
+      Coder coder,
+      Splitter splitter,
+      Counters counters,
+      Problem problem,
+      int longestFrame,
+      BooleanSupplier isClosed) {}
+
+  private final Loops io = new Loops(1, "hotshot-mesh");
+  private final Loops handshakes = new Loops(1, "hotshot-mesh-handshakes");
+  private final Loops worker = new Loops(1, "hotshot-mesh-worker");
+  private final EventLoop loop = io.next();
+  private final CompletableFuture<Void> started = new CompletableFuture<>();
+  private final AtomicBoolean isStarting = new AtomicBoolean();
+  private final AtomicInteger waiting = new AtomicInteger();
+  private final CompletableFuture<TlsContext> tls;
+  private final Parts parts;
+  private volatile boolean isClosed;
+
+  // Written by the event loop only.
+  private volatile @Nullable Switchboard switchboard;
+  private volatile Roster roster;
+  private volatile long generation;
+  private Set<Topic> topics = Set.of();
+  private final List<Endpoint> configured = new ArrayList<>();
+
+  /**
+   * Binds the port.
+   *
+   * @throws TransportException if that is impossible
+   */
+  public Mesh(Settings settings) {
+    this.roster = Roster.of(settings.genesis().committee());
+    this.configured.addAll(settings.peers());
+    this.tls = CompletableFuture.supplyAsync(Mesh::generateKey, handshakes);
+    try {
+      this.parts = createParts(settings);
+    } catch (RuntimeException e) {
+      stopThreads();
+      throw e;
+    }
+  }
+
+  private static TlsContext generateKey() {
+    try {
+      return TlsContext.generate();
+    } catch (GeneralSecurityException e) {
+      throw new TransportException("this JVM cannot create a TLS 1.3 key on the curve P-256", e);
+    }
+  }
+
+  private Parts createParts(Settings settings) {
+    Identity identity = new Identity(settings.genesis(), settings.crypto());
+    Optional<AddressFile.Content> before = settings.addressFile().flatMap(AddressFile::read);
+    Sockets sockets = new Sockets();
+    Listener listener =
+        new Listener(settings, before.map(AddressFile.Content::listened), loop, sockets);
+    List<AddressRecord> remembered = before.map(AddressFile.Content::records).orElse(List.of());
+    Map<PeerId, Peer> peers = new ConcurrentHashMap<>();
+    Counters counters = new Counters();
+    Members members = new ConnectedMembers();
+    Executor work = task -> execute(worker, task);
+    Coder coder = new Coder(work);
+    return new Parts(
+        settings,
+        identity,
+        loop,
+        this::onLoop,
+        task -> execute(handshakes, task),
+        sockets,
+        listener,
+        new Addresses(settings, identity, listener, remembered, this::onLoop, work),
+        peers,
+        new Outbox(peers, counters, System::nanoTime),
+        members,
+        coder,
+        new Splitter(identity.self, members, coder, settings.piecesFrom()),
+        counters,
+        new Problem(),
+        Wire.maxPayload(settings.genesis()),
+        () -> isClosed);
+  }
+
+  private void onLoop(Runnable task) {
+    execute(loop, task);
+  }
+
+  private void execute(Executor thread, Runnable task) {
+    try {
+      thread.execute(task);
+    } catch (RejectedExecutionException e) {
+      // The transport is closed.
+    }
+  }
+
+  private void ifStarted(Consumer<Switchboard> action) {
+    Switchboard running = switchboard;
+    if (running != null) {
+      action.accept(running);
+    }
+  }
+
+  public CompletionStage<Void> start(Set<Topic> wanted, InboundHandler handler) {
+    if (wanted.size() > Topics.MAX) {
+      return CompletableFuture.failedFuture(new TransportException(tooMany(wanted)));
+    }
+    if (isClosed || isStarting.getAndSet(true)) {
+      return CompletableFuture.failedFuture(
+          new TransportException(
+              isClosed ? "the transport is closed" : "the transport was already started"));
+    }
+    subscribe(wanted);
+    var unused =
+        tls.thenCompose(parts.identity()::certify)
+            .thenComposeAsync(
+                credentials ->
+                    parts
+                        .addresses()
+                        .announce()
+                        .thenRunAsync(() -> begin(credentials, handler), this::onLoop),
+                this::onLoop)
+            .whenComplete(
+                (nothing, failure) -> {
+                  if (failure == null) {
+                    started.complete(null);
+                  } else {
+                    Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+                    started.completeExceptionally(
+                        new TransportException(
+                            "cannot start the mesh: " + cause.getMessage(), cause));
+                  }
+                });
+    return started.minimalCompletionStage();
+  }
+
+  private void begin(Identity.Credentials credentials, InboundHandler handler) {
+    Switchboard created = new Switchboard(parts, credentials, roster, topics, handler);
+    configured.forEach(created::dial);
+    switchboard = created;
+    generation++;
+  }
+
+  private static String tooMany(Set<Topic> wanted) {
+    return "at most " + Topics.MAX + " topics are allowed, not " + wanted.size();
+  }
+
+  public void subscribe(Set<Topic> wanted) {
+    if (wanted.size() > Topics.MAX) {
+      throw new IllegalArgumentException(tooMany(wanted));
+    }
+    Set<Topic> copy = Set.copyOf(wanted);
+    onLoop(
+        () -> {
+          topics = copy;
+          ifStarted(running -> running.setTopics(copy));
+        });
+  }
+
+  public void addPeer(Endpoint address) {
+    onLoop(
+        () -> {
+          configured.add(address);
+          ifStarted(running -> running.dial(address));
+        });
+  }
+
+  public void onEpochBegun(Committee committee) {
+    changeRoster(before -> before.followedBy(committee));
+  }
+
+  public void admit(Committee named) {
+    changeRoster(before -> before.naming(named));
+  }
+
+  private void changeRoster(UnaryOperator<Roster> change) {
+    onLoop(
+        () -> {
+          Roster next = change.apply(roster);
+          if (!next.equals(roster)) {
+            roster = next;
+            ifStarted(running -> running.setRoster(next));
+            generation++;
+          }
+        });
+  }
+
+  public SendResult send(PeerId to, ByteBuffer frame) {
+    Frames.check(frame, parts.longestFrame());
+    return isRunning() ? parts.outbox().send(to, Outgoing.data(frame)) : SendResult.CLOSED;
+  }
+
+  public SendResult broadcast(Topic topic, ByteBuffer frame) {
+    Frames.check(frame, parts.longestFrame());
+    return isRunning()
+        ? parts.outbox().broadcast(topic, frame, parts.splitter())
+        : SendResult.CLOSED;
+  }
+
+  private boolean isRunning() {
+    return !isClosed && isStarting.get();
+  }
+
+  @Override
+  public Bytes announcement() {
+    return parts
+        .addresses()
+        .own()
+        .filter(record -> roster.isMember(record.key()))
+        .map(AddressRecord::encoded)
+        .orElse(Bytes.EMPTY);
+  }
+
+  @Override
+  public void learn(PeerId from, Bytes announcement) {
+    if (!roster.isMember(from) || waiting.get() >= MOST_WAITING) {
+      return;
+    }
+    try {
+      AddressRecord record = AddressRecord.decode(announcement);
+      waiting.incrementAndGet();
+      onLoop(
+          () -> {
+            waiting.decrementAndGet();
+            ifStarted(running -> running.learn(record));
+          });
+    } catch (DecodeException e) {
+      // It is empty, or from a later release.
+    }
+  }
+
+  @Override
+  public long generation() {
+    return generation;
+  }
+
+  public int longestFrame() {
+    return parts.longestFrame();
+  }
+
+  public long unsentBytes() {
+    return parts.outbox().unsentBytes();
+  }
+
+  public Endpoint endpoint() {
+    return parts.listener().endpoint();
+  }
+
+  public Set<PeerId> connected() {
+    return parts.peers().values().stream()
+        .filter(peer -> peer.isPresent)
+        .map(peer -> peer.id)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  public Counters counters() {
+    return parts.counters();
+  }
+
+  public Problem problem() {
+    return parts.problem();
+  }
+
+  public void close() {
+    isClosed = true;
+    onLoop(() -> parts.addresses().store());
+    stopThreads();
+    started.completeExceptionally(new TransportException("the transport is closed"));
+  }
+
+  private void stopThreads() {
+    io.stop();
+    handshakes.stop();
+    worker.stop();
+  }
+
+  private final class ConnectedMembers implements Members {
+    @Override
+    public boolean isConnected(PeerId id) {
+      Peer peer = parts.peers().get(id);
+      return peer != null && peer.isPresent && peer.isMember;
+    }
+
+    @Override
+    public void send(PeerId to, Outgoing frame) {
+      parts.outbox().send(to, frame);
+    }
+
+    @Override
+    public boolean relay(PeerId to, Outgoing frame) {
+      return parts.outbox().relay(to, frame);
+    }
+
+    @Override
+    public void deliver(PeerId origin, Bytes frame) {
+      ifStarted(running -> running.deliver(origin, frame.toFrame()));
+    }
+  }
+}

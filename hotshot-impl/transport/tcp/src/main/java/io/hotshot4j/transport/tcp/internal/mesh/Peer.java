@@ -1,0 +1,82 @@
+package io.hotshot4j.transport.tcp.internal.mesh;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.tcp.internal.wire.Lane;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections to one process of a peer. If both ends dial at once, a lane has two, and frames
+ * take the newer. The event loop changes this, and any thread may read its volatile fields.
+ */
+final class Peer {
+  final PeerId id;
+  final Hash process;
+  volatile boolean isMember;
+  volatile boolean isPresent;
+  volatile @Nullable Set<Topic> topics;
+
+  /** The revision of the address book that the peer has been sent. */
+  long toldRevision;
+
+  private final List<Link> links = new ArrayList<>();
+  private volatile @Nullable Link control;
+  private volatile @Nullable Link bulk;
+
+  Peer(PeerId id, Hash process) {
+    this.id = id;
+    this.process = process;
+  }
+
+  @Nullable Link link(Lane lane) {
+    return lane == Lane.CONTROL ? control : bulk;
+  }
+
+  /** Returns a copy, because closing a link removes it. */
+  List<Link> links() {
+    return List.copyOf(links);
+  }
+
+  /** Adds a link, and closes an older one that the same end has opened for the same lane. */
+  void add(Link added) {
+    for (Link older : links()) {
+      if (older.lane() == added.lane() && older.purpose.isPresent() == added.purpose.isPresent()) {
+        links.remove(older);
+        older.close("a newer connection has replaced it");
+      }
+    }
+    links.add(added);
+    choose();
+  }
+
+  boolean has(Link link) {
+    return links.contains(link);
+  }
+
+  void remove(Link link) {
+    links.remove(link);
+    choose();
+  }
+
+  private void choose() {
+    control = newest(Lane.CONTROL);
+    bulk = newest(Lane.BULK);
+  }
+
+  private @Nullable Link newest(Lane lane) {
+    return links.stream().filter(link -> link.lane() == lane).reduce((a, b) -> b).orElse(null);
+  }
+
+  boolean isComplete() {
+    return control != null && bulk != null && topics != null;
+  }
+
+  boolean subscribesTo(Topic topic) {
+    Set<Topic> wanted = topics;
+    return wanted != null && wanted.contains(topic);
+  }
+}

@@ -1,0 +1,53 @@
+package io.hotshot4j.transport.tcp.internal.mesh;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.transport.PeerId;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Who belongs to the mesh.
+ *
+ * @param committee that of the latest epoch
+ * @param current its members
+ * @param named the members of a change that is due
+ * @param previous the members of the epoch before, which may still have things to hand over
+ */
+record Roster(Committee committee, Set<PeerId> current, Set<PeerId> named, Set<PeerId> previous) {
+  static Roster of(Committee committee) {
+    return new Roster(committee, peers(committee), Set.of(), Set.of());
+  }
+
+  Roster followedBy(Committee next) {
+    return new Roster(next, peers(next), Set.of(), current);
+  }
+
+  Roster naming(Committee next) {
+    return new Roster(committee, current, peers(next), previous);
+  }
+
+  boolean isMember(PeerId peer) {
+    return current.contains(peer) || named.contains(peer);
+  }
+
+  /** Returns whether a peer may connect to members that admit no observers. */
+  boolean isKnown(PeerId peer) {
+    return isMember(peer) || previous.contains(peer);
+  }
+
+  boolean isQuorum(Predicate<PeerId> counts) {
+    return committee.members().stream()
+            .filter(member -> counts.test(member.key().toPeerId()))
+            .mapToLong(Member::stake)
+            .sum()
+        >= committee.quorum();
+  }
+
+  private static Set<PeerId> peers(Committee committee) {
+    return committee.members().stream()
+        .map(member -> member.key().toPeerId())
+        .collect(Collectors.toUnmodifiableSet());
+  }
+}

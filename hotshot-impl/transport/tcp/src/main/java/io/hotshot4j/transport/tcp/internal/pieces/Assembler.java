@@ -1,0 +1,215 @@
+package io.hotshot4j.transport.tcp.internal.pieces;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
+import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+
+/**
+ * The recipients' side of a large broadcast: passes on this node's piece and restores the frame.
+ * The manifest comes from the origin itself, so no other member can alter the frame. All limits are
+ * per member, so none can take another's room. Event loop only.
+ */
+public final class Assembler {
+  /** So many broadcasts of an origin are remembered, so that late pieces are recognized. */
+  private static final int REMEMBERED = 16;
+
+  /** So many pieces of a sender wait for their manifests. */
+  private static final int EARLY = 4;
+
+  /** So many of an origin's pieces may wait to be passed on to one peer. */
+  private static final int RELAYING = 2;
+
+  private static final long LIFETIME_NANOS = 30_000_000_000L;
+
+  private final PeerId self;
+  private final Members members;
+  private final Coder coder;
+  private final Executor loop;
+  private final int longestFrame;
+  private final Map<PeerId, Sender> senders = new HashMap<>();
+  private long now;
+
+  private static final class Sender {
+    final Deque<Assembly> assemblies = new ArrayDeque<>();
+    final Deque<Piece> early = new ArrayDeque<>();
+
+    /** This origin's pieces that were queued for each peer. A queue consumes what it writes. */
+    final Map<PeerId, List<ByteBuffer>> relayed = new HashMap<>();
+
+    long heardNanos;
+  }
+
+  private static final class Assembly {
+    final Manifest manifest;
+    final SortedMap<Integer, Bytes> pieces = new TreeMap<>();
+    final BitSet seen = new BitSet();
+    boolean isCollecting = true;
+
+    Assembly(Manifest manifest) {
+      this.manifest = manifest;
+    }
+
+    void stop() {
+      isCollecting = false;
+      pieces.clear();
+    }
+  }
+
+  public Assembler(PeerId self, Members members, Coder coder, Executor loop, int longestFrame) {
+    this.self = self;
+    this.members = members;
+    this.coder = coder;
+    this.loop = loop;
+    this.longestFrame = longestFrame;
+  }
+
+  /** Frees what members left behind who have sent no pieces for a while. */
+  public void tick(long nanos) {
+    now = nanos;
+    senders.values().removeIf(sender -> now - sender.heardNanos > LIFETIME_NANOS);
+  }
+
+  private Sender heardFrom(PeerId member) {
+    Sender sender = senders.computeIfAbsent(member, key -> new Sender());
+    sender.heardNanos = now;
+    return sender;
+  }
+
+  public void onManifest(PeerId origin, Bytes body) throws DecodeException {
+    Manifest manifest = Manifest.decode(body, longestFrame);
+    if (!manifest.recipients().contains(self)) {
+      throw new DecodeException("a manifest does not name its recipient");
+    }
+    Assembly assembly = new Assembly(manifest);
+    add(heardFrom(origin).assemblies, assembly);
+    long reachable = 1 + manifest.recipients().stream().filter(members::isConnected).count();
+    if (reachable < manifest.needed()) {
+      assembly.stop();
+      askForWhole(origin, manifest);
+    }
+    senders.forEach(
+        (from, sender) -> {
+          for (Piece piece : List.copyOf(sender.early)) {
+            if (piece.origin().equals(origin) && piece.id() == manifest.id()) {
+              sender.early.remove(piece);
+              take(assembly, from, piece);
+            }
+          }
+        });
+  }
+
+  /** Asks for the whole frame, because this node does not know the origin as a member. */
+  public void decline(PeerId origin, Bytes body) throws DecodeException {
+    askForWhole(origin, Manifest.decode(body, longestFrame));
+  }
+
+  private void askForWhole(PeerId origin, Manifest manifest) {
+    ByteBuffer id = new CanonicalWriter(8).i64(manifest.id()).toBytes().toFrame();
+    members.send(origin, new Outgoing(Wire.WHOLE_REQUEST, Bytes.EMPTY, id));
+  }
+
+  /** The newest frames of an origin are collected, up to twice the longest frame in all. */
+  private void add(Deque<Assembly> assemblies, Assembly newest) {
+    assemblies.addFirst(newest);
+    if (assemblies.size() > REMEMBERED) {
+      assemblies.removeLast();
+    }
+    long bytes = 0;
+    for (Assembly each : assemblies) {
+      bytes += each.isCollecting ? each.manifest.length() : 0;
+      if (bytes > 2L * longestFrame) {
+        each.stop();
+      }
+    }
+  }
+
+  public void onPiece(PeerId from, Bytes body) throws DecodeException {
+    Piece piece = Piece.decode(body);
+    Optional<Assembly> assembly =
+        Optional.ofNullable(senders.get(piece.origin())).stream()
+            .flatMap(origin -> origin.assemblies.stream())
+            .filter(each -> each.manifest.id() == piece.id())
+            .findFirst();
+    if (assembly.isPresent()) {
+      take(assembly.get(), from, piece);
+      return;
+    }
+    Deque<Piece> early = heardFrom(from).early;
+    early.add(piece);
+    while (early.size() > EARLY
+        || early.stream().mapToLong(each -> each.data().length()).sum() > longestFrame) {
+      early.remove();
+    }
+  }
+
+  private void take(Assembly assembly, PeerId from, Piece piece) {
+    Manifest manifest = assembly.manifest;
+    boolean isOwn = from.equals(piece.origin());
+    int index = manifest.recipients().indexOf(isOwn ? self : from);
+    if (index < 0 || assembly.seen.get(index) || !isOwn && !assembly.isCollecting) {
+      return;
+    }
+    assembly.seen.set(index);
+    if (!manifest.matches(index, piece.data())) {
+      return; // The origin may be the liar, so the sender is not blamed.
+    }
+    if (isOwn) {
+      passOn(manifest, index, piece);
+    }
+    if (assembly.isCollecting) {
+      assembly.pieces.put(index, piece.data());
+      if (assembly.pieces.size() == manifest.needed()) {
+        restore(piece.origin(), manifest, new TreeMap<>(assembly.pieces));
+        assembly.stop();
+      }
+    }
+  }
+
+  /** Starts with the next recipient, so that not everybody serves the same one first. */
+  private void passOn(Manifest manifest, int own, Piece piece) {
+    Map<PeerId, List<ByteBuffer>> relayed =
+        Objects.requireNonNull(senders.get(piece.origin())).relayed;
+    relayed.keySet().removeIf(peer -> !members.isConnected(peer));
+    List<PeerId> recipients = manifest.recipients();
+    for (int step = 1; step < recipients.size(); step++) {
+      PeerId to = recipients.get((own + step) % recipients.size());
+      if (members.isConnected(to)) {
+        List<ByteBuffer> waiting = relayed.computeIfAbsent(to, key -> new ArrayList<>());
+        waiting.removeIf(payload -> !payload.hasRemaining());
+        Outgoing frame = piece.outgoing();
+        if (waiting.size() < RELAYING && members.relay(to, frame)) {
+          waiting.add(frame.payload());
+        }
+      }
+    }
+  }
+
+  private void restore(PeerId origin, Manifest manifest, SortedMap<Integer, Bytes> pieces) {
+    boolean isQueued =
+        coder.offer(
+            manifest.recipients().size(),
+            code -> {
+              Bytes frame = code.decode(pieces, manifest.length());
+              loop.execute(() -> members.deliver(origin, frame));
+            });
+    if (!isQueued) {
+      askForWhole(origin, manifest);
+    }
+  }
+}

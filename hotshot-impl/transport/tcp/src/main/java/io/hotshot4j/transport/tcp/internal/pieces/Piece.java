@@ -1,0 +1,22 @@
+package io.hotshot4j.transport.tcp.internal.pieces;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
+import io.hotshot4j.transport.tcp.internal.wire.Wire;
+
+/** The recipient's own piece if it comes from the origin, and otherwise that of its sender. */
+record Piece(PeerId origin, long id, Bytes data) {
+  Outgoing outgoing() {
+    Bytes prefix = new CanonicalWriter(48).bytes(Wire.bytesOf(origin)).i64(id).toBytes();
+    return new Outgoing(Wire.PIECE, prefix, data.asReadOnlyBuffer());
+  }
+
+  static Piece decode(Bytes body) throws DecodeException {
+    CanonicalReader reader = new CanonicalReader(body);
+    return new Piece(Wire.readPeer(reader), reader.i64(), reader.raw(reader.remaining()));
+  }
+}

@@ -1,0 +1,238 @@
+package io.hotshot4j.transport.tcp.internal.tls;
+
+import io.hotshot4j.api.types.Hash;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the handshake of a {@link TlsSocket} and decrypts what arrives. The handshake's arithmetic
+ * runs on another thread, so that new connections do not delay established ones.
+ */
+public final class TlsReader extends ChannelInboundHandlerAdapter {
+  /** Fired once, when the handshake is complete, with the hash of the peer's TLS key. */
+  public record Established(Hash fingerprint) {}
+
+  /** The most that may wait during a handshake. An honest peer sends about 1 KiB. */
+  private static final int HANDSHAKE_BYTES = 32 << 10;
+
+  private static final int RECORD_HEADER_BYTES = 5;
+
+  private final TlsSocket socket;
+  private final TlsContext tls;
+  private final boolean isClient;
+  private final Executor handshakes;
+
+  /** Created with the first byte, so that a silent connection holds next to nothing. */
+  private @Nullable SSLEngine engine;
+
+  /** The start of a record, or whatever has arrived while the handshake computes. */
+  private ByteBuf waiting = Unpooled.EMPTY_BUFFER;
+
+  private boolean isComputing;
+  private boolean isEstablished;
+
+  public TlsReader(TlsSocket socket, TlsContext tls, boolean isClient, Executor handshakes) {
+    this.socket = socket;
+    this.tls = tls;
+    this.isClient = isClient;
+    this.handshakes = handshakes;
+  }
+
+  /** Returns whether the handshake has begun. */
+  public boolean hasBegun() {
+    return engine != null;
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    if (isClient) {
+      compute(context, engine()::beginHandshake);
+    }
+    context.fireChannelActive();
+  }
+
+  private SSLEngine engine() {
+    if (engine == null) {
+      engine = tls.engine(isClient);
+      socket.use(engine);
+    }
+    return engine;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) throws IOException {
+    ByteBuf input = (ByteBuf) message;
+    try {
+      if (!socket.isActive()) {
+        return;
+      }
+      if (isEstablished) {
+        decrypt(context, input);
+      } else if (waiting.readableBytes() + input.readableBytes() > HANDSHAKE_BYTES) {
+        throw new SSLException("the handshake exceeds " + HANDSHAKE_BYTES + " bytes");
+      } else {
+        keep(context, input, input.readableBytes());
+        shakeHands(context);
+      }
+    } finally {
+      input.release();
+    }
+  }
+
+  private void keep(ChannelHandlerContext context, ByteBuf input, int bytes) {
+    if (bytes > 0) {
+      if (waiting.capacity() == 0) {
+        waiting = context.alloc().heapBuffer(bytes);
+      }
+      waiting.writeBytes(input, bytes);
+    }
+  }
+
+  private ByteBuf takeWaiting() {
+    ByteBuf taken = waiting;
+    waiting = Unpooled.EMPTY_BUFFER;
+    return taken;
+  }
+
+  private void shakeHands(ChannelHandlerContext context) throws IOException {
+    while (!isComputing && !isEstablished && socket.isActive()) {
+      SSLEngine handshake = engine();
+      HandshakeStatus status = handshake.getHandshakeStatus();
+      if (status == HandshakeStatus.NEED_TASK) {
+        compute(context, () -> runTasks(handshake));
+      } else if (status == HandshakeStatus.NEED_WRAP) {
+        socket.writeProtocolMessages();
+      } else if (status == HandshakeStatus.NOT_HANDSHAKING && handshake.getSession().isValid()) {
+        establish(context);
+      } else if (!waiting.isReadable() || !unwrap(waiting, ByteBuffer.allocate(0))) {
+        return;
+      }
+    }
+  }
+
+  private void establish(ChannelHandlerContext context) throws IOException {
+    isEstablished = true;
+    Hash peer = TlsContext.fingerprint(engine().getSession().getPeerCertificates()[0]);
+    context.fireUserEventTriggered(new Established(peer));
+    ByteBuf early = takeWaiting();
+    try {
+      decrypt(context, early);
+    } finally {
+      early.release();
+    }
+  }
+
+  private interface Step {
+    void run() throws SSLException;
+  }
+
+  private static void runTasks(SSLEngine engine) {
+    for (Runnable task = engine.getDelegatedTask();
+        task != null;
+        task = engine.getDelegatedTask()) {
+      task.run();
+    }
+  }
+
+  private void compute(ChannelHandlerContext context, Step step) {
+    isComputing = true;
+    handshakes.execute(
+        () -> {
+          try {
+            if (socket.isActive()) {
+              step.run();
+              context.executor().execute(() -> resume(context));
+            }
+          } catch (SSLException e) {
+            context.fireExceptionCaught(e);
+          } catch (RejectedExecutionException e) {
+            // The transport is closing.
+          }
+        });
+  }
+
+  private void resume(ChannelHandlerContext context) {
+    isComputing = false;
+    try {
+      shakeHands(context);
+    } catch (IOException e) {
+      context.fireExceptionCaught(e);
+    }
+  }
+
+  /** Decrypts whole records where they are, and copies only one that spans two reads. */
+  private void decrypt(ChannelHandlerContext context, ByteBuf input) throws IOException {
+    int most = waiting.readableBytes() + input.readableBytes();
+    ByteBuf plain = context.alloc().heapBuffer(most, most);
+    try {
+      ByteBuffer output = plain.nioBuffer(0, most);
+      while (waiting.isReadable() && input.isReadable()) {
+        keep(context, input, Math.min(missing(waiting), input.readableBytes()));
+        if (missing(waiting) <= 0) {
+          unwrapWhole(waiting, output);
+          takeWaiting().release();
+        }
+      }
+      while (missing(input) <= 0) {
+        unwrapWhole(input, output);
+      }
+      keep(context, input, input.readableBytes());
+      if (output.position() > 0) {
+        context.fireChannelRead(plain.writerIndex(output.position()).retain());
+      }
+    } finally {
+      plain.release();
+    }
+  }
+
+  /** Returns how many bytes the next record lacks, or else its header; at most 0 if it is whole. */
+  private static int missing(ByteBuf records) {
+    int held = records.readableBytes();
+    return held < RECORD_HEADER_BYTES
+        ? RECORD_HEADER_BYTES - held
+        : RECORD_HEADER_BYTES + records.getUnsignedShort(records.readerIndex() + 3) - held;
+  }
+
+  private void unwrapWhole(ByteBuf input, ByteBuffer output) throws IOException {
+    if (!unwrap(input, output)) {
+      throw new SSLException("malformed record");
+    }
+  }
+
+  /** Takes one record, or says that it has not arrived whole. */
+  private boolean unwrap(ByteBuf input, ByteBuffer output) throws IOException {
+    SSLEngineResult result = engine().unwrap(input.nioBuffer(), output);
+    input.skipBytes(result.bytesConsumed());
+    if (result.getStatus() == SSLEngineResult.Status.BUFFER_UNDERFLOW) {
+      return false;
+    }
+    HandshakeStatus next = result.getHandshakeStatus();
+    if (result.getStatus() != SSLEngineResult.Status.OK
+        || isEstablished && next == HandshakeStatus.NEED_TASK
+        || result.bytesConsumed() == 0
+            && next != HandshakeStatus.NEED_WRAP
+            && next != HandshakeStatus.NEED_TASK) {
+      throw new SSLException("the peer has ended the session or violated TLS");
+    }
+    if (isEstablished && next == HandshakeStatus.NEED_WRAP) {
+      socket.writeProtocolMessages();
+    }
+    return true;
+  }
+
+  @Override
+  public void handlerRemoved(ChannelHandlerContext context) {
+    takeWaiting().release();
+  }
+}

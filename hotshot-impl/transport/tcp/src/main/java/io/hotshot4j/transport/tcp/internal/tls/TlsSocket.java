@@ -1,0 +1,194 @@
+package io.hotshot4j.transport.tcp.internal.tls;
+
+import io.hotshot4j.transport.netty.internal.SendQueue;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A socket that encrypts what is written to it. It does so at the moment of writing and under one
+ * lock, so records stay in order although a sender's own thread may write a small frame, and a peer
+ * that does not read costs no encryption. {@link TlsReader} is the other direction.
+ */
+public final class TlsSocket extends NioSocketChannel implements SendQueue.Shortcut {
+  /** Room for a message about new keys, which the engine may put in front of a record. */
+  private static final int KEY_UPDATE_BYTES = 512;
+
+  /** A peer that asks for new keys and does not read would otherwise fill the memory. */
+  private static final int MOST_UNWRITTEN_BYTES = 512 << 10;
+
+  private static final int MOST_BUFFERS = 64;
+
+  private final ByteBuffer scratch;
+  private final ReentrantLock writing = new ReentrantLock();
+
+  // Guarded by the lock.
+  private @Nullable SSLEngine engine;
+  private int packetBytes;
+  private ByteBuffer unwritten = ByteBuffer.allocate(0);
+
+  /** How much of Netty's queue is in {@link #unwritten}. It stays there until that is written. */
+  private long encryptedBytes;
+
+  private boolean loopIsWriting;
+  private @Nullable Shortcut shortcut;
+
+  private record Shortcut(ByteBuf plain, ByteBuffer encrypted) {}
+
+  TlsSocket(ByteBuffer scratch) {
+    this.scratch = scratch;
+  }
+
+  TlsSocket(Channel parent, SocketChannel socket, ByteBuffer scratch) {
+    super(parent, socket);
+    this.scratch = scratch;
+  }
+
+  void use(SSLEngine created) {
+    writing.lock();
+    try {
+      engine = created;
+      packetBytes = created.getSession().getPacketBufferSize();
+    } finally {
+      writing.unlock();
+    }
+  }
+
+  /** Lets senders write frames of up to so many bytes, which must fit into one record. */
+  public void openShortcut(int longestFrame) {
+    writing.lock();
+    try {
+      shortcut =
+          new Shortcut(
+              Unpooled.wrappedBuffer(new byte[longestFrame]),
+              ByteBuffer.allocate(packetBytes + KEY_UPDATE_BYTES));
+    } finally {
+      writing.unlock();
+    }
+  }
+
+  @Override
+  public boolean tryWrite(Consumer<ByteBuf> frame) {
+    if (!writing.tryLock()) {
+      return false;
+    }
+    try {
+      Shortcut buffers = shortcut;
+      if (buffers == null || loopIsWriting || unwritten.hasRemaining() || !isActive()) {
+        return false;
+      }
+      frame.accept(buffers.plain().clear());
+      ByteBuffer[] plain = {buffers.plain().nioBuffer()};
+      ByteBuffer encrypted = buffers.encrypted().clear();
+      while (plain[0].hasRemaining()) {
+        wrap(plain, 1, encrypted);
+      }
+      if (send(encrypted.flip())) {
+        return true;
+      }
+    } catch (IOException e) {
+      pipeline().fireExceptionCaught(e);
+      return true;
+    } finally {
+      writing.unlock();
+    }
+    // Netty tries to write for as long as it has something, be it empty.
+    writeAndFlush(Unpooled.EMPTY_BUFFER);
+    return true;
+  }
+
+  /** Sends a message of TLS itself, if the engine still has one. Event loop only. */
+  void writeProtocolMessages() throws IOException {
+    boolean isWritten;
+    writing.lock();
+    try {
+      scratch.clear();
+      while (engine().getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NEED_WRAP) {
+        wrap(new ByteBuffer[0], 0, scratch);
+      }
+      isWritten = send(scratch.flip());
+    } finally {
+      writing.unlock();
+    }
+    if (!isWritten) {
+      writeAndFlush(Unpooled.EMPTY_BUFFER);
+    }
+  }
+
+  @Override
+  protected void doWrite(ChannelOutboundBuffer flushed) throws IOException {
+    writing.lock();
+    try {
+      loopIsWriting = true;
+      if (unwritten.hasRemaining()) {
+        javaChannel().write(unwritten);
+      } else {
+        encryptedBytes = encrypt(flushed);
+        send(scratch.flip());
+      }
+      if (!unwritten.hasRemaining()) {
+        long written = encryptedBytes;
+        encryptedBytes = 0;
+        flushed.removeBytes(written);
+        loopIsWriting = !flushed.isEmpty();
+      }
+      if (loopIsWriting) {
+        setOpWrite(); // Also if the socket takes more, so that other connections are read first.
+      } else {
+        clearOpWrite();
+      }
+    } finally {
+      writing.unlock();
+    }
+  }
+
+  /** Fills the scratch buffer, and returns how many bytes of plain text went into it. */
+  private long encrypt(ChannelOutboundBuffer flushed) throws SSLException {
+    ByteBuffer[] plain = flushed.nioBuffers(MOST_BUFFERS, scratch.capacity());
+    long consumed = 0;
+    scratch.clear();
+    while (consumed < flushed.nioBufferSize() && scratch.remaining() >= packetBytes) {
+      consumed += wrap(plain, flushed.nioBufferCount(), scratch);
+    }
+    return consumed;
+  }
+
+  private int wrap(ByteBuffer[] plain, int count, ByteBuffer encrypted) throws SSLException {
+    SSLEngineResult result = engine().wrap(plain, 0, count, encrypted);
+    if (result.getStatus() != SSLEngineResult.Status.OK || result.bytesProduced() == 0) {
+      throw new SSLException("cannot encrypt: " + result.getStatus());
+    }
+    return result.bytesConsumed();
+  }
+
+  /** Writes what the socket takes, keeps a copy of the rest, and says whether there is none. */
+  private boolean send(ByteBuffer encrypted) throws IOException {
+    if (!unwritten.hasRemaining() && encrypted.hasRemaining()) {
+      javaChannel().write(encrypted);
+    }
+    if (encrypted.hasRemaining()) {
+      int length = unwritten.remaining() + encrypted.remaining();
+      if (length > MOST_UNWRITTEN_BYTES) {
+        throw new IOException("the peer does not read");
+      }
+      unwritten = ByteBuffer.allocate(length).put(unwritten).put(encrypted).flip();
+    }
+    return !unwritten.hasRemaining();
+  }
+
+  private SSLEngine engine() {
+    return Objects.requireNonNull(engine);
+  }
+}

@@ -1,0 +1,5 @@
+/** TLS 1.3 over Netty sockets, using the JDK's engine and a certificate that lasts one process. */
+@NullMarked
+package io.hotshot4j.transport.tcp.internal.tls;
+
+import org.jspecify.annotations.NullMarked;

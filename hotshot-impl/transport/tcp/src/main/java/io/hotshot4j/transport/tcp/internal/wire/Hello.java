@@ -1,0 +1,53 @@
+package io.hotshot4j.transport.tcp.internal.wire;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.transport.PeerId;
+import java.util.Optional;
+
+/**
+ * The first frame in each direction.
+ *
+ * @param signature of the sender's key over the {@linkplain #subject subject} of its TLS key
+ * @param expected whom the sender wants to reach, if it knows
+ */
+public record Hello(
+    Hash genesis, PeerId key, Signature signature, Lane lane, Optional<PeerId> expected) {
+
+  /** Returns what a node signs to declare a TLS key its own. */
+  public static Hash subject(Hash fingerprint) {
+    return CanonicalWriter.tagged("hotshot4j/mesh/tls-key", Hash.LENGTH).hash(fingerprint).sha256();
+  }
+
+  public Bytes encoded() {
+    CanonicalWriter writer =
+        new CanonicalWriter(256)
+            .i32(Wire.VERSION)
+            .hash(genesis)
+            .bytes(Wire.bytesOf(key))
+            .bytes(signature.encoded())
+            .u8(lane == Lane.BULK ? 1 : 0)
+            .u8(expected.isPresent() ? 1 : 0);
+    expected.ifPresent(peer -> writer.bytes(Wire.bytesOf(peer)));
+    return writer.toBytes();
+  }
+
+  /** Later versions may append fields. Both ends speak the lower of their versions. */
+  public static Hello decode(Bytes body) throws DecodeException {
+    CanonicalReader reader = new CanonicalReader(body);
+    int version = reader.i32();
+    if (version < 1) {
+      throw new DecodeException("version " + version + " does not exist");
+    }
+    return new Hello(
+        reader.hash(),
+        Wire.readPeer(reader),
+        Wire.readSignature(reader),
+        reader.u8() == 0 ? Lane.CONTROL : Lane.BULK,
+        reader.u8() == 0 ? Optional.empty() : Optional.of(Wire.readPeer(reader)));
+  }
+}

@@ -1,0 +1,11 @@
+package io.hotshot4j.transport.tcp.internal.wire;
+
+/** The two connections between two peers, so that small frames never wait behind large ones. */
+public enum Lane {
+  CONTROL,
+  BULK;
+
+  public static Lane of(int payloadBytes) {
+    return payloadBytes <= Wire.CONTROL_BYTES ? CONTROL : BULK;
+  }
+}

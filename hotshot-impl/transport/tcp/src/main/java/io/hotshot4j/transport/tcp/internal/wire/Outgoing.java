@@ -1,0 +1,31 @@
+package io.hotshot4j.transport.tcp.internal.wire;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.transport.netty.internal.SendQueue;
+import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
+
+/** A frame on its way to one peer. Its body is the prefix followed by the payload. */
+public record Outgoing(int type, Bytes prefix, ByteBuffer payload) implements SendQueue.Frame {
+  /** Returns a frame of the engine. */
+  public static Outgoing data(ByteBuffer frame) {
+    return new Outgoing(Wire.DATA, Bytes.EMPTY, frame.duplicate());
+  }
+
+  public Lane lane() {
+    return Lane.of(payload.remaining());
+  }
+
+  @Override
+  public int headerBytes() {
+    return Wire.HEADER_BYTES + prefix.length();
+  }
+
+  @Override
+  public void writeHeader(ByteBuf out) {
+    out.writeInt(1 + prefix.length() + payload.remaining()).writeByte(type);
+    if (!prefix.isEmpty()) {
+      out.writeBytes(prefix.asReadOnlyBuffer());
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package io.hotshot4j.transport.tcp;
+
+import io.hotshot4j.testkit.TransportLifecycleTck;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.Transport;
+import java.io.IOException;
+
+class FallbackLifecycleTckTest extends TransportLifecycleTck {
+  private final Networks network = new Networks(10);
+
+  @Override
+  protected Transport endpoint(int number) throws IOException {
+    return network.fallback(number);
+  }
+
+  @Override
+  protected PeerId peer(int number) {
+    return Networks.peer(number);
+  }
+
+  @Override
+  protected void closeNetwork() {
+    network.close();
+  }
+}

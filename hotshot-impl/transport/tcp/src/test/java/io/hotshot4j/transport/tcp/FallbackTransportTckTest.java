@@ -1,0 +1,30 @@
+package io.hotshot4j.transport.tcp;
+
+import io.hotshot4j.testkit.TransportTck;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.Transport;
+import java.io.IOException;
+
+class FallbackTransportTckTest extends TransportTck {
+  private final Networks network = new Networks(10);
+
+  @Override
+  protected Transport endpoint(int number) throws IOException {
+    return network.fallback(number);
+  }
+
+  @Override
+  protected PeerId peer(int number) {
+    return Networks.peer(number);
+  }
+
+  @Override
+  protected boolean changesTopics() {
+    return true;
+  }
+
+  @Override
+  protected void closeNetwork() {
+    network.close();
+  }
+}
