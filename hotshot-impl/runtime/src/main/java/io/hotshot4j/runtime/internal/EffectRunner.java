@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
@@ -26,6 +27,7 @@ import io.hotshot4j.runtime.internal.loop.Timers;
 import io.hotshot4j.runtime.internal.start.Rollback;
 import io.hotshot4j.runtime.internal.verify.Arrival;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -254,6 +256,32 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
   private void payloadLost(Block block) {
     node.reports.trouble("cannot read the payload of " + block + "; requesting it again");
     loop.step(new Input.PayloadLost(block.commitment()));
+    readAgain(block, VALIDATE_AGAIN_NANOS);
+  }
+
+  /** The error may pass, and this node may be the only one that has the payload. */
+  private void readAgain(Block block, long pauseNanos) {
+    Runnable read =
+        () -> {
+          if (block.leaf().epoch().equals(node.epochs.current().epoch())
+              && block.view().isAfter(loop.progress().decided())) {
+            decisions
+                .payload(block)
+                .ifPresentOrElse(
+                    payload -> onReadAgain(block, payload),
+                    () -> readAgain(block, Math.min(2 * pauseNanos, 32 * VALIDATE_AGAIN_NANOS)));
+          }
+        };
+    loop.timers().set(node.scheduling.nanoTime() + pauseNanos, read);
+  }
+
+  private void onReadAgain(Block block, Payload payload) {
+    BlockHeader header = block.header();
+    var known =
+        new PayloadMemory.Known(header.payloadCommitment(), header.vidCommitment(), payload);
+    loop.take(
+        new Arrival(
+            known.news(block.view()), () -> memory.keepAnswers(Map.of(block.view(), known))));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.hotshot4j.runtimesim;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtimesim.check.Watch;
@@ -60,17 +61,31 @@ final class LateMembers {
 
   /**
    * It waits for reports or for a view that nobody has reached. Unless it was wiped, that is a
-   * fault of the node if it was ready for this epoch, or has signed and has a usable record.
+   * fault of the node if it was ready for this epoch, or has signed and has a usable record whose
+   * floor lets it sign in this epoch's first view.
    */
   private boolean isLockedOut(Membership latest, Host host) {
     Watch watch = world.watch();
     int node = host.index();
     boolean shouldSign =
-        watch.boundary().wasReady(node) || watch.hasSigned(node) && host.hasUsableRecord();
+        watch.boundary().wasReady(node)
+            || watch.hasSigned(node)
+                && host.hasUsableRecord()
+                && !isFromTheClosingViews(latest, host);
     return (watch.isWiped(node) || !shouldSign)
         && status(latest, host)
             .flatMap(NodeStatus::rejoining)
             .filter(way -> way.floor().filter(floor -> isPassed(latest, floor)).isEmpty())
+            .isPresent();
+  }
+
+  /** It got its floor after the ending block was voted for, so it was not ready for this epoch. */
+  private static boolean isFromTheClosingViews(Membership latest, Host host) {
+    return !latest.epoch().equals(Epoch.FIRST)
+        && status(latest, host)
+            .flatMap(NodeStatus::rejoining)
+            .flatMap(way -> way.floor())
+            .filter(latest.root().view().next()::equals)
             .isPresent();
   }
 

@@ -59,7 +59,11 @@ class WholeNodesTest {
           // Only a former member had a snapshot, and nobody asked it.
           20149L,
           // A starting node waited for the snapshots of former members that had stopped.
-          20600L);
+          20600L,
+          // An observer with a slow disk queued any number of small blocks.
+          101368L,
+          // One read error made the only member give up a certified payload for good.
+          106687L);
 
   @Test
   @Tag("slow")

@@ -35,7 +35,7 @@ public final class Backpressure {
   /** Why nothing more is taken, if so. */
   public static Optional<String> objection(boolean diskIsFull, int statements, int calls) {
     if (diskIsFull) {
-      return Optional.of("more than 64 MiB of blocks are waiting to be written");
+      return Optional.of("more than 64 MiB or 256 batches of blocks are waiting to be written");
     }
     if (statements > MAX_STATEMENTS) {
       return Optional.of(statements + " statements are waiting for the storage or the signer");

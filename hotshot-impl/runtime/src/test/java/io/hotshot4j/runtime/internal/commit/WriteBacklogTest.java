@@ -1,9 +1,12 @@
 package io.hotshot4j.runtime.internal.commit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class WriteBacklogTest {
@@ -46,5 +49,17 @@ class WriteBacklogTest {
     ask("other", "b");
     backlog.end(1);
     assertEquals(List.of("a", "b"), asked);
+  }
+
+  @Test
+  void emptyBlocksCountToo() {
+    IntStream.rangeClosed(0, 2 * WriteBacklog.MAX_BATCHES).forEach(any -> backlog.begin(0));
+    assertTrue(backlog.isFull());
+    ask("a");
+    IntStream.range(0, WriteBacklog.MAX_BATCHES).forEach(any -> backlog.end(0));
+    assertFalse(backlog.isFull());
+    assertEquals(List.of(), asked);
+    backlog.end(0);
+    assertEquals(List.of("a"), asked);
   }
 }
