@@ -36,7 +36,8 @@ final class NatsServer implements AutoCloseable {
                 "-a",
                 "127.0.0.1",
                 "-p",
-                "" + wantedPort)
+                "" + wantedPort,
+                "-D")
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("log").toFile())
             .start();
@@ -75,6 +76,13 @@ final class NatsServer implements AutoCloseable {
   int routePort() {
     Nodes.await("the cluster port", () -> ROUTES.matcher(log()).find());
     return find(ROUTES);
+  }
+
+  /** Returns the number of open client connections. */
+  long clients() {
+    String log = log();
+    return log.lines().filter(line -> line.contains("Client connection created")).count()
+        - log.lines().filter(line -> line.contains("Client connection closed")).count();
   }
 
   private int find(Pattern pattern) {

@@ -2,6 +2,8 @@ package io.hotshot4j.transport.nats.internal;
 
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -220,15 +222,10 @@ final class Channel {
     Set<String> reasons = new TreeSet<>();
     boolean isRefused = true;
     for (Cluster.Target target : cluster.round(avoided)) {
-      Link next = new Link(target, this::wake);
+      Link next;
       try {
-        dial(next);
-        if (next.isLameDuck()) {
-          throw new Link.Failure("it is shutting down", false);
-        }
-        subscribe(next, true);
+        next = open(target);
       } catch (Link.Failure e) {
-        next.close();
         reasons.add(target.server() + ": " + e.getMessage());
         isRefused &= e.isRefusal;
         continue;
@@ -255,6 +252,34 @@ final class Channel {
       }
       String all = reasons.stream().limit(3).collect(Collectors.joining("; "));
       set(new State(Optional.of("cannot connect to " + all), isRefused, confirmed));
+    }
+  }
+
+  /** Tries each address of a server. A refusal says more than the failures of other addresses. */
+  private Link open(Cluster.Target target) throws Link.Failure {
+    Link.Failure failure = null;
+    for (InetAddress address : resolve(target.server().host())) {
+      Link next = new Link(target, address, this::wake);
+      try {
+        dial(next);
+        if (next.isLameDuck()) {
+          throw new Link.Failure("it is shutting down", false);
+        }
+        subscribe(next, true);
+        return next;
+      } catch (Link.Failure e) {
+        next.close();
+        failure = failure == null || e.isRefusal ? e : failure;
+      }
+    }
+    throw failure == null ? new Link.Failure("its host is unknown", false) : failure;
+  }
+
+  private List<InetAddress> resolve(String host) {
+    try {
+      return stopped ? List.of() : List.of(InetAddress.getAllByName(host));
+    } catch (UnknownHostException e) {
+      return List.of();
     }
   }
 

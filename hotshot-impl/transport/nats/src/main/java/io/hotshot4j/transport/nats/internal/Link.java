@@ -10,6 +10,8 @@ import io.nats.client.ReadListener;
 import io.nats.client.Subscription;
 import io.nats.client.impl.NatsStatistics;
 import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -54,6 +56,7 @@ final class Link {
   }
 
   private final Cluster.Target target;
+  private final InetAddress address;
   private final Runnable onChange;
   private final Map<String, Subscription> subscriptions = new HashMap<>();
   private final AtomicLong unwritten = new AtomicLong();
@@ -61,9 +64,11 @@ final class Link {
   private volatile @Nullable Connection connection;
   private volatile @Nullable Socket underTls;
   private volatile @Nullable String denial;
+  private @Nullable Thread dialing; // Guarded by this.
 
   /** Creates a link that calls {@code onChange} when its state changes or it has room again. */
-  Link(Cluster.Target target, Runnable onChange) {
+  Link(Cluster.Target target, InetAddress address, Runnable onChange) {
+    this.address = address;
     this.target = target;
     this.onChange = onChange;
   }
@@ -74,9 +79,13 @@ final class Link {
       throws Failure {
     Listener listener = new Listener(receiver);
     Server server = target.server();
+    String host =
+        address instanceof Inet6Address
+            ? "[" + address.getHostAddress() + "]"
+            : address.getHostAddress();
     Options.Builder options =
         new Options.Builder()
-            .server("nats://" + server.host() + ":" + server.port())
+            .server("nats://" + host + ":" + server.port())
             .connectionName(name)
             .noReconnect()
             .ignoreDiscoveredServers()
@@ -86,7 +95,7 @@ final class Link {
             .maxPingsOut(3)
             .maxControlLine(16 << 10)
             .discardMessagesWhenOutgoingQueueFull()
-            .executor(threads.pool)
+            .executor(threads.watched(this::onTaskEnd))
             .connectExecutor(threads.pool)
             .scheduledExecutor(threads.timer)
             .callbackExecutor(threads.direct)
@@ -101,8 +110,8 @@ final class Link {
         options.sslContext(
             new VerifyingContext(base, target.certifiedName(), socket -> underTls = socket));
       }
+      setDialing(Thread.currentThread());
       Connection made = Nats.connect(options.build());
-      failure.set(null); // Another address of the host may have failed first.
       connection = made;
       if (made.getStatus() != Connection.Status.CONNECTED) {
         fail("the server closed the connection", false);
@@ -113,9 +122,26 @@ final class Link {
       fail(e);
     } catch (InterruptedException e) {
       fail("interrupted", false);
-      Thread.currentThread().interrupt();
+    } finally {
+      setDialing(null);
+      // Whoever has interrupted the attempt has also recorded why.
+      Thread.interrupted();
     }
     check();
+  }
+
+  private synchronized void setDialing(@Nullable Thread thread) {
+    dialing = thread;
+  }
+
+  /** If its reader ends during the login, jnats would still wait for the whole timeout. */
+  private synchronized void onTaskEnd() {
+    if (dialing != null) {
+      String hint = underTls == null ? "" : "; it may want another client certificate";
+      fail("it closed the connection" + hint, false);
+      dialing.interrupt();
+      dialing = null;
+    }
   }
 
   /** Throws if the connection is of no more use. */
@@ -151,7 +177,7 @@ final class Link {
     return connection().getServerInfo().isLameDuckMode();
   }
 
-  /** Returns the server's last complaint about permissions, which leaves the connection open. */
+  /** Returns the server's first complaint about permissions, which leaves the connection open. */
   Optional<String> denial() {
     return Optional.ofNullable(denial);
   }
@@ -296,7 +322,7 @@ final class Link {
     public void errorOccurred(Connection source, String error) {
       String lower = error.toLowerCase(Locale.ROOT);
       if (lower.startsWith("permissions violation")) {
-        denial = printable(error);
+        denial = denial().orElse(printable(error));
         onChange.run();
       } else if (lower.contains("auth") && !lower.contains("timeout")) {
         fail(error + "; check the credentials", true);

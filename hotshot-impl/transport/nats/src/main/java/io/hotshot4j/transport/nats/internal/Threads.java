@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
@@ -15,11 +16,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Threads {
   private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** Runs a task on the calling thread. */
-  private static final class Direct extends AbstractExecutorService {
+  /** An executor in the form that jnats takes. It has no threads of its own to shut down. */
+  private static final class Service extends AbstractExecutorService {
+    private final Executor executor;
+
+    Service(Executor executor) {
+      this.executor = executor;
+    }
+
     @Override
     public void execute(Runnable task) {
-      task.run();
+      executor.execute(task);
     }
 
     @Override
@@ -49,7 +56,7 @@ final class Threads {
   private final Set<Thread> all = ConcurrentHashMap.newKeySet();
   private final AtomicInteger numbers = new AtomicInteger();
 
-  final ExecutorService direct = new Direct();
+  final ExecutorService direct = new Service(Runnable::run);
   final ExecutorService pool =
       new ThreadPoolExecutor(
           0,
@@ -71,6 +78,17 @@ final class Threads {
     thread.setDaemon(true);
     all.add(thread);
     return thread;
+  }
+
+  /** Returns a view of the pool that reports the end of each task. */
+  ExecutorService watched(Runnable onEnd) {
+    return new Service(
+        task ->
+            pool.execute(
+                () -> {
+                  task.run();
+                  onEnd.run();
+                }));
   }
 
   void shutDown() {

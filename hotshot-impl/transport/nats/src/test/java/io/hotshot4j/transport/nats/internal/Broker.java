@@ -1,0 +1,168 @@
+package io.hotshot4j.transport.nats.internal;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.nats.Nodes;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** A broker in memory, with processes that run the real protocol. It records every message. */
+final class Broker {
+  static final int MAX_FRAME = 64 << 10;
+
+  record Message(String subject, byte[] bytes) {
+    Envelope envelope() {
+      try {
+        return Envelope.decode(bytes, MAX_FRAME);
+      } catch (DecodeException e) {
+        throw new AssertionError(e);
+      }
+    }
+  }
+
+  record Delivery(PeerId from, Bytes frame) {}
+
+  /** One process of a node. */
+  final class Process implements Protocol.Host {
+    final PeerId id;
+    final Identity identity;
+    final Peers peers = new Peers(MAX_FRAME, maxObservers, () -> {});
+    final Protocol protocol;
+    final List<Delivery> delivered = new ArrayList<>();
+    Admission answer = Admission.ACCEPTED;
+    int verified;
+
+    Process(int number) {
+      CryptoSuite crypto = Nodes.crypto(number);
+      id = crypto.signer().publicKey().toPeerId();
+      identity = Identity.create(crypto.signer(), genesis.domain()).toCompletableFuture().join();
+      peers.follow(genesis.committee());
+      Predicate<Card> isGenuine =
+          card -> {
+            verified++;
+            return crypto
+                .verifier()
+                .verify(card.key(), card.statement(genesis.domain()), card.signature());
+          };
+      protocol = new Protocol(identity, isGenuine, subjects, peers, MAX_FRAME, this);
+    }
+
+    @Override
+    public SendResult queue(Outgoing item) {
+      while (!item.isDone()) {
+        Sealer.Sealed sealed = protocol.seal(item, Envelope.MIN_MAX_PAYLOAD);
+        assertTrue(sealed.envelope().message().length <= Envelope.MIN_MAX_PAYLOAD);
+        pending.add(new Message(sealed.subject(), sealed.envelope().message()));
+      }
+      return SendResult.SENT;
+    }
+
+    @Override
+    public Admission deliver(PeerId from, ByteBuffer frame) {
+      delivered.add(new Delivery(from, Bytes.wrap(frame)));
+      return answer;
+    }
+
+    @Override
+    public void wake() {}
+
+    @Override
+    public long nanos() {
+      return nanos;
+    }
+
+    void receive(Message message) {
+      Subjects.Route route =
+          subjects.wantedBy(id, peers.isMember(id), Set.of(Nodes.TOPIC)).get(message.subject());
+      if (route != null) {
+        receptions++;
+        protocol.receive(message.subject(), route, message.bytes().clone());
+      }
+    }
+
+    void verifyAll() {
+      while (protocol.verifyNext()) {
+        // Each call verifies one card.
+      }
+    }
+
+    boolean sees(Process other) {
+      return peers.session(other.identity.session()) != null;
+    }
+
+    /** Returns the frames delivered since the last call. */
+    List<Delivery> take() {
+      List<Delivery> taken = List.copyOf(delivered);
+      delivered.clear();
+      return taken;
+    }
+  }
+
+  final Genesis genesis = Nodes.genesis(0, 1, 2);
+  final Subjects subjects = new Subjects("test", genesis.hash());
+  final List<Process> running = new ArrayList<>();
+  final Queue<Message> pending = new ArrayDeque<>();
+  final List<Message> history = new ArrayList<>();
+  int maxObservers = Peers.MAX_OBSERVERS;
+  long receptions;
+  long nanos;
+
+  /** Makes a process that has sent nothing. */
+  Process create(int number) {
+    Process process = new Process(number);
+    running.add(process);
+    return process;
+  }
+
+  Process start(int number) {
+    Process process = create(number);
+    process.protocol.heartbeat();
+    settle();
+    return process;
+  }
+
+  void publish(Message message) {
+    running.forEach(process -> process.receive(message));
+  }
+
+  /** Delivers messages until there are none. */
+  void settle() {
+    do {
+      hold().forEach(this::publish);
+      running.forEach(Process::verifyAll);
+    } while (!pending.isEmpty());
+  }
+
+  /** Returns the pending messages without delivering them. */
+  List<Message> hold() {
+    List<Message> held = List.copyOf(pending);
+    pending.clear();
+    history.addAll(held);
+    return held;
+  }
+
+  void replayAll() {
+    List.copyOf(history).forEach(this::publish);
+    settle();
+  }
+
+  void tick(int times) {
+    for (int i = 0; i < times; i++) {
+      running.forEach(process -> process.protocol.tick());
+      running.forEach(process -> process.protocol.heartbeat());
+      settle();
+    }
+  }
+}
