@@ -12,6 +12,9 @@ x-sequencer: &sequencer
     # Listen on all interfaces of the container; "ports" controls access from outside.
     ESPRESSO_SEQUENCER_API_HOST: 0.0.0.0
     ESPRESSO_SEQUENCER_STORAGE: /state/sequencer
+    # The members connect to each other on this port, which is not published.
+    ESPRESSO_SEQUENCER_PEER_PORT: "20020"
+    ESPRESSO_SEQUENCER_PEER_HOST: 0.0.0.0
   depends_on: [cdn-server]
   restart: on-failure
   read_only: true
@@ -52,24 +55,40 @@ services:
       test: [CMD, /app/bin/answers, "20010", /metrics]
 
   # Each volume holds a node's key. A node that loses its volume gets a new identity.
+  # Each node announces its service name, which outlasts its IP address.
   sequencer-1:
     <<: *sequencer
+    environment:
+      <<: *environment
+      ESPRESSO_SEQUENCER_PEER_ADDRESS: sequencer-1:20020
     ports: ["127.0.0.1:20001:20001"]
     volumes: ["sequencer-1:/state"]
   sequencer-2:
     <<: *sequencer
+    environment:
+      <<: *environment
+      ESPRESSO_SEQUENCER_PEER_ADDRESS: sequencer-2:20020
     ports: ["127.0.0.1:20002:20001"]
     volumes: ["sequencer-2:/state"]
   sequencer-3:
     <<: *sequencer
+    environment:
+      <<: *environment
+      ESPRESSO_SEQUENCER_PEER_ADDRESS: sequencer-3:20020
     ports: ["127.0.0.1:20003:20001"]
     volumes: ["sequencer-3:/state"]
   sequencer-4:
     <<: *sequencer
+    environment:
+      <<: *environment
+      ESPRESSO_SEQUENCER_PEER_ADDRESS: sequencer-4:20020
     ports: ["127.0.0.1:20004:20001"]
     volumes: ["sequencer-4:/state"]
   sequencer-5:
     <<: *sequencer
+    environment:
+      <<: *environment
+      ESPRESSO_SEQUENCER_PEER_ADDRESS: sequencer-5:20020
     ports: ["127.0.0.1:20005:20001"]
     volumes: ["sequencer-5:/state"]
 

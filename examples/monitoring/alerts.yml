@@ -7,7 +7,8 @@ groups:
       - alert: HotShotProcessDown
         expr: up{job=~"sequencer|cdn-server"} == 0
         for: 1m
-        labels: {severity: critical}
+        # Members work without the CDN server. Nodes that do not also raise HotShotNodeNotReady.
+        labels: {severity: '{{ if eq $labels.job "cdn-server" }}warning{{ else }}critical{{ end }}'}
         annotations:
           summary: "{{ $labels.job }} {{ $labels.instance }} is not responding"
           description: "The process has exited, is hung, or is unreachable from Prometheus. Its other metrics are unavailable."
@@ -26,7 +27,8 @@ groups:
           summary: "transactions are pending, but no block has been decided for two minutes"
           description: "A third or more of the stake is offline. Check /readyz on the members."
       - alert: HotShotMemberGone
-        expr: min(hotshot_members_present) < max(hotshot_members)
+        # An observer may lose its path to members that are well, so the members' view counts first.
+        expr: (min(hotshot_members_present and hotshot_member == 1) or max(hotshot_members_present)) < max(hotshot_members)
         for: 2m
         labels: {severity: warning}
         annotations:

@@ -223,7 +223,7 @@
                 <args><arg>sequencer</arg></args>
                 <environment><LC_ALL>C.UTF-8</LC_ALL></environment>
                 <user>10001:10001</user>
-                <ports><port>20000</port><port>20001</port></ports>
+                <ports><port>20000</port><port>20001</port><port>20020</port></ports>
                 <volumes><volume>/state</volume></volumes>
               </container>
               <extraDirectories>

@@ -82,9 +82,12 @@ metadata:
   name: hotshot-sequencers
 spec:
   clusterIP: None
+  # The members find each other by these names, and become ready only after that.
+  publishNotReadyAddresses: true
   selector: {app: hotshot-sequencer}
   ports:
     - {name: api, port: 20001}
+    - {name: mesh, port: 20020}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -134,8 +137,15 @@ spec:
             - {name: ESPRESSO_SEQUENCER_API_PORT, value: "20001"}
             - {name: ESPRESSO_SEQUENCER_API_HOST, value: 0.0.0.0}
             - {name: ESPRESSO_SEQUENCER_STORAGE, value: /state/sequencer}
+            - {name: ESPRESSO_SEQUENCER_PEER_PORT, value: "20020"}
+            - {name: ESPRESSO_SEQUENCER_PEER_HOST, value: 0.0.0.0}
+            # A pod keeps its name when it is replaced, but not its IP address.
+            - name: POD_NAME
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - {name: ESPRESSO_SEQUENCER_PEER_ADDRESS, value: "$(POD_NAME).hotshot-sequencers:20020"}
           ports:
             - {name: api, containerPort: 20001}
+            - {name: mesh, containerPort: 20020}
           # A node responds here as soon as it starts, even while it is not ready.
           livenessProbe:
             httpGet: {path: /healthz, port: api}

@@ -64,6 +64,8 @@ function memberState(member) {
   return latest.length >= 20 && latest.split('1').length - 1 < 4 ? make('td', 'lagging', 'warn') : make('td', 'voting', 'good')
 }
 
+const PATHS = {self: '–', direct: 'direct', cdn: 'CDN', nats: 'NATS', none: 'none'}
+
 function memberRow(member, index, state) {
   const votes = make('span', [...member.votes].map(vote => make('i', '', vote === '1' ? 'yes' : '')), 'votes')
   votes.setAttribute('role', 'img')
@@ -73,6 +75,7 @@ function memberRow(member, index, state) {
   return make('tr', [
     name,
     memberState(member),
+    make('td', PATHS[member.path]),
     make('td', votes),
     make('td', whole.format(member.led), 'number wide'),
     make('td', whole.format(member.failed), 'number' + (member.failed ? ' warn' : '')),

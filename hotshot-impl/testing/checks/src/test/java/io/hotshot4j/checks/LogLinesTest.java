@@ -22,7 +22,7 @@ class LogLinesTest {
   @Test
   void oneThatThePageLacksIsFound() {
     assertEquals(
-        List.of("ConnectionLog.java: lost the CDN server at"),
+        List.of("CdnConnection.java: lost the CDN server at"),
         LogLines.missing(ROOT, page().replace("lost the CDN server", "lost it")));
   }
 

@@ -243,6 +243,19 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         .or(() -> fromFile(argument).map(ConfigFile.Setting::place));
   }
 
+  /**
+   * Returns the name of an option if the user has set it, followed by the place unless that is the
+   * command line.
+   */
+  public static Optional<String> whereSet(CommandSpec program, String name) {
+    if (program.commandLine().getParseResult().hasMatchedOption(name)) {
+      return Optional.of(name);
+    }
+    return program.defaultValueProvider() instanceof Sources sources
+        ? sources.place(program.findOption(name)).map(place -> name + " (from " + place + ")")
+        : Optional.empty();
+  }
+
   /** Returns the settings that differ from their defaults, grouped by source. */
   public static String inForce(CommandSpec program) {
     return program.defaultValueProvider() instanceof Sources sources

@@ -100,7 +100,7 @@ public final class CdnServerProgram implements Callable<Integer> {
     CdnServerOptions options =
         CdnServerOptions.of(arguments.port, arguments.nodes)
             .withStartDelay(arguments.startDelay)
-            .withTiming(arguments.timing())
+            .withTiming(arguments.timing.get())
             .withMaxTransactions(arguments.maxTransactions)
             .withAvailability(arguments.availability().orElse(Availability.ALL))
             .withApplicationGenesis(new MemberAddresses());

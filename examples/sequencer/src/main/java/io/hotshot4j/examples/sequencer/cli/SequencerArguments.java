@@ -39,6 +39,22 @@ final class SequencerArguments {
               Map.entry("--tls-key", "ESPRESSO_SEQUENCER_TLS_KEY"),
               Map.entry("--submit-tokens", "ESPRESSO_SEQUENCER_SUBMIT_TOKENS"),
               Map.entry("--cdn-url", "ESPRESSO_SEQUENCER_CDN_URL"),
+              Map.entry("--transport", "ESPRESSO_SEQUENCER_TRANSPORT"),
+              Map.entry("--peers", "ESPRESSO_SEQUENCER_PEERS"),
+              Map.entry("--peer-port", "ESPRESSO_SEQUENCER_PEER_PORT"),
+              Map.entry("--peer-host", "ESPRESSO_SEQUENCER_PEER_HOST"),
+              Map.entry("--peer-address", "ESPRESSO_SEQUENCER_PEER_ADDRESS"),
+              Map.entry("--peer-observers", "ESPRESSO_SEQUENCER_PEER_OBSERVERS"),
+              Map.entry("--nats-url", "ESPRESSO_SEQUENCER_NATS_URL"),
+              Map.entry("--nats-credentials", "ESPRESSO_SEQUENCER_NATS_CREDENTIALS"),
+              Map.entry("--nats-ca", "ESPRESSO_SEQUENCER_NATS_CA"),
+              Map.entry("--nats-subject-prefix", "ESPRESSO_SEQUENCER_NATS_SUBJECT_PREFIX"),
+              Map.entry("--min-propose-time", "ESPRESSO_SEQUENCER_MIN_PROPOSE_TIME"),
+              Map.entry("--max-propose-time", "ESPRESSO_SEQUENCER_MAX_PROPOSE_TIME"),
+              Map.entry("--min-transactions", "ESPRESSO_SEQUENCER_MIN_TRANSACTIONS"),
+              Map.entry("--next-view-timeout", "ESPRESSO_SEQUENCER_NEXT_VIEW_TIMEOUT"),
+              Map.entry("--timeout-ratio", "ESPRESSO_SEQUENCER_TIMEOUT_RATIO"),
+              Map.entry("--round-start-delay", "ESPRESSO_SEQUENCER_ROUND_START_DELAY"),
               Map.entry("--key", "ESPRESSO_SEQUENCER_KEY"),
               Map.entry("--key-password-file", "ESPRESSO_SEQUENCER_KEY_PASSWORD_FILE"),
               Map.entry("--storage", "ESPRESSO_SEQUENCER_STORAGE"),
@@ -101,12 +117,7 @@ final class SequencerArguments {
 
   @Mixin AccessArguments access = new AccessArguments();
 
-  @Option(
-      names = {"-c", "--cdn-url"},
-      required = true,
-      paramLabel = "URL",
-      description = "Address of the CDN server, as tcp://host:port. Required.")
-  String cdnUrl = "";
+  @Mixin NetworkArguments network = new NetworkArguments();
 
   @Option(
       names = "--key",
@@ -138,7 +149,8 @@ final class SequencerArguments {
       paramLabel = "FILE",
       description =
           "Genesis file of the only network that this node may join. The node keeps a copy in its"
-              + " storage directory and rejects any other genesis from then on.")
+              + " storage directory and rejects any other genesis from then on. A new node needs it unless"
+              + " it has a CDN server.")
   @Nullable Path genesis;
 
   @Option(

@@ -11,7 +11,6 @@ import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.internal.db.DatabaseAddress;
-import io.hotshot4j.transport.cdn.CdnAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,8 +36,10 @@ import picocli.CommandLine.Spec;
     usageHelpAutoWidth = true,
     versionProvider = Version.class,
     description =
-        "Runs a sequencer node, which joins the network through a CDN server and serves the HTTP"
-            + " API. An option overrides its environment variable.",
+        "Runs a sequencer node, which joins the network and serves the HTTP API. It needs"
+            + " --cdn-url, or --genesis with --peers or --nats-url. The timing options, from"
+            + " --min-propose-time to --round-start-delay, are for a node without --cdn-url. An"
+            + " option overrides its environment variable.",
     footer = {
       "",
       "Commands for a state directory, each with its own --help:",
@@ -128,14 +129,6 @@ public final class SequencerProgram implements Callable<Integer> {
   }
 
   SequencerSettings settings() {
-    CdnAddress cdn;
-    try {
-      cdn = CdnAddress.parse(arguments.cdnUrl);
-    } catch (IllegalArgumentException e) {
-      throw new ParameterException(
-          Objects.requireNonNull(spec).commandLine(),
-          "Invalid value for option '--cdn-url': " + e.getMessage());
-    }
     return new SequencerSettings(
         arguments.chainId == null ? OptionalLong.empty() : OptionalLong.of(arguments.chainId),
         Optional.ofNullable(arguments.host),
@@ -143,7 +136,7 @@ public final class SequencerProgram implements Callable<Integer> {
         arguments.trustedProxies,
         arguments.pageOrigins,
         arguments.access.get(),
-        cdn,
+        arguments.network.get(),
         Optional.ofNullable(arguments.key),
         Passwords.find(
             arguments.keyPasswordFile, SequencerArguments.PASSWORD_VARIABLE, environment),

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.examples.sequencer.live.MemberActivity;
+import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.examples.sequencer.live.RecentBlock;
 import io.hotshot4j.examples.sequencer.live.Second;
 import io.javalin.config.RoutesConfig;
@@ -161,6 +162,7 @@ final class LivePage implements AutoCloseable {
       String key,
       long stake,
       boolean present,
+      String path,
       String votes,
       long led,
       long failed,
@@ -222,6 +224,7 @@ final class LivePage implements AutoCloseable {
   private List<MemberState> members(Membership membership, Activity activity) {
     Committee committee = membership.committee();
     List<MemberActivity> seen = activity.members(membership, node.key());
+    List<MemberPath> paths = node.paths(membership);
     List<MemberState> members = new ArrayList<>();
     for (int i = 0; i < seen.size(); i++) {
       MemberActivity one = seen.get(i);
@@ -230,6 +233,7 @@ final class LivePage implements AutoCloseable {
               committee.member(i).key().toString(),
               committee.member(i).stake(),
               one.present(),
+              paths.get(i).label(),
               one.votes(),
               one.led(),
               one.failed(),

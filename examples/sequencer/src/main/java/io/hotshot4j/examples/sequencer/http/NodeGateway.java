@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
@@ -15,9 +16,11 @@ import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.sequencer.handover.EndSignatures;
 import io.hotshot4j.examples.sequencer.live.Activity;
+import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.examples.sequencer.members.Change;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
 import io.hotshot4j.examples.sequencer.members.Roster;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
@@ -97,6 +100,20 @@ public interface NodeGateway {
 
   /** With which this node signs for contracts, whether or not it is a member. */
   EthereumKey ethereumKey();
+
+  /** How frames reach another node. */
+  default MemberPath pathTo(PublicKey peer) {
+    return MemberPath.NONE;
+  }
+
+  /** How frames reach each member of an epoch, in the order of the committee. */
+  default List<MemberPath> paths(Membership epoch) {
+    Optional<PublicKey> self = key();
+    return epoch.committee().members().stream()
+        .map(Member::key)
+        .map(key -> self.equals(Optional.of(key)) ? MemberPath.SELF : pathTo(key))
+        .toList();
+  }
 
   /** What it has done lately. */
   Activity activity();

@@ -1,16 +1,19 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
+import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.examples.sequencer.metrics.Meters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.NotFoundResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** What operators and orchestrators ask for. */
 final class Operations {
@@ -36,10 +39,11 @@ final class Operations {
         "/readyz",
         c -> {
           NodeGateway.Readiness readiness = node.readiness();
-          if (!readiness.ready()) {
-            throw ApiError.unavailable("not_ready", readiness.detail());
+          if (readiness.ready()) {
+            Json.write(c, new Ready("ready", readiness.detail(), paths()));
+          } else {
+            Json.write(c.status(503), new NotReady(503, "not_ready", readiness.detail(), paths()));
           }
-          Json.write(c, Map.of("status", "ready", "detail", readiness.detail()));
         });
     for (String path : List.of("/metrics", base + "/status/metrics")) {
       routes.get(path, c -> c.contentType(Meters.TYPE).result(node.meters()));
@@ -49,6 +53,18 @@ final class Operations {
     routes.get("/version", c -> Json.write(c, new Version("hotshot4j-sequencer", version)));
   }
 
+  /** Returns the indices of the other members, by the path that reaches them. */
+  private Map<String, List<Integer>> paths() {
+    List<MemberPath> members = node.currentEpoch().map(node::paths).orElse(List.of());
+    Map<String, List<Integer>> paths = new LinkedHashMap<>();
+    for (MemberPath path : EnumSet.complementOf(EnumSet.of(MemberPath.SELF))) {
+      paths.put(
+          path.label(),
+          IntStream.range(0, members.size()).filter(i -> members.get(i) == path).boxed().toList());
+    }
+    return paths;
+  }
+
   private static byte[] description() {
     try (InputStream in = Operations.class.getResourceAsStream("/openapi.json")) {
       return Objects.requireNonNull(in, "openapi.json is missing").readAllBytes();
@@ -56,6 +72,11 @@ final class Operations {
       throw new UncheckedIOException(e);
     }
   }
+
+  record Ready(String status, String detail, Map<String, List<Integer>> paths) {}
+
+  /** An error like any other, with the paths added. */
+  record NotReady(int status, String code, String message, Map<String, List<Integer>> paths) {}
 
   /** Which program answers. */
   record Version(String name, String version) {}

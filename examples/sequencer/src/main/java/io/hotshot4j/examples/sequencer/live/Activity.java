@@ -86,6 +86,11 @@ public final class Activity implements Flow.Subscriber<NodeEvent> {
     }
   }
 
+  /** Returns whether a peer can be reached. */
+  public synchronized boolean isPresent(PeerId peer) {
+    return present.contains(peer);
+  }
+
   /** A block is final. */
   public synchronized void decided(Block block, @Nullable CommitProof proof) {
     long now = clock.millis();

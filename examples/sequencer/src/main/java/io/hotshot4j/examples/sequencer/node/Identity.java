@@ -11,6 +11,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnClientOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +54,11 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
               + " holds consensus state but no genesis.json: pass the network's genesis file with"
               + " --genesis, or copy genesis.json from another node");
     }
+    if (genesis.isEmpty() && settings.network().cdn().isEmpty()) {
+      throw new SequencerException(
+          "without a CDN server, a new node needs the network's genesis file: pass it with"
+              + " --genesis");
+    }
     if (genesis.isPresent()
         && settings.chainId().orElse(genesis.get().chainId()) != genesis.get().chainId()) {
       throw new SequencerException(
@@ -67,10 +73,10 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
     return new Identity(key, genesis, hasRun, state.isPresent());
   }
 
-  CdnClientOptions clientOptions(SequencerSettings settings) {
+  CdnClientOptions clientOptions(CdnAddress server, SequencerSettings settings) {
     long chainId = genesis.map(Genesis::chainId).orElseGet(() -> settings.chainId().orElse(0));
     CdnClientOptions options =
-        CdnClientOptions.of(settings.cdn(), Ed25519.signer(key), chainId)
+        CdnClientOptions.of(server, Ed25519.signer(key), chainId)
             .withMemberData(MemberAddress.of(key).encoded());
     if (genesis.isEmpty()) {
       // Who forgets all would found the network again if it came first after a restart of all.

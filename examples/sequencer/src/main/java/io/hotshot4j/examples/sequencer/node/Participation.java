@@ -28,7 +28,7 @@ import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
-import io.hotshot4j.transport.cdn.CdnClient;
+import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.NetworkConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One period of participation in the network: the CDN connection and, after the start signal, the
+ * One period of participation in the network: the connections and, once the node may start, the
  * engine. A sequencer may go through several in sequence. Thread-safe.
  */
 final class Participation implements AutoCloseable {
@@ -52,6 +52,9 @@ final class Participation implements AutoCloseable {
 
     /** The engine runs: if it was to discard its record of votes, it has. */
     void started();
+
+    /** Another process has the key: this stay must end, and the next must wait to be admitted. */
+    void displaced(Participation stay, String why);
 
     /** It has ended, and not because it was closed; absent if the node ended in good order. */
     void ended(Optional<Throwable> failure);
@@ -66,20 +69,25 @@ final class Participation implements AutoCloseable {
   private final QueryDatabase database;
   private final SequencerGateway gateway;
   private final Outcome outcome;
-  private final CdnClient client;
+  private final Links links;
   private final Retainer retainer;
 
-  /** The log of accepted transactions, the client, the engine. */
+  /** The log of accepted transactions, the connections, the engine. */
   private final OpenParts parts = new OpenParts();
 
-  /** Connects. */
+  /**
+   * Connects.
+   *
+   * @param keyInUse whether the CDN server has said that another process has this node's key
+   */
   Participation(
       SequencerSettings settings,
       Identity identity,
       Optional<StateDirectory> state,
       QueryDatabase database,
       SequencerGateway gateway,
-      Outcome outcome) {
+      Outcome outcome,
+      boolean keyInUse) {
     this.settings = settings;
     this.identity = identity;
     this.state = state;
@@ -89,11 +97,9 @@ final class Participation implements AutoCloseable {
     this.retainer = new Retainer(settings, state, database);
     try {
       state.ifPresent(directory -> gateway.submissions().keepIn(parts.add(acceptedLog(directory))));
-      client =
+      links =
           parts.add(
-              CdnClient.create(
-                  identity.clientOptions(settings),
-                  new ConnectionLog(settings.cdn(), gateway.state(), this::refused)));
+              new Links(settings, identity, state, gateway.state(), keyInUse, consequences()));
     } catch (RuntimeException e) {
       // Whatever it was, what is open already must not stay so.
       parts.close();
@@ -104,8 +110,8 @@ final class Participation implements AutoCloseable {
   /** Takes part as soon as the network has started. */
   Participation begin() {
     // Not on the client's thread: starting a node waits for storage and transport.
-    client
-        .network()
+    links
+        .start()
         .thenAcceptAsync(this::join, task -> new Thread(task, "sequencer-start").start())
         .whenComplete((nothing, failure) -> failed(failure));
     return this;
@@ -153,7 +159,12 @@ final class Participation implements AutoCloseable {
         genesis.committee().size(),
         genesis.chainId(),
         genesis.hash());
-    Handovers handovers = parts.add(handovers());
+    Optional<Transport> transport = links.open(genesis);
+    if (transport.isEmpty()) {
+      return;
+    }
+    gateway.reachesBy(links);
+    Handovers handovers = parts.add(handovers(transport.get()));
     ConsensusStorage storage = storage();
     Optional<Backlog> backlog = settings.queryServer().map(server -> backlog(storage));
     HotShotNode node =
@@ -186,14 +197,18 @@ final class Participation implements AutoCloseable {
     Members members = gateway.members().orElseThrow();
     parts.add(
         new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
-            .begin(members::advance));
+            .begin(
+                () -> {
+                  members.advance();
+                  gateway.epochStatus().ifPresent(links::follow);
+                }));
     node.termination().thenAccept(this::terminated);
   }
 
-  private Handovers handovers() {
+  private Handovers handovers(Transport transport) {
     Optional<Path> file = state.map(StateDirectory::endSignatures);
     try {
-      return new Handovers(client.transport(), file);
+      return new Handovers(transport, file);
     } catch (IOException e) {
       throw new SequencerException("cannot read " + file.orElseThrow() + ": " + e, e);
     }
@@ -251,9 +266,9 @@ final class Participation implements AutoCloseable {
   private void requireSame(Genesis known, Genesis offered) {
     if (!known.equals(offered)) {
       throw new SequencerException(
-          ("the CDN server at %s started the network with genesis %s, but this node"
+          ("%s started the network with genesis %s, but this node"
                   + " belongs to the network with genesis %s")
-              .formatted(settings.cdn(), offered.hash(), known.hash()));
+              .formatted(settings.network().describe(), offered.hash(), known.hash()));
     }
   }
 
@@ -276,11 +291,20 @@ final class Participation implements AutoCloseable {
     }
   }
 
-  /** The client does not try again. */
-  private void refused(String reason) {
-    failed(
-        new SequencerException(
-            "the CDN server at " + settings.cdn() + " refused this node: " + reason));
+  private CdnConnection.Consequences consequences() {
+    return new CdnConnection.Consequences() {
+      @Override
+      public void refused(String reason) {
+        failed(
+            new SequencerException(
+                settings.network().describe() + " refused this node: " + reason));
+      }
+
+      @Override
+      public void displaced(String reason) {
+        outcome.displaced(Participation.this, reason);
+      }
+    };
   }
 
   private void failed(@Nullable Throwable failure) {

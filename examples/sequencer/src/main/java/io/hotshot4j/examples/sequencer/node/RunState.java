@@ -34,7 +34,7 @@ final class RunState {
     }
   }
 
-  /** Records that the CDN server has admitted this node. */
+  /** Records that the CDN server has admitted this node, or that the node does not need one. */
   synchronized void connected(String what) {
     connected = !suspended;
     waitingFor(what);
@@ -107,7 +107,7 @@ final class RunState {
     return new Readiness(false, waitingFor);
   }
 
-  /** Returns the engine's readiness; empty unless it runs and is connected to the CDN server. */
+  /** Returns the engine's readiness; empty unless it runs and is {@link #connected}. */
   synchronized Optional<Readiness> judged() {
     return ended || !connected || node == null || health == null
         ? Optional.empty()

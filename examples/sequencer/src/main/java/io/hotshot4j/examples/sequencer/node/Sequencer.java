@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A sequencer node in this process. It serves its API immediately, joins the network at the CDN
- * server's start signal, and leaves the network while its disk is full. Thread-safe.
+ * A sequencer node in this process. It serves its API immediately, joins the network as soon as it
+ * may, and leaves the network while its disk is full or another process has its key. Thread-safe.
  */
 public final class Sequencer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sequencer.class);
@@ -36,6 +36,9 @@ public final class Sequencer implements AutoCloseable {
   /** One for all stays in the network: they take turns by it. */
   private final Participation.Outcome outcome = outcome();
 
+  /** Held while the node leaves the network or returns to it. */
+  private final Object turns = new Object();
+
   /** Guarded by this; absent while the disk has no room, and after the end. */
   private @Nullable Participation participation;
 
@@ -52,7 +55,7 @@ public final class Sequencer implements AutoCloseable {
       identity = Identity.of(settings, state);
       gateway =
           new SequencerGateway(
-              new RunState(waitingForServer(), System::nanoTime),
+              new RunState(waitingForNetwork(), System::nanoTime),
               PoolLimits.defaults(),
               settings.retrieval(),
               EthereumKey.ofMember(identity.key()));
@@ -66,7 +69,8 @@ public final class Sequencer implements AutoCloseable {
       api = parts.add(ApiServer.start(settings.api(), database.reader(), gateway));
       api.bindTo(gateway.registry().registry());
       disk = state.map(directory -> parts.add(watch(directory, disks)));
-      participation = new Participation(settings, identity, state, database, gateway, outcome);
+      participation =
+          new Participation(settings, identity, state, database, gateway, outcome, false);
     } catch (RuntimeException e) {
       // Whatever it was, what is open already must not stay so.
       parts.close();
@@ -92,7 +96,7 @@ public final class Sequencer implements AutoCloseable {
         "node {} is serving on port {}, connecting to {}",
         sequencer.identity.key().publicKey(),
         sequencer.api.port(),
-        settings.cdn());
+        settings.network().describe());
     sequencer.participation().ifPresent(Participation::begin);
     sequencer.disk.ifPresent(DiskWatch::begin);
     return sequencer;
@@ -136,8 +140,8 @@ public final class Sequencer implements AutoCloseable {
     return Optional.ofNullable(before);
   }
 
-  private String waitingForServer() {
-    return "waiting for the CDN server at " + settings.cdn();
+  private String waitingForNetwork() {
+    return "waiting for " + settings.network().describe();
   }
 
   private static QueryDatabase embedded(Optional<StateDirectory> state) {
@@ -164,6 +168,12 @@ public final class Sequencer implements AutoCloseable {
       }
 
       @Override
+      public void displaced(Participation stay, String why) {
+        // Not on the CDN client's thread, which closing waits for.
+        new Thread(() -> giveWay(stay, why), "sequencer-leave").start();
+      }
+
+      @Override
       public void ended(Optional<Throwable> failure) {
         if (failure.isEmpty()) {
           ended.complete(null);
@@ -181,6 +191,26 @@ public final class Sequencer implements AutoCloseable {
     ended.completeExceptionally(new SequencerException(cause.getMessage() + where, cause));
   }
 
+  /** Two processes with one key would sign conflicting votes, so this one waits for its turn. */
+  private void giveWay(Participation stay, String why) {
+    synchronized (turns) {
+      if (participation().equals(Optional.of(stay))) {
+        LOG.warn("leaving the network until the CDN server admits this process: {}", why);
+        leaveNetwork(why);
+        // An engine that was closed while it started must not be taken for the next one.
+        synchronized (outcome) {
+          gateway.state().resume(why);
+        }
+        enterAgain(true);
+      }
+    }
+  }
+
+  private void leaveNetwork(String why) {
+    gateway.state().suspend(why);
+    replaceBy(null).ifPresent(Participation::close);
+  }
+
   // ---------------------------------------------------------------- a full disk
 
   private DiskWatch watch(StateDirectory directory, Function<Path, DiskWatch.Disk> disks) {
@@ -191,14 +221,17 @@ public final class Sequencer implements AutoCloseable {
         new DiskWatch.Node() {
           @Override
           public void leave(String why) {
-            gateway.state().suspend(why);
-            replaceBy(null).ifPresent(Participation::close);
+            synchronized (turns) {
+              leaveNetwork(why);
+            }
           }
 
           @Override
           public void comeBack() {
-            gateway.state().resume(waitingForServer());
-            enterAgain();
+            synchronized (turns) {
+              gateway.state().resume(waitingForNetwork());
+              enterAgain(false);
+            }
           }
 
           @Override
@@ -214,12 +247,13 @@ public final class Sequencer implements AutoCloseable {
   }
 
   /** As after a restart of the process, but that the API has been there all the time. */
-  private void enterAgain() {
+  private void enterAgain(boolean keyInUse) {
     try {
       // A record that is to be discarded must not count because the disk was full too early.
       SequencerSettings now = hasRun ? settings.withoutRejoin() : settings;
       Participation next =
-          new Participation(now, Identity.of(now, state), state, database, gateway, outcome);
+          new Participation(
+              now, Identity.of(now, state), state, database, gateway, outcome, keyInUse);
       synchronized (this) {
         if (!closed) {
           participation = next;

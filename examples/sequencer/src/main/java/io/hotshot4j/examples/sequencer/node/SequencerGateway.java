@@ -21,11 +21,13 @@ import io.hotshot4j.examples.sequencer.handover.Handovers;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import io.hotshot4j.examples.sequencer.live.Activity;
+import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.examples.sequencer.members.Change;
 import io.hotshot4j.examples.sequencer.members.Members;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
 import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.metrics.Meters;
+import io.hotshot4j.transport.tcp.MeshStatus;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +46,7 @@ public final class SequencerGateway implements NodeGateway {
   private final boolean retrieves;
   private final EthereumKey ethereumKey;
   private volatile Optional<Handovers> handovers = Optional.empty();
+  private volatile Optional<Links> links = Optional.empty();
   private volatile Optional<Place> place = Optional.empty();
 
   /** The network that a node belongs to, and its part in it. */
@@ -63,7 +66,7 @@ public final class SequencerGateway implements NodeGateway {
     this.submissions = new Submissions(state, limits);
     this.retrieves = retrieves;
     this.ethereumKey = key;
-    this.meters = new NodeMeters(this);
+    this.meters = new NodeMeters(this, this::meshStatus);
   }
 
   RunState state() {
@@ -205,6 +208,23 @@ public final class SequencerGateway implements NodeGateway {
     return obstacles;
   }
 
+  /** Connects the transports, before the engine is {@linkplain #started}. */
+  void reachesBy(Links open) {
+    links = Optional.of(open);
+  }
+
+  /** Returns the counters of the mesh, while the node uses one. */
+  private Optional<MeshStatus> meshStatus() {
+    return links.flatMap(Links::meshStatus);
+  }
+
+  @Override
+  public MemberPath pathTo(PublicKey peer) {
+    return activity.isPresent(peer.toPeerId())
+        ? links.map(open -> open.pathTo(peer.toPeerId())).orElse(MemberPath.NONE)
+        : MemberPath.NONE;
+  }
+
   /** Connects the collector of end signatures, before the engine is {@linkplain #started}. */
   void collectsWith(Handovers running) {
     handovers = Optional.of(running);
@@ -232,7 +252,7 @@ public final class SequencerGateway implements NodeGateway {
 
   @Override
   public String meters() {
-    return meters.all().text();
+    return meters.text();
   }
 
   @Override

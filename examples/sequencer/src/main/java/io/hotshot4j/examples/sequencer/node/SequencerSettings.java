@@ -22,7 +22,7 @@ import java.util.OptionalLong;
  * @param trustedProxies the reverse proxies that the HTTP API trusts
  * @param pageOrigins the origins whose web pages may read the HTTP API
  * @param access the TLS and submission token settings of the HTTP API
- * @param cdn the address of the CDN server
+ * @param network how to reach the other nodes
  * @param key the private key file; empty for the one in the storage directory
  * @param keyPassword the password of the key file
  * @param storage the state directory; empty to keep state in memory
@@ -44,7 +44,7 @@ public record SequencerSettings(
     TrustedProxies trustedProxies,
     PageOrigins pageOrigins,
     Access access,
-    CdnAddress cdn,
+    NetworkSettings network,
     Optional<Path> key,
     Optional<char[]> keyPassword,
     Optional<Path> storage,
@@ -81,7 +81,7 @@ public record SequencerSettings(
         trustedProxies,
         pageOrigins,
         Access.OPEN,
-        cdn,
+        NetworkSettings.of(cdn),
         key,
         keyPassword,
         storage,
@@ -106,7 +106,7 @@ public record SequencerSettings(
         trustedProxies,
         pageOrigins,
         access,
-        cdn,
+        network,
         key,
         keyPassword,
         storage,

@@ -198,6 +198,16 @@ public final class StateDirectory implements AutoCloseable {
     return directory.resolve("end-signatures");
   }
 
+  /** Returns the file with the timing that the CDN server last provided. */
+  Path timing() {
+    return directory.resolve("timing.json");
+  }
+
+  /** Returns the file with this node's port in the mesh and the addresses of its peers. */
+  Path peers() {
+    return directory.resolve("peers");
+  }
+
   /** Returns the file that holds the checkpoint of an import until that import has succeeded. */
   public Path importMark() {
     return directory.resolve("unfinished-import");
@@ -228,10 +238,14 @@ public final class StateDirectory implements AutoCloseable {
 
   /** Durably stores the genesis, unless one is already stored. */
   public void store(Genesis genesis) {
-    if (Files.exists(genesisFile())) {
-      return;
+    if (!Files.exists(genesisFile())) {
+      replace(genesisFile(), GenesisFile.format(genesis));
     }
-    Path unfinished = directory.resolve("genesis.json.new");
+  }
+
+  /** Writes a file of this directory atomically and durably. */
+  void replace(Path file, String content) {
+    Path unfinished = file.resolveSibling(file.getFileName() + ".new");
     try {
       try (FileChannel channel =
           FileChannel.open(
@@ -239,17 +253,16 @@ public final class StateDirectory implements AutoCloseable {
               StandardOpenOption.CREATE,
               StandardOpenOption.TRUNCATE_EXISTING,
               StandardOpenOption.WRITE)) {
-        ByteBuffer rest =
-            ByteBuffer.wrap(GenesisFile.format(genesis).getBytes(StandardCharsets.UTF_8));
+        ByteBuffer rest = ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8));
         while (rest.hasRemaining()) {
           channel.write(rest);
         }
         channel.force(true);
       }
-      Files.move(unfinished, genesisFile(), StandardCopyOption.ATOMIC_MOVE);
+      Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
       Directories.sync(directory);
     } catch (IOException e) {
-      throw new SequencerException("cannot write " + genesisFile() + ": " + e, e);
+      throw new SequencerException("cannot write " + file + ": " + e, e);
     }
   }
 

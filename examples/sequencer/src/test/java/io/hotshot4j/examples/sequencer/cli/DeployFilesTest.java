@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -42,7 +43,7 @@ class DeployFilesTest {
     SETTING
         .matcher(Files.readString(DEPLOY.resolve(file)))
         .results()
-        .forEach(found -> set.put(found.group(1), found.group(2)));
+        .forEach(found -> set.put(found.group(1), found.group(2).replace("$(POD_NAME)", "pod-0")));
     assertTrue(set.size() >= 4, set::toString);
     int sequencers =
         accepted(
@@ -66,7 +67,11 @@ class DeployFilesTest {
     ours.keySet().removeIf(name -> !name.startsWith(prefix));
     ours.keySet().forEach(name -> assertTrue(known.containsValue(name), name));
     if (!ours.isEmpty()) {
-      assertDoesNotThrow(() -> program.apply(ours).parseArgs(), ours::toString);
+      CommandLine line = program.apply(ours);
+      assertDoesNotThrow(() -> line.parseArgs(), ours::toString);
+      if (line.getCommand() instanceof SequencerProgram sequencer) {
+        assertEquals(20_020, sequencer.settings().network().mesh().orElseThrow().port());
+      }
     }
     return ours.size();
   }

@@ -46,7 +46,10 @@ class GuideCommandsTest {
               call.get(0), Map.of(), InputStream.nullInputStream(), OutputStream.nullOutputStream())
           .ifPresentOrElse(
               program -> parse(program, call.subList(1, call.size())),
-              () -> parse(SequencerProgram.commandLine(Map.of()), call));
+              () ->
+                  parse(SequencerProgram.commandLine(Map.of()), call)
+                      .<SequencerProgram>getCommand()
+                      .settings());
     }
   }
 

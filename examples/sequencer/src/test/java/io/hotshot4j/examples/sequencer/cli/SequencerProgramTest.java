@@ -37,7 +37,7 @@ class SequencerProgramTest {
     SequencerSettings settings = settings(Map.of(), "--port", "50001", CDN);
     assertEquals(OptionalLong.empty(), settings.chainId());
     assertEquals(50_001, settings.port());
-    assertEquals("tcp://localhost:1", settings.cdn().toString());
+    assertEquals("tcp://localhost:1", settings.network().cdn().orElseThrow().toString());
     assertEquals(Optional.empty(), settings.host());
     assertEquals(Optional.empty(), settings.key());
     assertEquals(Optional.empty(), settings.keyPassword());
@@ -138,7 +138,10 @@ class SequencerProgramTest {
   void missingOptionsAreNamed() {
     Run run = run();
     assertEquals(2, run.exitCode());
-    assertOneLine(run, "--port", "ESPRESSO_SEQUENCER_API_PORT", "--cdn-url");
+    assertOneLine(run, "--port", "ESPRESSO_SEQUENCER_API_PORT");
+    Run alone = run("--port=1");
+    assertEquals(2, alone.exitCode());
+    assertOneLine(alone, "--cdn-url", "ESPRESSO_SEQUENCER_CDN_URL", "--peers", "--nats-url");
   }
 
   @Test
@@ -238,7 +241,7 @@ class SequencerProgramTest {
     assertEquals(OptionalLong.of(7), settings.chainId());
     assertEquals(8, settings.port());
     assertEquals(Optional.of("localhost"), settings.host());
-    assertEquals("tcp://[::1]:9", settings.cdn().toString());
+    assertEquals("tcp://[::1]:9", settings.network().cdn().orElseThrow().toString());
     assertEquals(Optional.of(Path.of("k.pem")), settings.key());
     assertEquals("secret", new String(settings.keyPassword().orElseThrow()));
     assertEquals(Optional.of(Path.of("dir")), settings.storage());

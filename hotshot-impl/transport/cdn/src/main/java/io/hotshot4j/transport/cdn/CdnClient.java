@@ -39,7 +39,8 @@ public final class CdnClient implements AutoCloseable {
   /**
    * Returns the transport; start it once {@link #network} has completed. It survives reconnects:
    * while disconnected, it reports all peers as absent and all sends as unreachable. Closing it
-   * closes this client.
+   * closes this client. A node that has run and has a second transport may start it without waiting
+   * for the server; from then on, no rejection is permanent.
    */
   public Transport transport() {
     return relay.transport();

@@ -56,7 +56,7 @@ public final class RelayClient implements AutoCloseable {
 
     void onStart(Messages.Start start);
 
-    /** The server rejected this node before the start signal; the client has stopped retrying. */
+    /** The server rejected this node before it started; the client has stopped retrying. */
     void onRefused(String reason);
 
     void onClosed();
@@ -371,7 +371,8 @@ public final class RelayClient implements AutoCloseable {
     if (wasRegistered) {
       listener.onDisconnected(reason.text());
     }
-    if (!started && reason.reason().retryUseless()) {
+    // A node that runs on another transport outlives a misconfigured server, like any that runs.
+    if (!started && !transport.wantsFrames() && reason.reason().retryUseless()) {
       listener.onNotice("refused: " + reason.text());
       listener.onRefused(reason.text());
     } else {

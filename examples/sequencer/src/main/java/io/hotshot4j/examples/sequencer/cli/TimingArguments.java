@@ -1,0 +1,98 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import io.hotshot4j.api.Ratio;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.Durations;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The timing options of {@code cdn-server}, and of a {@code sequencer} that has no CDN server. */
+final class TimingArguments {
+  static final List<String> NAMES =
+      List.of(
+          "--min-propose-time",
+          "--max-propose-time",
+          "--min-transactions",
+          "--next-view-timeout",
+          "--timeout-ratio",
+          "--round-start-delay");
+
+  @Option(
+      names = "--min-propose-time",
+      defaultValue = "1s",
+      paramLabel = "DURATION",
+      converter = Converters.Wait.class,
+      description =
+          "Minimum time that a leader waits in a view before it proposes a block with transactions."
+              + " [default: 1s]")
+  Duration minProposeTime = Duration.ZERO;
+
+  @Option(
+      names = "--max-propose-time",
+      defaultValue = "30s",
+      paramLabel = "DURATION",
+      converter = Converters.Wait.class,
+      description =
+          "Time after which a leader proposes even with fewer than --min-transactions. [default:"
+              + " 30s]")
+  Duration maxProposeTime = Duration.ZERO;
+
+  @Option(
+      names = "--min-transactions",
+      defaultValue = "1",
+      paramLabel = "COUNT",
+      converter = Converters.Count.class,
+      description = "Number of pending transactions that triggers a proposal. [default: 1]")
+  int minTransactions;
+
+  @Option(
+      names = "--next-view-timeout",
+      defaultValue = "60s",
+      paramLabel = "DURATION",
+      converter = Converters.Timeout.class,
+      description =
+          "Upper limit of the view timeout. The actual timeout adapts to the measured view duration"
+              + " and is usually much shorter. [default: 60s]")
+  Duration nextViewTimeout = Duration.ZERO;
+
+  @Option(
+      names = "--timeout-ratio",
+      defaultValue = "11:10",
+      paramLabel = "RATIO",
+      converter = Converters.Factor.class,
+      description =
+          "Factor by which that limit grows with each failed view since the last decide, as"
+              + " numerator:denominator. [default: 11:10]")
+  Ratio timeoutRatio = new Ratio(1, 1);
+
+  @Option(
+      names = "--round-start-delay",
+      defaultValue = "1ms",
+      paramLabel = "DURATION",
+      converter = Converters.Wait.class,
+      description = "Delay before each proposal. [default: 1ms]")
+  Duration roundStartDelay = Duration.ZERO;
+
+  /**
+   * When nodes propose and time out.
+   *
+   * @throws ProgramException if two of the options contradict each other
+   */
+  Timing get() {
+    if (minProposeTime.compareTo(maxProposeTime) > 0) {
+      throw new ProgramException(
+          "--min-propose-time %s is longer than --max-propose-time %s"
+              .formatted(Durations.format(minProposeTime), Durations.format(maxProposeTime)));
+    }
+    return new Timing(
+        nextViewTimeout,
+        timeoutRatio,
+        minProposeTime,
+        maxProposeTime,
+        minTransactions,
+        roundStartDelay);
+  }
+}

@@ -1,0 +1,73 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.transport.cdn.CdnAddress;
+import io.hotshot4j.transport.tcp.PeerAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a sequencer reaches the other nodes: by the mesh, by a relay (the CDN server or NATS), or by
+ * the mesh with a relay as its fallback.
+ *
+ * @param timing the timing, unless a CDN server has provided one
+ */
+public record NetworkSettings(
+    Optional<CdnAddress> cdn, Optional<Mesh> mesh, Optional<Nats> nats, Timing timing) {
+  /** Requires at least one transport, and at most one relay. */
+  public NetworkSettings {
+    if (cdn.isPresent() ? nats.isPresent() : mesh.isEmpty() && nats.isEmpty()) {
+      throw new IllegalArgumentException("a node needs the mesh, one relay, or both");
+    }
+  }
+
+  /** Returns the settings of a node that is given only a CDN server. */
+  public static NetworkSettings of(CdnAddress cdn) {
+    return new NetworkSettings(
+        Optional.of(cdn), Optional.of(Mesh.DEFAULTS), Optional.empty(), Timing.defaults());
+  }
+
+  /**
+   * The settings of the mesh.
+   *
+   * @param peers addresses of other nodes; the rest are learnt from them
+   * @param host the address to listen on; empty for the one that reaches the CDN server or a peer
+   * @param port the port to listen on; 0 for the previous one, or else a free one
+   * @param advertised how others reach this node; empty for the address that it listens on
+   * @param observers how many non-members may attach
+   */
+  public record Mesh(
+      List<PeerAddress> peers,
+      Optional<String> host,
+      int port,
+      List<PeerAddress> advertised,
+      int observers) {
+    /** The settings if no option is given. */
+    public static final Mesh DEFAULTS = new Mesh(List.of(), Optional.empty(), 0, List.of(), 0);
+  }
+
+  /**
+   * The settings of NATS.
+   *
+   * @param urls the servers; a URL may contain a password
+   * @param credentials a {@code .creds} or NKey seed file
+   * @param authorities a PEM file with the certificates to trust
+   */
+  public record Nats(
+      List<String> urls,
+      Optional<Path> credentials,
+      Optional<Path> authorities,
+      String subjectPrefix) {
+    @Override
+    public String toString() {
+      return "NATS";
+    }
+  }
+
+  /** Names what the node connects to first, for messages. */
+  String describe() {
+    return cdn.map(address -> "the CDN server at " + address)
+        .orElse(nats.isPresent() ? "NATS" : "the other nodes");
+  }
+}

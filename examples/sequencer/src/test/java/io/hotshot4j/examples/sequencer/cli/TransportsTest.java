@@ -1,0 +1,268 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.examples.common.cli.LogLevel;
+import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.examples.sequencer.node.Sequencer;
+import io.hotshot4j.examples.sequencer.process.Eventually;
+import io.hotshot4j.testkit.FreePorts;
+import io.hotshot4j.transport.cdn.CdnAddress;
+import io.hotshot4j.transport.cdn.CdnClient;
+import io.hotshot4j.transport.cdn.CdnClientListener;
+import io.hotshot4j.transport.cdn.CdnClientOptions;
+import io.hotshot4j.transport.cdn.CdnServer;
+import io.hotshot4j.transport.cdn.CdnServerOptions;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/**
+ * Sequencers in this process, on the transports that their options choose. Both members are needed.
+ */
+class TransportsTest {
+  private final Deque<AutoCloseable> running = new ArrayDeque<>();
+  private final int cdnPort = FreePorts.next();
+  private final String cdn = "--cdn-url=tcp://127.0.0.1:" + cdnPort;
+  private int submitted;
+
+  @TempDir private Path directory;
+
+  /** As the operator's guide describes it. */
+  @BeforeEach
+  void writeGenesis() throws IOException {
+    List<String> entries = new ArrayList<>();
+    for (int node = 0; node < 3; node++) {
+      entries.add(Run.of(KeygenProgram.commandLine(Map.of()), "--member", key(node)).out());
+    }
+    Files.writeString(directory.resolve("entry.json"), entries.remove(2));
+    Files.writeString(
+        directory.resolve("genesis.json"), "{\"members\": [" + String.join(",", entries) + "]}");
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    // The commands set the level for the whole JVM.
+    LogLevel.INFO.apply();
+    for (AutoCloseable part : running) {
+      part.close();
+    }
+  }
+
+  @Test
+  void membersOutliveTheCdnServerAndRestartWithoutIt() throws Exception {
+    CdnServer server = server(cdnPort, genesis());
+    Sequencer first = node(0, cdn);
+    Sequencer second = node(1, cdn);
+    awaitPaths(first, "direct", "[1]");
+    awaitPaths(second, "direct", "[0]");
+    server.close();
+    decide(first, second);
+    awaitPaths(first, "direct", "[1]");
+    String member = genesis().committee().member(1).key().toString();
+    String line = "hotshot_member_path{member=\"" + member + "\",path=\"%s\"} 1.0";
+    assertEquals(List.of(line.formatted("direct")), pathMetrics(first));
+    assertEquals("direct", get(first, "/live/state").body().at("/members/1/path").asText());
+
+    second.close();
+    Eventually.until(
+        "unreachable", () -> pathMetrics(first).equals(List.of(line.formatted("none"))));
+    assertEquals(503, get(first, "/readyz").status());
+    assertEquals("[1]", get(first, "/readyz").body().at("/paths/none").toString());
+    first.close();
+    Sequencer firstAgain = node(0, cdn);
+    Sequencer secondAgain = node(1, cdn);
+    awaitPaths(firstAgain, "direct", "[1]");
+    decide(firstAgain, secondAgain);
+
+    try (CdnServer foreign = server(cdnPort, genesis().withMaxTransactions(1))) {
+      Eventually.until("both are refused", () -> foreign.status().refusedConnections() >= 2);
+    }
+    CdnServer returned = server(cdnPort, genesis());
+    Eventually.until("both attach again", () -> returned.status().connected() == 2);
+    decide(secondAgain, firstAgain);
+  }
+
+  @Test
+  void aMemberWithTransportCdnOpensNoMeshAndIsReachedThroughTheServer() throws IOException {
+    server(cdnPort, genesis());
+    Sequencer first = node(0, cdn);
+    Sequencer second = node(1, cdn, "--transport=cdn");
+    awaitPaths(first, "cdn", "[1]");
+    awaitPaths(second, "cdn", "[0]");
+    decide(first, second);
+    assertTrue(Files.exists(directory.resolve("state-0/peers")));
+    assertFalse(Files.exists(directory.resolve("state-1/peers")));
+  }
+
+  @Test
+  void aProcessLeavesTheMeshWhileAnotherHasItsKey() throws Exception {
+    int serverPort = FreePorts.next();
+    CdnServer server = server(serverPort, genesis());
+    Forwarder link = keep(new Forwarder(cdnPort, serverPort));
+    Sequencer first = node(0, cdn);
+    Sequencer second = node(1, "--cdn-url=tcp://127.0.0.1:" + serverPort);
+    awaitPaths(second, "direct", "[0]");
+
+    link.pass(false);
+    Eventually.until("the server has lost it", () -> server.status().connected() == 1);
+    CdnClientOptions sameKey =
+        CdnClientOptions.of(
+            new CdnAddress("127.0.0.1", serverPort),
+            Ed25519.signer(KeyFiles.read(Path.of(key(0)), Optional.empty())),
+            0);
+    CdnClient twin = keep(CdnClient.create(sameKey, new CdnClientListener() {}));
+    Eventually.until("the twin is admitted", () -> server.status().connected() == 2);
+    link.pass(true);
+    Eventually.until(
+        "it has left",
+        () -> get(second, "/readyz").body().at("/paths/none").toString().equals("[0]"));
+    Eventually.until(
+        "it says why", () -> first.gateway().readiness().detail().contains("key is in use"));
+    assertEquals(Optional.empty(), first.gateway().status());
+
+    twin.close();
+    awaitPaths(first, "direct", "[1]");
+    decide(first, second);
+  }
+
+  @Test
+  void aNetworkWithoutACdnServerStartsServesAnObserverAndGrows() throws IOException {
+    int[] ports = {FreePorts.next(), FreePorts.next()};
+    String peers = "--peers=127.0.0.1:%s,127.0.0.1:%s".formatted(ports[0], ports[1]);
+    String quick = "--min-propose-time=0s";
+    String open = "--peer-observers=1";
+    Sequencer first = node(0, peers, quick, "--peer-port=" + ports[0]);
+    Sequencer second = node(1, peers, quick, "--peer-port=" + ports[1]);
+    Sequencer newcomer = node(2, peers, quick);
+    awaitPaths(first, "direct", "[1]");
+    decide(first, second);
+    assertEquals("[0,1]", get(newcomer, "/readyz").body().at("/paths/none").toString());
+
+    String url = "--url=" + client(first).base();
+    String change = directory.resolve("change.json").toString();
+    Files.writeString(
+        Path.of(change), members("propose", url, "--add=" + directory.resolve("entry.json")));
+    members("approve", change, "--key=" + key(0));
+    members("approve", change, "--key=" + key(1));
+    members("submit", change, url, "--timeout=60s");
+    awaitPaths(first, "direct", "[1,2]");
+    decide(newcomer, first);
+
+    first.close();
+    Sequencer reopened = node(0, "--transport=mesh", quick, open);
+    Run.of(KeygenProgram.commandLine(Map.of()), key(3));
+    Sequencer observer = node(3, "--peers=127.0.0.1:" + ports[0], quick);
+    awaitPaths(reopened, "direct", "[1,2]");
+    decide(second, observer);
+  }
+
+  private Genesis genesis() {
+    return GenesisFile.read(directory.resolve("genesis.json"));
+  }
+
+  private String key(int node) {
+    return directory.resolve(node + ".pem").toString();
+  }
+
+  private <T extends AutoCloseable> T keep(T part) {
+    running.push(part);
+    return part;
+  }
+
+  private CdnServer server(int port, Genesis genesis) throws IOException {
+    return keep(
+        CdnServer.start(
+            CdnServerOptions.of(port, 2)
+                .withAddress(InetAddress.getLoopbackAddress())
+                .withGenesis(genesis)
+                .withStartDelay(Duration.ZERO)
+                .withTiming(Timing.defaults()),
+            Ed25519.verifier()));
+  }
+
+  private Sequencer node(int number, String... options) {
+    List<String> arguments = new ArrayList<>(List.of(options));
+    arguments.addAll(
+        List.of(
+            "--host=localhost",
+            "--port=" + FreePorts.next(),
+            "--key=" + key(number),
+            "--genesis=" + directory.resolve("genesis.json"),
+            "--storage=" + directory.resolve("state-" + number)));
+    CommandLine program = SequencerProgram.commandLine(Map.of());
+    program.parseArgs(arguments.toArray(String[]::new));
+    return keep(Sequencer.start(program.<SequencerProgram>getCommand().settings()));
+  }
+
+  private static NodeClient client(Sequencer node) {
+    return new NodeClient(node.port());
+  }
+
+  private static NodeClient.Answer get(Sequencer node, String route) {
+    return client(node).get(route).orElseThrow();
+  }
+
+  private static List<String> pathMetrics(Sequencer node) {
+    return node.gateway()
+        .meters()
+        .lines()
+        .filter(it -> it.startsWith("hotshot_member_path"))
+        .toList();
+  }
+
+  /** Waits until a node is ready and reaches these members by a path. */
+  private static void awaitPaths(Sequencer node, String path, String members) {
+    try {
+      Eventually.until(
+          "ready, with " + path + " " + members,
+          () -> {
+            NodeClient.Answer answer = get(node, "/readyz");
+            JsonNode reached = answer.body().path("paths").path(path);
+            return answer.status() == 200 && reached.toString().equals(members);
+          });
+    } catch (AssertionError e) {
+      throw new AssertionError(get(node, "/readyz").toString(), e);
+    }
+  }
+
+  private void decide(Sequencer at, Sequencer seenBy) {
+    String route = "/v0/availability/transaction/hash/" + client(at).submit(1, "t" + submitted++);
+    Eventually.until("a transaction is decided", () -> get(seenBy, route).status() == 200);
+  }
+
+  private static String members(String... arguments) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    int code =
+        MembersProgram.run(
+            List.of(arguments),
+            Map.of(),
+            program -> program.setOut(new PrintWriter(out)).setErr(new PrintWriter(err)));
+    assertEquals(0, code, err.toString());
+    return out.toString();
+  }
+}
