@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "run",
     description = {
-      "Measures end-to-end throughput and latency on this machine, with TLS off.",
+      "Measures end-to-end throughput and latency on this machine. Only the mesh uses TLS.",
       "Environment: HOTSHOT_BENCH_JVM_OPTIONS sets the JVM flags of the replicas and the CDN"
           + " server with --processes, and HOTSHOT_BENCH_PEER_JVM_OPTIONS those of the replicas with"
           + " --peer. BENCH_HEAP (default 2g) is the maximum heap of this JVM, which otherwise runs"
@@ -27,26 +27,36 @@ final class Bench extends Program {
   @Override
   public Integer call() throws Exception {
     settings.check(this);
-    List<Figures> windows = new ArrayList<>();
     try (Workspace workspace = new Workspace();
         Measurement measurement = new Measurement(settings, workspace)) {
       measurement.warmUp();
-      for (int i = 1; i <= settings.repeat; i++) {
-        Figures figures = measurement.window("window " + i, settings.seconds);
-        windows.add(figures);
-        publish(figures);
+      measure(measurement);
+      if (settings.thenWindow != null) {
+        settings.window = settings.thenWindow;
+        settings.load(measurement.generator());
+        measurement.window("settling", Math.max(1, settings.warmup / 4));
+        measure(measurement);
       }
-      long missing = measurement.generator().drain();
-      if (missing > 0) {
-        Measurement.progress(
-            missing + " transactions were not decided within 10 s of the load ending");
-      }
+    }
+    return 0;
+  }
+
+  private void measure(Measurement measurement) throws InterruptedException {
+    List<Figures> windows = new ArrayList<>();
+    for (int i = 1; i <= settings.repeat; i++) {
+      Figures figures = measurement.window("window " + i, settings.seconds);
+      windows.add(figures);
+      publish(figures);
+    }
+    long missing = measurement.generator().drain();
+    if (missing > 0) {
+      Measurement.progress(
+          missing + " transactions were not decided within 10 s of the load ending");
     }
     if (settings.repeat > 1) {
       Measurement.progress("medians");
       publish(Figures.medians(windows));
     }
-    return 0;
   }
 
   private void publish(Figures figures) {

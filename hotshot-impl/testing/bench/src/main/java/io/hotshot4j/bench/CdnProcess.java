@@ -7,13 +7,10 @@ import io.hotshot4j.transport.cdn.CdnServer;
 final class CdnProcess {
   private CdnProcess() {}
 
-  /** Arguments: how many replicas, and how many of them keep payloads if not all do. */
+  /** Arguments: how many replicas, and how many of them keep payloads, or 0 for all. */
   public static void main(String[] arguments) throws Exception {
-    Availability availability =
-        arguments.length > 1
-            ? Availability.committee(Integer.parseInt(arguments[1]))
-            : Availability.ALL;
-    try (CdnServer server = CdnNetwork.serve(Integer.parseInt(arguments[0]), availability)) {
+    Availability availability = new Availability(Integer.parseInt(arguments[1]));
+    try (CdnServer server = Relay.serveCdn(Integer.parseInt(arguments[0]), availability)) {
       System.out.println(server.port());
       while (System.in.read() >= 0) {
         // Nothing is expected; the end is what counts.

@@ -95,7 +95,7 @@ final class Figures {
     values.put("gcMillis", delta(before, after, Counters::gcMillis));
     values.put("full", after.full() - before.full());
     values.put("errors", delta(before, after, Counters::errors) + after.failed() - before.failed());
-    values.put("tls", false);
+    values.put("tls", peer == null && settings.transport().usesTls());
     values.put("window", settings.window());
     values.put("rate", settings.rate);
     values.put("spinWaitMillis", settings.spinWait);

@@ -1,6 +1,5 @@
 package io.hotshot4j.bench;
 
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.bench.load.Cluster;
 import io.hotshot4j.bench.load.Counters;
@@ -12,8 +11,6 @@ import io.hotshot4j.bench.load.Workspace;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.transport.Transport;
-import io.hotshot4j.transport.cdn.CdnClient;
-import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -33,33 +30,32 @@ import org.jspecify.annotations.Nullable;
 
 /** Every replica in this JVM; CPU is told apart by thread names. */
 final class LocalCluster implements Cluster {
+  private static final String CDN_THREADS = "hotshot-cdn-server";
+
   private final List<ReplicaUnderTest> replicas = new ArrayList<>();
   private final List<Target> targets = new ArrayList<>();
-  private final List<Runnable> closers = new ArrayList<>();
+  private Optional<Relay> relay = Optional.empty();
 
   LocalCluster(Settings settings, Workspace workspace)
       throws IOException, InterruptedException, ExecutionException {
     List<KeyPair> keys =
         IntStream.range(0, settings.nodes()).mapToObj(Ed25519::insecureKeyPair).toList();
-    Genesis genesis =
-        Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)))
-            .withAvailability(settings.availability());
+    Genesis genesis = Connection.genesis(settings.nodes(), settings.availability());
     List<Transport> transports = new ArrayList<>();
     if (settings.transport() == Settings.TransportKind.memory) {
       MemoryNetwork memory = MemoryNetwork.create();
       keys.forEach(key -> transports.add(memory.endpoint(key.publicKey().toPeerId())));
     } else {
-      CdnServer server = CdnNetwork.serve(settings.nodes(), settings.availability());
-      List<CdnClient> clients = new ArrayList<>();
-      for (KeyPair key : keys) {
-        clients.add(CdnNetwork.connect(server.port(), key));
+      Relay started = Relay.start(settings);
+      relay = Optional.of(started);
+      List<Connection> connections = new ArrayList<>();
+      for (int i = 0; i < settings.nodes(); i++) {
+        connections.add(Connection.open(settings.transport(), i, started.port(), genesis));
       }
-      for (CdnClient client : clients) {
-        genesis = client.network().toCompletableFuture().get().genesis();
-        transports.add(client.transport());
-        closers.add(client::close);
+      for (Connection connection : connections) {
+        genesis = connection.genesis().get();
+        transports.add(connection.transport().apply(genesis));
       }
-      closers.add(server::close);
     }
     for (int i = 0; i < settings.nodes(); i++) {
       LocalTarget target = new LocalTarget(settings.payload);
@@ -83,7 +79,7 @@ final class LocalCluster implements Cluster {
   public double replicaCpuSeconds() {
     return OperatingSystem.cpuSeconds(ProcessHandle.current().pid())
         - generatorCpuSeconds()
-        - cdnCpuSeconds();
+        - threadSeconds(CDN_THREADS);
   }
 
   @Override
@@ -93,7 +89,8 @@ final class LocalCluster implements Cluster {
 
   @Override
   public double cdnCpuSeconds() {
-    return threadSeconds("hotshot-cdn-server");
+    return threadSeconds(CDN_THREADS)
+        + relay.map(server -> server.cpuSeconds().getAsDouble()).orElse(0.0);
   }
 
   @Override
@@ -115,7 +112,7 @@ final class LocalCluster implements Cluster {
   @Override
   public void close() {
     replicas.forEach(ReplicaUnderTest::close);
-    closers.forEach(Runnable::run);
+    relay.ifPresent(server -> server.stop().run());
   }
 
   private static double threadSeconds(String prefix) {

@@ -9,8 +9,10 @@ import io.hotshot4j.bench.load.Workspace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A process for the CDN and one for each replica; this one makes the load. */
+/** A process for the relay, if any, and one for each replica; this one makes the load. */
 final class ProcessCluster extends ChildCluster {
   /**
    * A young generation that holds what is in flight, so that nothing is copied twice; a heap that
@@ -25,20 +27,23 @@ final class ProcessCluster extends ChildCluster {
           + " -XX:MaxInlineLevel=5 -XX:FreqInlineSize=120 -XX:InlineSmallCode=800";
 
   private final int loaded;
-  private final Child cdn;
+  private final Relay relay;
   private double cpuOfTheDead;
 
   ProcessCluster(Settings settings, Workspace workspace) throws IOException {
     loaded = settings.nodes() - settings.dead;
-    List<String> network = new ArrayList<>(List.of(Integer.toString(settings.nodes())));
-    if (settings.daCommittee != null) {
-      network.add(Integer.toString(settings.daCommittee));
-    }
-    cdn = start("the CDN", CdnProcess.class, network);
+    relay = Relay.start(settings);
     try {
-      String port = Integer.toString(cdn.readPort());
       for (int i = 0; i < settings.nodes(); i++) {
-        List<String> arguments = new ArrayList<>(List.of(Integer.toString(i), port));
+        List<String> arguments =
+            Stream.of(
+                    i,
+                    settings.transport(),
+                    relay.port(),
+                    settings.nodes(),
+                    settings.availability().committeeSize())
+                .map(String::valueOf)
+                .collect(Collectors.toCollection(ArrayList::new));
         arguments.addAll(settings.replica().arguments());
         if (settings.isDurable()) {
           arguments.add(workspace.directory(i).toString());
@@ -87,12 +92,12 @@ final class ProcessCluster extends ChildCluster {
 
   @Override
   public double cdnCpuSeconds() {
-    return OperatingSystem.cpuSeconds(cdn.pid());
+    return relay.cpuSeconds().getAsDouble();
   }
 
   @Override
   public void close() {
     super.close();
-    cdn.close();
+    relay.stop().run();
   }
 }

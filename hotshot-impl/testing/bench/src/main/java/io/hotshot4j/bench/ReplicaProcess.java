@@ -1,11 +1,12 @@
 package io.hotshot4j.bench;
 
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.bench.load.LoadServer;
 import io.hotshot4j.bench.load.LoadTransaction;
 import io.hotshot4j.bench.load.Outbox;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.transport.cdn.CdnClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,22 +19,31 @@ final class ReplicaProcess {
   private ReplicaProcess() {}
 
   /**
-   * Arguments: index, CDN port, the three of {@link ReplicaSettings}, and a directory if the
-   * storage is durable.
+   * Arguments: index, transport, port, the sizes of the committee and the DA committee, the three
+   * of {@link ReplicaSettings}, and a directory if the storage is durable.
    */
   public static void main(String[] arguments) throws Exception {
     int index = Integer.parseInt(arguments[0]);
-    ReplicaSettings settings = ReplicaSettings.parse(List.of(arguments).subList(2, 5));
+    Settings.TransportKind kind = Settings.TransportKind.valueOf(arguments[1]);
+    Availability availability = new Availability(Integer.parseInt(arguments[4]));
+    Genesis own = Connection.genesis(Integer.parseInt(arguments[3]), availability);
+    ReplicaSettings settings = ReplicaSettings.parse(List.of(arguments).subList(5, 8));
     Optional<Path> directory =
-        arguments.length > 5 ? Optional.of(Path.of(arguments[5])) : Optional.empty();
+        arguments.length > 8 ? Optional.of(Path.of(arguments[8])) : Optional.empty();
     KeyPair key = Ed25519.insecureKeyPair(index);
     Outbox outbox = new Outbox();
-    try (LoadServer server = new LoadServer();
-        CdnClient client = CdnNetwork.connect(Integer.parseInt(arguments[1]), key)) {
-      var genesis = client.network().toCompletableFuture().get().genesis();
+    try (LoadServer server = new LoadServer()) {
+      Connection connection = Connection.open(kind, index, Integer.parseInt(arguments[2]), own);
+      Genesis genesis = connection.genesis().get();
       try (ReplicaUnderTest replica =
           new ReplicaUnderTest(
-              index, key, genesis, client.transport(), directory, settings, outbox)) {
+              index,
+              key,
+              genesis,
+              connection.transport().apply(genesis),
+              directory,
+              settings,
+              outbox)) {
         server.serve(replica, outbox, LoadTransaction.ID_BYTES + settings.payload());
       }
     }

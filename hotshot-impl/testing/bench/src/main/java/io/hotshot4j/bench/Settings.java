@@ -13,8 +13,19 @@ import picocli.CommandLine.Option;
 final class Settings {
   /** How frames travel. */
   enum TransportKind {
+    memory,
     cdn,
-    memory
+    mesh,
+    fallback,
+    nats;
+
+    boolean usesTls() {
+      return this == mesh || this == fallback;
+    }
+
+    boolean usesCdn() {
+      return this == cdn || this == fallback;
+    }
   }
 
   /** Where records go. */
@@ -51,7 +62,8 @@ final class Settings {
   @Option(
       names = "--transport",
       paramLabel = "KIND",
-      description = "cdn or memory. Default: cdn with --processes, otherwise memory.")
+      description =
+          "${COMPLETION-CANDIDATES}; fallback is the mesh with the CDN behind it. Default: cdn with --processes, otherwise memory.")
   @Nullable TransportKind transport;
 
   @Option(
@@ -110,6 +122,12 @@ final class Settings {
   @Nullable Integer window;
 
   @Option(
+      names = "--then-window",
+      paramLabel = "W",
+      description = "Afterwards, measure as many windows again with W transactions in flight.")
+  @Nullable Integer thenWindow;
+
+  @Option(
       names = "--rate",
       paramLabel = "R",
       description =
@@ -142,6 +160,10 @@ final class Settings {
     program.requireAtLeast("--warmup-window", warmupWindow, 1);
     program.requireAtLeast("--repeat", repeat, 1);
     program.require(window == null || rate == null, "--window cannot be used with --rate");
+    if (thenWindow != null) {
+      program.requireAtLeast("--then-window", thenWindow, 1);
+      program.require(rate == null, "--then-window cannot be used with --rate");
+    }
     if (rate == null) {
       program.requireAtLeast("--window", window(), 1);
     } else {
@@ -149,7 +171,8 @@ final class Settings {
     }
     if (peer == null) {
       program.require(
-          !processes || transport() == TransportKind.cdn, "--processes requires --transport cdn");
+          !processes || transport() != TransportKind.memory,
+          "--processes cannot be used with --transport memory");
     } else {
       program.require(transport == null, "--transport cannot be used with --peer");
       program.require(daCommittee == null, "--da-committee cannot be used with --peer");

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A JVM that this one started and ends. */
+/** A process that this JVM started and ends. */
 public final class Child implements AutoCloseable {
   private static final long END_SECONDS = 5;
 
@@ -52,6 +52,11 @@ public final class Child implements AutoCloseable {
     command.addAll(jvmOptions);
     command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), main));
     command.addAll(arguments);
+    return start(name, command);
+  }
+
+  /** Starts any program. */
+  public static Child start(String name, List<String> command) throws IOException {
     String log = System.getProperty("bench.errors");
     Redirect errors = log == null ? Redirect.INHERIT : Redirect.appendTo(new File(log));
     return new Child(name, new ProcessBuilder(command).redirectError(errors).start());
@@ -88,7 +93,7 @@ public final class Child implements AutoCloseable {
   }
 
   /** Lets it clean up after itself, if it does so soon. */
-  private void end() {
+  public void end() {
     process.destroy();
     try {
       if (!process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {

@@ -1,0 +1,81 @@
+package io.hotshot4j.bench;
+
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.bench.Settings.TransportKind;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.cdn.CdnAddress;
+import io.hotshot4j.transport.cdn.CdnClient;
+import io.hotshot4j.transport.cdn.CdnClientListener;
+import io.hotshot4j.transport.cdn.CdnClientOptions;
+import io.hotshot4j.transport.cdn.NetworkConfig;
+import io.hotshot4j.transport.nats.NatsOptions;
+import io.hotshot4j.transport.nats.NatsTransport;
+import io.hotshot4j.transport.tcp.FallbackTransport;
+import io.hotshot4j.transport.tcp.MeshOptions;
+import io.hotshot4j.transport.tcp.MeshTransport;
+import io.hotshot4j.transport.tcp.PeerAddress;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * A replica's way to the others. The replica closes the transport.
+ *
+ * @param genesis completes when the network is known
+ */
+record Connection(CompletableFuture<Genesis> genesis, Function<Genesis, Transport> transport) {
+  private static final String HOST = "127.0.0.1";
+
+  static Genesis genesis(int nodes, Availability availability) {
+    List<KeyPair> keys = IntStream.range(0, nodes).mapToObj(Ed25519::insecureKeyPair).toList();
+    return Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)))
+        .withAvailability(availability);
+  }
+
+  /**
+   * Begins to connect with default settings.
+   *
+   * @param port that of the server; in a mesh, that of replica 0
+   * @param own the genesis, unless a CDN server makes it
+   */
+  static Connection open(TransportKind kind, int index, int port, Genesis own) {
+    CryptoSuite crypto = Ed25519.suite(Ed25519.insecureKeyPair(index));
+    if (kind.usesCdn()) {
+      CdnClientOptions options =
+          CdnClientOptions.of(new CdnAddress(HOST, port), crypto.signer(), 0);
+      CdnClient client = CdnClient.create(options, new CdnClientListener() {});
+      return new Connection(
+          client.network().thenApply(NetworkConfig::genesis).toCompletableFuture(),
+          genesis ->
+              kind == TransportKind.cdn
+                  ? client.transport()
+                  : FallbackTransport.of(
+                      MeshTransport.open(MeshOptions.of(genesis, crypto)), client.transport()));
+    }
+    return new Connection(
+        CompletableFuture.completedFuture(own),
+        genesis ->
+            kind == TransportKind.nats
+                ? nats(genesis, crypto, port)
+                : mesh(genesis, crypto, index, port));
+  }
+
+  private static Transport nats(Genesis genesis, CryptoSuite crypto, int port) {
+    return NatsTransport.open(
+        NatsOptions.of(genesis, crypto, List.of("nats://" + HOST + ":" + port)));
+  }
+
+  private static Transport mesh(Genesis genesis, CryptoSuite crypto, int index, int port) {
+    MeshOptions options = MeshOptions.of(genesis, crypto);
+    return MeshTransport.open(
+        index == 0
+            ? options.withPort(port)
+            : options.withPeers(List.of(new PeerAddress(HOST, port))));
+  }
+}

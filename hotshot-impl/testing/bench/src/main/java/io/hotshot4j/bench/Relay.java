@@ -1,0 +1,75 @@
+package io.hotshot4j.bench;
+
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.bench.Settings.TransportKind;
+import io.hotshot4j.bench.load.Child;
+import io.hotshot4j.bench.load.OperatingSystem;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.transport.cdn.CdnServer;
+import io.hotshot4j.transport.cdn.CdnServerOptions;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.DoubleSupplier;
+
+/**
+ * The server between the replicas, if their transport has one.
+ *
+ * @param port see {@link Connection#open}
+ * @param cpuSeconds what it has used in a process of its own
+ */
+record Relay(int port, DoubleSupplier cpuSeconds, Runnable stop) {
+  static Relay start(Settings settings) throws IOException {
+    if (settings.transport().usesCdn()) {
+      return settings.processes ? cdnProcess(settings) : cdnInThisJvm(settings);
+    }
+    int port = freePort();
+    if (settings.transport() != TransportKind.nats) {
+      return new Relay(port, () -> 0, () -> {});
+    }
+    List<String> command =
+        List.of("nats-server", "--addr", "127.0.0.1", "--port", "" + port, "--log", "/dev/null");
+    try {
+      return of(port, Child.start("the NATS server", command));
+    } catch (IOException e) {
+      throw new IOException("--transport nats needs nats-server on the PATH", e);
+    }
+  }
+
+  private static Relay cdnProcess(Settings settings) throws IOException {
+    List<String> arguments =
+        List.of("" + settings.nodes(), "" + settings.availability().committeeSize());
+    Child cdn =
+        Child.start(
+            "the CDN",
+            CdnProcess.class.getName(),
+            arguments,
+            ProcessCluster.jvmOptions(),
+            List.of());
+    return of(cdn.readPort(), cdn);
+  }
+
+  private static Relay of(int port, Child child) {
+    return new Relay(port, () -> OperatingSystem.cpuSeconds(child.pid()), child::end);
+  }
+
+  private static Relay cdnInThisJvm(Settings settings) throws IOException {
+    CdnServer server = serveCdn(settings.nodes(), settings.availability());
+    return new Relay(server.port(), () -> 0, server::close);
+  }
+
+  /** Starts a CDN server that founds the network as soon as everybody is there. */
+  static CdnServer serveCdn(int nodes, Availability availability) throws IOException {
+    return CdnServer.start(
+        CdnServerOptions.of(0, nodes).withStartDelay(Duration.ZERO).withAvailability(availability),
+        Ed25519.verifier());
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+}
