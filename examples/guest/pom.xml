@@ -41,6 +41,10 @@
       <artifactId>hotshot-transport-cdn</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-tcp</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
       <version>4.1.118.Final</version>

@@ -23,6 +23,12 @@
       <artifactId>hotshot-transport-cdn</artifactId>
     </dependency>
     <!-- end:cdn -->
+    <!-- snippet:tcp -->
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-tcp</artifactId>
+    </dependency>
+    <!-- end:tcp -->
     <!-- snippet:micrometer -->
     <dependency>
       <groupId>io.hotshot4j</groupId>

@@ -6,6 +6,8 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -17,6 +19,9 @@ import io.hotshot4j.transport.cdn.CdnClientListener;
 import io.hotshot4j.transport.cdn.CdnClientOptions;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
+import io.hotshot4j.transport.tcp.FallbackTransport;
+import io.hotshot4j.transport.tcp.MeshOptions;
+import io.hotshot4j.transport.tcp.MeshTransport;
 import io.netty.channel.nio.NioEventLoopGroup;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,12 +33,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Uses its own protobuf and Netty, and runs four members that communicate through a CDN server. */
+/**
+ * Uses its own protobuf and Netty, and runs four members that meet at a CDN server and then do
+ * without it.
+ */
 public final class Guest {
   private static final int MEMBERS = 4;
 
   private final BlockingQueue<String> decided = new LinkedBlockingQueue<>();
   private final List<CdnClient> clients = new ArrayList<>();
+  private final List<MeshTransport> meshes = new ArrayList<>();
   private final List<HotShotNode> nodes = new ArrayList<>();
 
   /** Fails unless every member decides the transaction. */
@@ -66,14 +75,22 @@ public final class Guest {
       }
       for (int i = 0; i < MEMBERS; i++) {
         CdnClient client = clients.get(i);
+        Genesis genesis = client.network().toCompletableFuture().get().genesis();
+        CryptoSuite crypto = Ed25519.suite(Ed25519.insecureKeyPair(i));
+        meshes.add(MeshTransport.open(MeshOptions.of(genesis, crypto)));
         nodes.add(
-            HotShot.node(client.network().toCompletableFuture().get().genesis())
-                .crypto(Ed25519.suite(Ed25519.insecureKeyPair(i)))
-                .transport(client.transport())
+            HotShot.node(genesis)
+                .crypto(crypto)
+                .transport(FallbackTransport.of(meshes.get(i), client.transport()))
                 .storage(MemoryStorage.create())
                 .application(new Host())
                 .start());
       }
+      while (meshes.stream().anyMatch(mesh -> mesh.status().connected().size() < MEMBERS - 1)
+          || !nodes.stream().allMatch(node -> node.readiness().isReady())) {
+        Thread.sleep(20);
+      }
+      clients.forEach(CdnClient::close);
       nodes.get(0).submit(Transaction.ofUtf8(text));
       for (int i = 0; i < MEMBERS; i++) {
         String got = decided.poll(30, TimeUnit.SECONDS);

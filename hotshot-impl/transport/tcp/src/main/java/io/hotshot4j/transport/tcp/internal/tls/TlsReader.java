@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -26,6 +27,9 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   /** The most that may wait during a handshake. An honest peer sends about 1 KiB. */
   private static final int HANDSHAKE_BYTES = 32 << 10;
 
+  /** Key updates and tickets cost time that no other limit counts. So many, and one a second. */
+  private static final int EMPTY_RECORDS = 16;
+
   private static final int RECORD_HEADER_BYTES = 5;
 
   private final TlsSocket socket;
@@ -39,6 +43,8 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   /** The start of a record, or whatever has arrived while the handshake computes. */
   private ByteBuf waiting = Unpooled.EMPTY_BUFFER;
 
+  private final long createdNanos = System.nanoTime();
+  private long emptyRecords;
   private boolean isComputing;
   private boolean isEstablished;
 
@@ -154,10 +160,13 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
               step.run();
               context.executor().execute(() -> resume(context));
             }
-          } catch (SSLException e) {
-            context.fireExceptionCaught(e);
           } catch (RejectedExecutionException e) {
             // The transport is closing.
+          } catch (SSLException | RuntimeException e) {
+            // Failure policy: whatever the engine makes of a peer's bytes ends only this
+            // connection.
+            context.fireExceptionCaught(
+                new SSLException("the handshake failed: " + e.getMessage(), e));
           }
         });
   }
@@ -205,8 +214,14 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   }
 
   private void unwrapWhole(ByteBuf input, ByteBuffer output) throws IOException {
+    int before = output.position();
     if (!unwrap(input, output)) {
       throw new SSLException("malformed record");
+    }
+    if (output.position() == before
+        && ++emptyRecords
+            > EMPTY_RECORDS + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - createdNanos)) {
+      throw new SSLException("too many records without data");
     }
   }
 
