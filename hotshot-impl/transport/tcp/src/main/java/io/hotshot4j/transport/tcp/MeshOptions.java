@@ -4,6 +4,7 @@ import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.mesh.Settings;
+import io.hotshot4j.transport.tcp.internal.wire.Wire;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -146,6 +147,7 @@ public final class MeshOptions {
         values.peers.stream().map(PeerAddress::endpoint).toList(),
         values.addressFile,
         values.observers,
+        8L * Wire.maxPayload(genesis),
         values.piecesFrom,
         InetAddress::getAllByName);
   }

@@ -13,6 +13,9 @@ import io.hotshot4j.transport.cdn.CdnClientListener;
 import io.hotshot4j.transport.cdn.CdnClientOptions;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
+import io.hotshot4j.transport.netty.internal.Dialer;
+import io.hotshot4j.transport.tcp.internal.mesh.Mesh;
+import io.hotshot4j.transport.tcp.internal.mesh.Settings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +39,12 @@ final class Networks implements AutoCloseable {
 
   /** The keys below {@code members} are the members. */
   Networks(int members) {
-    genesis = Genesis.of(committee(IntStream.range(0, members).toArray()));
+    this(members, Genesis.DEFAULT_MAX_BLOCK_BYTES);
+  }
+
+  Networks(int members, int blockBytes) {
+    genesis =
+        Genesis.of(committee(IntStream.range(0, members).toArray())).withMaxBlockBytes(blockBytes);
   }
 
   static Committee committee(int... numbers) {
@@ -58,6 +66,29 @@ final class Networks implements AutoCloseable {
 
   MeshTransport open(MeshOptions options) {
     MeshTransport mesh = MeshTransport.open(options);
+    closers.add(mesh::close);
+    return mesh;
+  }
+
+  /** The same with the settings that have no option. */
+  MeshTransport open(MeshOptions options, long observersBytes, Dialer.Resolver resolver) {
+    Settings s = options.settings();
+    MeshTransport mesh =
+        new MeshTransport(
+            new Mesh(
+                new Settings(
+                    s.genesis(),
+                    s.crypto(),
+                    s.host(),
+                    s.routeTo(),
+                    s.port(),
+                    s.advertised(),
+                    s.peers(),
+                    s.addressFile(),
+                    s.observers(),
+                    observersBytes,
+                    s.piecesFrom(),
+                    resolver)));
     closers.add(mesh::close);
     return mesh;
   }

@@ -52,6 +52,25 @@ class SendQueueTest {
   }
 
   @Test
+  void theOldestFramesMakeRoomForTheNewest() {
+    SendQueue small = new SendQueue(channel, 30, -1, () -> 0);
+    ByteBuf expected = Unpooled.buffer();
+    for (int type = 1; type <= 5; type++) {
+      TestFrame frame = new TestFrame(type, ByteBuffer.allocate(5));
+      if (type > 2) {
+        expected.writeBytes(frame.encoded());
+      }
+      assertEquals(type > 3 ? 1 : 0, small.offerNewest(frame));
+    }
+    assertEquals(1, small.offerNewest(new TestFrame(6, ByteBuffer.allocate(26))), "only itself");
+    isReading = true;
+    channel.runPendingTasks();
+    ByteBuf sent = channel.readOutbound();
+    assertEquals(expected, sent);
+    sent.release();
+  }
+
+  @Test
   void whatWaitsIsNotInDirectMemoryAndArrivesWhole() {
     ByteBuf expected = Unpooled.buffer();
     for (int length : new int[] {BLOCK, 3, 0, BLOCK, 100_000, BLOCK, 7, BLOCK}) {

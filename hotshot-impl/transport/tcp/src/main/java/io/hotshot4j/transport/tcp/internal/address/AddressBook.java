@@ -21,13 +21,16 @@ public final class AddressBook {
 
   /** Stores a record if it is newer than the known one and validly signed, and says whether. */
   public boolean add(AddressRecord record) {
-    boolean isNewer =
-        get(record.key()).filter(known -> known.sequence() >= record.sequence()).isEmpty();
-    if (!isNewer || !isSigned.test(record)) {
+    if (!isNewer(record) || !isSigned.test(record)) {
       return false;
     }
     entries.put(record.key(), new Entry(record, ++revision));
     return true;
+  }
+
+  /** Returns whether a record would replace the known one if its signature is valid. */
+  public boolean isNewer(AddressRecord record) {
+    return get(record.key()).filter(known -> known.sequence() >= record.sequence()).isEmpty();
   }
 
   public Optional<AddressRecord> get(PeerId member) {

@@ -63,7 +63,14 @@ public final class Interfaces {
    * Returns whether to connect to an address that a peer has announced. A peer must not be able to
    * point a node at services that only its own machine or link can reach.
    */
-  public static boolean mayDial(InetAddress address, boolean listensOnLoopback) {
+  public static boolean mayDial(InetAddress announced, boolean listensOnLoopback) {
+    InetAddress address;
+    try {
+      // This turns an IPv4-mapped address into the IPv4 address that a socket would connect to.
+      address = InetAddress.getByAddress(announced.getAddress());
+    } catch (UnknownHostException e) {
+      return false;
+    }
     return !address.isAnyLocalAddress()
         && !address.isMulticastAddress()
         && !address.isLinkLocalAddress()

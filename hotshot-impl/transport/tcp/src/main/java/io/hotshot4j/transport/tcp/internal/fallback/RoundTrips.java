@@ -24,9 +24,11 @@ final class RoundTrips {
   private long probedAt;
   private long unansweredSince;
   private boolean isWaiting;
+  private long answeredAt;
 
   RoundTrips(long now) {
     this.probedAt = now - IDLE_INTERVAL;
+    this.answeredAt = probedAt;
   }
 
   boolean isInDoubt() {
@@ -69,6 +71,15 @@ final class RoundTrips {
       variation = smoothed < 0 ? sample / 2 : (3 * variation + Math.abs(smoothed - sample)) / 4;
       smoothed = smoothed < 0 ? sample : (7 * smoothed + sample) / 8;
     }
+  }
+
+  /** Returns whether to answer the peer's probe: on average, at most twice as often as is due. */
+  synchronized boolean mayAnswer(long now) {
+    if (answeredAt - now > 0) {
+      return false;
+    }
+    answeredAt = now - Math.min(now - answeredAt, MOST_TIMEOUT) + BUSY_INTERVAL / 2;
+    return true;
   }
 
   private long timeout() {

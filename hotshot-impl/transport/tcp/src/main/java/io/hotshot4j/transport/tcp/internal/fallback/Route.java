@@ -24,6 +24,9 @@ final class Route {
   /** Whether the peer has a fallback transport too. Any other would not understand a probe. */
   volatile boolean hasGreeted;
 
+  /** Whether the first transport has confirmed that. A relay can forge a greeting. */
+  volatile boolean answersProbes;
+
   volatile RoundTrips roundTrips;
   final Duplicates duplicates;
 
@@ -44,13 +47,18 @@ final class Route {
     return hasSecond && (!hasFirst || roundTrips.isInDoubt());
   }
 
+  /** Returns whether the first transport is known to fail, whatever the second one claims. */
+  boolean reliesOnSecond() {
+    return !hasFirst || answersProbes && roundTrips.isInDoubt();
+  }
+
   /** Returns whether to hand a frame to the engine. */
   boolean admits(boolean isFirst, ByteBuffer frame, long now) {
     if (!isFirst) {
       secondNanos = now;
     }
     return !duplicates.cancels(isFirst, frame)
-        && (isFirst || !hasFirst || roundTrips.isInDoubt() || admitsExtra(frame, now));
+        && (isFirst || reliesOnSecond() || admitsExtra(frame, now));
   }
 
   private boolean admitsExtra(ByteBuffer frame, long now) {

@@ -152,7 +152,7 @@ public final class Router {
     }
     try {
       Route route = direct.get(from);
-      if (route == null || !route.hasSecond) {
+      if (route == null) {
         return handler.onFrame(from, frame);
       }
       long now = nanoTime.getAsLong();
@@ -171,17 +171,24 @@ public final class Router {
 
   /** Unknown kinds are ignored, because they may come from a later release. */
   private void onOwnFrame(boolean isFirst, PeerId from, byte kind, ByteBuffer body) {
+    long now = nanoTime.getAsLong();
     Route route = routes.get(from);
     boolean isClock = isFirst && body.remaining() == Long.BYTES;
     if (kind == Envelope.GREETING && !isFirst) {
       greetings.onGreeting(from, body);
-    } else if (kind == Envelope.PROBE && isClock) {
+    } else if (kind == Envelope.PROBE
+        && isClock
+        && route != null
+        && route.roundTrips.mayAnswer(now)) {
       first.send(from, Envelope.of(Envelope.ANSWER, body));
     } else if (kind == Envelope.ANSWER && isClock && route != null) {
-      route.roundTrips.onAnswer(body.getLong(), nanoTime.getAsLong());
+      route.roundTrips.onAnswer(body.getLong(), now);
     }
     if (route != null) {
       route.hasGreeted = true;
+      if (isFirst) {
+        route.answersProbes = true;
+      }
     }
   }
 
@@ -218,7 +225,10 @@ public final class Router {
       return result == SendResult.UNREACHABLE ? send(second, to, escaped) : result;
     }
     SendResult result = send(second, to, escaped);
-    boolean isDone = result == SendResult.SENT && frame.remaining() > Route.SMALL_BYTES;
+    boolean isDone =
+        result == SendResult.SENT
+            && frame.remaining() > Route.SMALL_BYTES
+            && route.reliesOnSecond();
     return isDone ? result : better(send(first, to, escaped), result);
   }
 

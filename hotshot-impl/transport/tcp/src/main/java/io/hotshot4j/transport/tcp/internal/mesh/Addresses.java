@@ -1,12 +1,16 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.tcp.internal.address.AddressBook;
 import io.hotshot4j.transport.tcp.internal.address.AddressFile;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.transport.tcp.internal.wire.Lane;
 import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +31,10 @@ final class Addresses {
   private final Executor loop;
   private final Executor disk;
   private final AddressBook book;
+
+  /** In order of arrival, so that every member gets its turn. Guarded by itself. */
+  private final Map<PeerId, AddressRecord> offered = new LinkedHashMap<>();
+
   private volatile @Nullable AddressRecord own;
   private boolean isSigning;
   private long storedRevision;
@@ -80,14 +88,39 @@ final class Addresses {
     return Optional.ofNullable(own);
   }
 
-  /** Takes a record from anybody. If it is an outdated one of this node, replaces it. */
-  void learn(AddressRecord record, Roster roster) {
-    if (record.key().equals(identity.self)) {
-      if (!isSigning && book.add(record)) {
-        var unused = announce();
+  /** Returns whether a record is worth the time that its verification takes. */
+  boolean isNews(AddressRecord record, Roster roster) {
+    boolean isWanted =
+        record.key().equals(identity.self) ? !isSigning : roster.isMember(record.key());
+    return isWanted && book.isNewer(record);
+  }
+
+  /** Verifies and stores such a record. If it is an outdated one of this node, replaces it. */
+  void learn(AddressRecord record) {
+    if (book.add(record) && record.key().equals(identity.self)) {
+      var unused = announce();
+    }
+  }
+
+  /**
+   * Keeps a member's latest record from another transport for {@link #learnOffered}. Any thread.
+   */
+  void offer(AddressRecord record) {
+    synchronized (offered) {
+      offered.put(record.key(), record);
+    }
+  }
+
+  void learnOffered(Roster roster) {
+    List<AddressRecord> next;
+    synchronized (offered) {
+      next = offered.values().stream().limit(Gossip.MOST_VERIFIED).toList();
+      next.forEach(record -> offered.remove(record.key()));
+    }
+    for (AddressRecord record : next) {
+      if (isNews(record, roster)) {
+        learn(record);
       }
-    } else if (roster.isMember(record.key())) {
-      book.add(record);
     }
   }
 
@@ -108,11 +141,20 @@ final class Addresses {
   }
 
   /** Sends a peer the records that it has not been sent, unless it is slow to read. */
-  void tell(Peer peer) {
+  void tell(Peer peer, long now) {
     Link link = peer.link(Lane.CONTROL);
-    if (link != null && peer.toldRevision < book.revision() && link.isWritable()) {
-      book.since(peer.toldRevision).forEach(record -> link.write(Wire.ADDRESS, record.encoded()));
-      peer.toldRevision = book.revision();
+    if (link == null || !link.isWritable()) {
+      return;
+    }
+    Gossip gossip = peer.gossip;
+    if (gossip.tick(now)) {
+      link.write(Wire.ADDRESS_REQUEST, Bytes.EMPTY);
+    }
+    if (gossip.toldRevision < book.revision()) {
+      link.write(
+          Wire.ADDRESS,
+          book.since(gossip.toldRevision).stream().map(AddressRecord::encoded).toList());
+      gossip.toldRevision = book.revision();
     }
   }
 

@@ -13,6 +13,7 @@ import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,9 @@ final class Dialing {
     /** The member, or whoever last answered at a configured address. */
     @Nullable PeerId key;
 
+    /** Selects the endpoint, and then the address of a name that has several. */
     int failures;
+
     boolean isBusy;
     boolean isWanted;
     long dueNanos;
@@ -115,7 +118,7 @@ final class Dialing {
     PeerId key = target.key;
     Peer peer = key == null ? null : peers.get(key);
     boolean hasControl = peer != null && peer.link(Lane.CONTROL) != null;
-    if (Objects.equals(shared.identity().self, key)
+    if (Objects.equals(shared.identity().self, key) && !peers.isEmpty()
         || peer != null && hasControl && peer.link(Lane.BULK) != null) {
       target.isWanted = false;
       return;
@@ -128,7 +131,7 @@ final class Dialing {
       target.dueNanos = now + (yields ? YIELD_NANOS : 0);
     }
     if (!target.isBusy && now - target.dueNanos >= 0 && !target.endpoints.isEmpty()) {
-      Endpoint at = target.endpoints.get(target.failures % target.endpoints.size());
+      Endpoint at = target.endpoints.get(Math.floorMod(target.failures, target.endpoints.size()));
       Optional<PeerId> expected =
           Optional.ofNullable(key).filter(any -> hasControl || !target.isConfigured);
       target.isBusy = true;
@@ -140,7 +143,9 @@ final class Dialing {
    * Each attempt looks the name up again, on a thread of its own: one slow name delays no other.
    */
   private void resolve(Target target, Link.Purpose purpose) {
-    InetAddress literal = NetUtil.createInetAddressFromIpAddressString(purpose.at().host());
+    String host = purpose.at().host();
+    InetAddress literal =
+        host.contains("%") ? null : NetUtil.createInetAddressFromIpAddressString(host);
     if (literal != null) {
       connect(target, purpose, List.of(literal));
       return;
@@ -155,7 +160,7 @@ final class Dialing {
     try {
       List<InetAddress> found = List.of(resolver.resolve(purpose.at().host()));
       next = () -> connect(target, purpose, found);
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException | IllegalArgumentException e) {
       next = () -> failed(target, purpose, "the host name is unknown", target.backoff);
     }
     try {
@@ -166,8 +171,10 @@ final class Dialing {
   }
 
   private void connect(Target target, Link.Purpose purpose, List<InetAddress> found) {
+    List<InetAddress> inTurn = new ArrayList<>(found);
+    Collections.rotate(inTurn, -target.failures / Math.max(1, target.endpoints.size()));
     InetAddress[] allowed =
-        found.stream()
+        inTurn.stream()
             .filter(each -> target.isConfigured || Interfaces.mayDial(each, listensOnLoopback))
             .toArray(InetAddress[]::new);
     if (allowed.length == 0) {
@@ -196,7 +203,11 @@ final class Dialing {
     if (target != null) {
       target.key = link.peer();
       target.isBusy = false;
-      target.afterRefusal.reset();
+      if (link.isLoopedBack()) {
+        retry(target, target.afterRefusal);
+      } else {
+        target.afterRefusal.reset();
+      }
     }
     run();
   }
@@ -217,8 +228,12 @@ final class Dialing {
   private void failed(Target target, Link.Purpose purpose, String why, Backoff wait) {
     attempts.values().remove(target);
     target.isBusy = false;
-    target.failures = (target.failures + 1) % Math.max(1, target.endpoints.size());
-    target.dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(wait.nextMillis());
+    retry(target, wait);
     onFailure.accept("cannot connect to the peer at " + purpose.at() + ": " + why);
+  }
+
+  private static void retry(Target target, Backoff wait) {
+    target.failures++;
+    target.dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(wait.nextMillis());
   }
 }

@@ -298,7 +298,17 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
 
   /** Sends a frame of the protocol, which is never dropped. */
   void write(int type, Bytes body) {
-    socket.writeAndFlush(Wire.frame(type, body));
+    write(type, List.of(body));
+  }
+
+  void write(int type, List<Bytes> bodies) {
+    bodies.forEach(body -> socket.write(Wire.frame(type, body)));
+    socket.flush();
+  }
+
+  /** Returns the unsent bytes, including all of a frame that has been copied for the socket. */
+  long heldBytes() {
+    return unsentBytes() + (socket.isActive() ? socket.bytesBeforeWritable() : 0);
   }
 
   boolean isWritable() {
@@ -314,8 +324,10 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
   }
 
   void pauseReading() {
-    socket.config().setAutoRead(false);
-    var unused = later(OVERLOAD_PAUSE_MILLIS, () -> socket.config().setAutoRead(true));
+    if (socket.config().isAutoRead()) {
+      socket.config().setAutoRead(false);
+      var unused = later(OVERLOAD_PAUSE_MILLIS, () -> socket.config().setAutoRead(true));
+    }
   }
 
   /** Closes the connection soon unless the peer shows that it is alive. */

@@ -38,7 +38,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -47,9 +46,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates the parts of one node's mesh, and takes calls from other threads to them. */
 public final class Mesh implements Directory {
-  /** Announcements that wait for the event loop; they are repeated if there are more. */
-  private static final int MOST_WAITING = 1_024;
-
   /** What the event loop works with. */
   record Parts(
       Settings settings,
@@ -76,7 +72,6 @@ public final class Mesh implements Directory {
   private final EventLoop loop = io.next();
   private final CompletableFuture<Void> started = new CompletableFuture<>();
   private final AtomicBoolean isStarting = new AtomicBoolean();
-  private final AtomicInteger waiting = new AtomicInteger();
   private final CompletableFuture<TlsContext> tls;
   private final Parts parts;
   private volatile boolean isClosed;
@@ -276,17 +271,11 @@ public final class Mesh implements Directory {
 
   @Override
   public void learn(PeerId from, Bytes announcement) {
-    if (!roster.isMember(from) || waiting.get() >= MOST_WAITING) {
-      return;
-    }
     try {
       AddressRecord record = AddressRecord.decode(announcement);
-      waiting.incrementAndGet();
-      onLoop(
-          () -> {
-            waiting.decrementAndGet();
-            ifStarted(running -> running.learn(record));
-          });
+      if (record.key().equals(from) && roster.isMember(from)) {
+        parts.addresses().offer(record);
+      }
     } catch (DecodeException e) {
       // It is empty, or from a later release.
     }

@@ -20,8 +20,7 @@ final class Peer {
   volatile boolean isPresent;
   volatile @Nullable Set<Topic> topics;
 
-  /** The revision of the address book that the peer has been sent. */
-  long toldRevision;
+  final Gossip gossip = new Gossip(System.nanoTime());
 
   private final List<Link> links = new ArrayList<>();
   private volatile @Nullable Link control;
@@ -69,6 +68,11 @@ final class Peer {
 
   private @Nullable Link newest(Lane lane) {
     return links.stream().filter(link -> link.lane() == lane).reduce((a, b) -> b).orElse(null);
+  }
+
+  /** Returns the memory that frames for this peer take. */
+  long heldBytes() {
+    return links.stream().mapToLong(Link::heldBytes).sum();
   }
 
   boolean isComplete() {

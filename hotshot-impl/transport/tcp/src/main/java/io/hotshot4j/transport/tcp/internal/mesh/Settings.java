@@ -8,7 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The options of a mesh; {@code MeshOptions} describes them. */
+/**
+ * The options of a mesh; {@code MeshOptions} describes them.
+ *
+ * @param observersBytes the memory for the frames of all non-members, in each direction
+ */
 public record Settings(
     Genesis genesis,
     CryptoSuite crypto,
@@ -19,5 +23,6 @@ public record Settings(
     List<Endpoint> peers,
     Optional<Path> addressFile,
     int observers,
+    long observersBytes,
     long piecesFrom,
     Dialer.Resolver resolver) {}

@@ -51,9 +51,8 @@ final class Switchboard implements Link.Owner {
   private final Dialing dialing;
   private final Assembler assembler;
   private final FrameRoom memberRoom = FrameRoom.of(Link.HEAP, Integer.MAX_VALUE);
-  private final FrameRoom observerRoom =
-      FrameRoom.of(
-          Link.HEAP, OBSERVER_PART_BYTES, new TimeShare(OBSERVERS_TIME, System.nanoTime()));
+  private final FrameRoom observerRoom;
+  private final long observersBytes;
   private final LogBudget logBudget = new LogBudget(System::nanoTime);
   private final Map<PeerId, Long> bannedUntil = new LinkedHashMap<>();
 
@@ -75,6 +74,11 @@ final class Switchboard implements Link.Owner {
     this.roster = roster;
     this.topics = topics;
     this.handler = handler;
+    this.observersBytes = parts.settings().observersBytes();
+    this.observerRoom =
+        FrameRoom.of(
+            Link.HEAP, OBSERVER_PART_BYTES, new TimeShare(OBSERVERS_TIME, System.nanoTime()));
+    observerRoom.unfinished().limit(observersBytes);
     EventLoop loop = parts.loop();
     Link.Shared shared =
         new Link.Shared(
@@ -108,14 +112,45 @@ final class Switchboard implements Link.Owner {
   private void tick() {
     long now = System.nanoTime();
     Addresses addresses = parts.addresses();
+    addresses.learnOffered(roster);
     if (dialedRevision != addresses.revision()) {
       dialedRevision = addresses.revision();
       dialing.setMembers(addresses.toDial(roster));
     }
     dialing.run();
-    peers.values().forEach(addresses::tell);
+    peers.values().forEach(peer -> addresses.tell(peer, now));
     addresses.storeIfDue(now);
     assembler.tick(now);
+    dropSlowestObservers();
+  }
+
+  /** Each queue is bounded, but there may be a thousand non-members that do not read. */
+  private void dropSlowestObservers() {
+    List<Peer> others = peers.values().stream().filter(peer -> !peer.isMember).toList();
+    if (others.stream().mapToLong(Peer::heldBytes).sum() > observersBytes) {
+      // Sending threads change the sizes, so they are read once for sorting.
+      List<Map.Entry<Peer, Long>> held =
+          others.stream()
+              .map(peer -> Map.entry(peer, peer.heldBytes()))
+              .sorted(Map.Entry.comparingByValue())
+              .toList();
+      long total = 0;
+      for (Map.Entry<Peer, Long> each : held) {
+        total += each.getValue();
+        if (total > observersBytes) {
+          disconnect(each.getKey(), "it reads too slowly");
+        }
+      }
+    }
+  }
+
+  private void dropExcessObservers(String why) {
+    long excess = observers() - parts.settings().observers();
+    peers.values().stream()
+        .filter(this::isObserver)
+        .limit(Math.max(0, excess))
+        .toList()
+        .forEach(peer -> disconnect(peer, why));
   }
 
   void dial(Endpoint address) {
@@ -133,11 +168,7 @@ final class Switchboard implements Link.Owner {
     dialedRevision = -1;
     parts.addresses().forgetAllBut(roster);
     peers.values().forEach(this::assignRole);
-    for (Peer peer : List.copyOf(peers.values())) {
-      if (isObserver(peer) && observers() > parts.settings().observers()) {
-        disconnect(peer, "it is no longer a member");
-      }
-    }
+    dropExcessObservers("it is no longer a member");
     parts.outbox().update();
     report(TOO_FEW);
     writeToAll(Wire.ADDRESS_REQUEST, Bytes.EMPTY);
@@ -220,10 +251,14 @@ final class Switchboard implements Link.Owner {
     assignRole(peer);
     if (link.lane() == Lane.CONTROL) {
       link.write(Wire.TOPICS, Topics.encode(topics));
-      peer.toldRevision = 0;
+      peer.gossip.toldRevision = 0;
     }
     updatePresence(peer, "");
     dialing.onIdentified(link);
+    if (link.purpose.isPresent()) {
+      // Whoever answered at a configured address before has become an observer.
+      dropExcessObservers("there are too many observers");
+    }
   }
 
   @Override
@@ -310,8 +345,8 @@ final class Switchboard implements Link.Owner {
         peer.topics = Topics.decode(Bytes.wrap(body));
         updatePresence(peer, "");
       }
-      case Wire.ADDRESS -> learn(AddressRecord.decode(Bytes.wrap(body)));
-      case Wire.ADDRESS_REQUEST -> peer.toldRevision = 0;
+      case Wire.ADDRESS -> learn(peer, AddressRecord.decode(Bytes.wrap(body)));
+      case Wire.ADDRESS_REQUEST -> peer.gossip.onRequest();
       case Wire.MANIFEST -> {
         if (peer.isMember) {
           assembler.onManifest(peer.id, Bytes.wrap(body));
@@ -329,8 +364,10 @@ final class Switchboard implements Link.Owner {
     }
   }
 
-  void learn(AddressRecord record) {
-    parts.addresses().learn(record, roster);
+  private void learn(Peer from, AddressRecord record) {
+    if (parts.addresses().isNews(record, roster) && from.gossip.mayVerify()) {
+      parts.addresses().learn(record);
+    }
   }
 
   /** Delivers a frame that was restored from pieces. */
@@ -344,7 +381,8 @@ final class Switchboard implements Link.Owner {
 
   private void deliver(Peer peer, Link link, ByteBuffer frame) {
     Admission admission = handler.onFrame(peer.id, frame);
-    if (admission == Admission.OVERLOADED) {
+    if (admission == Admission.OVERLOADED && peer.isMember) {
+      // The decoder pauses non-members, and the end of this pause would override that.
       link.pauseReading();
     } else if (admission == Admission.BANNED) {
       bannedUntil.remove(peer.id);

@@ -35,6 +35,9 @@ public final class Assembler {
   /** So many of an origin's pieces may wait to be passed on to one peer. */
   private static final int RELAYING = 2;
 
+  /** The least time without a new piece after which the origin is asked for the whole frame. */
+  private static final long PATIENCE_NANOS = 1_000_000_000L;
+
   private static final long LIFETIME_NANOS = 30_000_000_000L;
 
   private final PeerId self;
@@ -59,10 +62,22 @@ public final class Assembler {
     final Manifest manifest;
     final SortedMap<Integer, Bytes> pieces = new TreeMap<>();
     final BitSet seen = new BitSet();
+    final long begunNanos;
+    long grownNanos;
     boolean isCollecting = true;
 
-    Assembly(Manifest manifest) {
+    /** From the arrival of this node's own piece until it asks for the whole frame. */
+    boolean mayAsk;
+
+    Assembly(Manifest manifest, long now) {
       this.manifest = manifest;
+      this.begunNanos = now;
+    }
+
+    /** Pieces that came slowly mean slow links, on which whole frames would make things worse. */
+    boolean isStalled(long now) {
+      long patience = Math.max(PATIENCE_NANOS, 2 * (grownNanos - begunNanos));
+      return isCollecting && mayAsk && now - grownNanos > patience;
     }
 
     void stop() {
@@ -79,10 +94,19 @@ public final class Assembler {
     this.longestFrame = longestFrame;
   }
 
-  /** Frees what members left behind who have sent no pieces for a while. */
+  /** Asks for frames whose pieces have stopped coming, and forgets members that are silent. */
   public void tick(long nanos) {
     now = nanos;
     senders.values().removeIf(sender -> now - sender.heardNanos > LIFETIME_NANOS);
+    senders.forEach(
+        (origin, sender) -> {
+          for (Assembly assembly : sender.assemblies) {
+            if (assembly.isStalled(now)) {
+              assembly.mayAsk = false;
+              askForWhole(origin, assembly.manifest);
+            }
+          }
+        });
   }
 
   private Sender heardFrom(PeerId member) {
@@ -96,7 +120,7 @@ public final class Assembler {
     if (!manifest.recipients().contains(self)) {
       throw new DecodeException("a manifest does not name its recipient");
     }
-    Assembly assembly = new Assembly(manifest);
+    Assembly assembly = new Assembly(manifest, now);
     add(heardFrom(origin).assemblies, assembly);
     long reachable = 1 + manifest.recipients().stream().filter(members::isConnected).count();
     if (reachable < manifest.needed()) {
@@ -169,7 +193,9 @@ public final class Assembler {
     if (!manifest.matches(index, piece.data())) {
       return; // The origin may be the liar, so the sender is not blamed.
     }
+    assembly.grownNanos = now;
     if (isOwn) {
+      assembly.mayAsk = true;
       passOn(manifest, index, piece);
     }
     if (assembly.isCollecting) {

@@ -12,7 +12,7 @@ import io.hotshot4j.transport.tcp.internal.wire.Wire;
 import io.hotshot4j.vid.ReedSolomon;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * What the origin of a large broadcast tells each recipient directly: who gets which piece.
@@ -60,7 +60,8 @@ record Manifest(long id, int length, List<PeerId> recipients, List<Hash> hashes)
       hashes.add(reader.hash());
     }
     reader.end();
-    if (length <= Wire.CONTROL_BYTES || Set.copyOf(recipients).size() < recipients.size()) {
+    // Not a hash set: the origin chooses the keys, and could make them collide.
+    if (length <= Wire.CONTROL_BYTES || new TreeSet<>(recipients).size() < recipients.size()) {
       throw new DecodeException("a manifest is for a small frame, or repeats a recipient");
     }
     return new Manifest(id, length, recipients, hashes);

@@ -1,0 +1,190 @@
+package io.hotshot4j.transport.tcp;
+
+import static io.hotshot4j.transport.tcp.Networks.peer;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.tcp.internal.wire.Hello;
+import io.hotshot4j.transport.tcp.internal.wire.Lane;
+import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLServerSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Who gets into a mesh, and who does not. */
+@Timeout(30)
+class MeshAdmissionTest {
+  private final Networks network = new Networks(3);
+  private final Genesis genesis = network.genesis;
+
+  @AfterEach
+  void close() {
+    network.close();
+  }
+
+  private MeshTransport started(MeshOptions options) {
+    MeshTransport mesh = network.open(options);
+    Inbox.of(mesh);
+    return mesh;
+  }
+
+  private static String refusal(MeshTransport mesh, Hello hello) throws IOException {
+    try (RawPeer raw = RawPeer.connect(mesh.address(), RawPeer.TLS)) {
+      return raw.refusalOf(hello);
+    }
+  }
+
+  private Hello hello(int number) {
+    return RawPeer.hello(genesis, number, Lane.CONTROL);
+  }
+
+  @Test
+  void aKeyMustHaveSignedTheTlsKeyOfItsConnection() throws Exception {
+    MeshTransport mesh = started(network.options(0).withObservers(1));
+    for (PeerId claimed : List.of(peer(1), peer(0), PeerId.of(new byte[1]))) {
+      Hello forged =
+          new Hello(genesis.hash(), claimed, hello(2).signature(), Lane.CONTROL, Optional.empty());
+      assertEquals("invalid signature", refusal(mesh, forged));
+    }
+    try (RawPeer replayer = RawPeer.connect(mesh.address(), RawPeer.newKey())) {
+      assertEquals("invalid signature", replayer.refusalOf(hello(1)));
+    }
+  }
+
+  @Test
+  void otherNetworksAndNonMembersAreRefused() throws Exception {
+    MeshTransport mesh = started(network.options(0));
+    assertEquals(
+        "the two nodes have different genesis files",
+        refusal(mesh, RawPeer.hello(genesis.withMaxTransactions(7), 1, Lane.CONTROL)));
+    assertEquals("only members may connect", refusal(mesh, hello(5)));
+    assertEquals(
+        "another node than the expected one listens at this address",
+        refusal(
+            mesh,
+            new Hello(
+                genesis.hash(),
+                peer(1),
+                hello(1).signature(),
+                Lane.CONTROL,
+                Optional.of(peer(2)))));
+  }
+
+  @Test
+  void observersAreLimitedAndMembersAreNot() throws Exception {
+    MeshTransport mesh = started(network.options(0).withObservers(1));
+    try (RawPeer observer = RawPeer.join(mesh.address(), genesis, 5, Lane.CONTROL)) {
+      observer.next(Wire.TOPICS);
+      assertEquals("the limit of 1 observers has been reached", refusal(mesh, hello(6)));
+      RawPeer.join(mesh.address(), genesis, 1, Lane.CONTROL).close();
+    }
+  }
+
+  @Test
+  void theFirstProcessWithAKeyKeepsItsPlaceWhileItLives() throws Exception {
+    MeshTransport mesh = network.mesh(0);
+    Inbox inbox = Inbox.of(mesh);
+    MeshTransport first = network.mesh(1);
+    Inbox.of(first).awaitPeers(0);
+    assertEquals("another process with the same key is connected", refusal(mesh, hello(1)));
+    assertEquals("another process uses the same key", refusal(mesh, hello(0)));
+    ByteBuffer frame = ByteBuffer.allocate(3);
+    first.send(peer(0), frame);
+    inbox.awaitFrame(1, frame);
+    first.close();
+    inbox.awaitPeers();
+    Inbox.of(network.mesh(1)).awaitPeers(0);
+  }
+
+  @Test
+  void admissionFollowsChangesOfMembers() throws Exception {
+    MeshTransport mesh = network.mesh(0);
+    Inbox inbox = Inbox.of(mesh);
+    Inbox.of(network.mesh(1));
+    inbox.awaitPeers(1);
+    mesh.admit(Networks.committee(0, 5));
+    Inbox.of(network.open(network.options(5).withPeers(List.of(mesh.address()))));
+    inbox.awaitPeers(1, 5);
+    mesh.onEpochEnd(endNaming(0, 6));
+    inbox.awaitPeers(
+        1); // A former member stays for one epoch; a node that was only named does not.
+    RawPeer.join(mesh.address(), genesis, 6, Lane.CONTROL).close();
+    mesh.onEpochEnd(endNaming(0, 7));
+    inbox.awaitPeers();
+    assertEquals("only members may connect", refusal(mesh, hello(1)));
+  }
+
+  /** The mesh relies on the engine to have verified an end. */
+  private ByteBuffer endNaming(int... members) {
+    Membership first = Membership.of(genesis);
+    BlockHeader header =
+        new BlockHeader(Hash.ZERO, 0, 0, Hash.ZERO, 1, Hash.ZERO, Bytes.EMPTY)
+            .ending(NextEpoch.of(1, Networks.committee(members)));
+    Block last = Block.extending(first.root().leaf(), new View(1), Epoch.FIRST, header);
+    Leaf closing =
+        Block.extending(last.leaf(), new View(2), Epoch.FIRST, BlockHeader.closing()).leaf();
+    QuorumCertificate root = first.rootCertificate();
+    QuorumCertificate certificate =
+        new QuorumCertificate(
+            closing.commitment(), closing.view(), Epoch.FIRST, root.signers(), root.proof());
+    return new EpochEnd(last, List.of(closing), certificate).encoded().toFrame();
+  }
+
+  @Test
+  void aNewcomerConnectsToAConfiguredMemberThatIsNotInTheGenesis() throws Exception {
+    MeshTransport member = network.open(network.options(6));
+    member.onEpochEnd(endNaming(6, 7));
+    Inbox.of(member);
+    Inbox.of(network.open(network.options(7).withPeers(List.of(member.address())))).awaitPeers(6);
+  }
+
+  @Test
+  void aConfiguredAddressAdmitsOneKeyAtATime() throws Exception {
+    try (SSLServerSocket server =
+        (SSLServerSocket)
+            RawPeer.TLS
+                .sslContext()
+                .getServerSocketFactory()
+                .createServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+      server.setNeedClientAuth(true);
+      server.setSoTimeout(20_000);
+      started(
+          network
+              .options(0)
+              .withPeers(List.of(new PeerAddress("127.0.0.1", server.getLocalPort()))));
+      RawPeer control = answer(server, 5);
+      try (RawPeer bulk = answer(server, 5)) {
+        control.close();
+        try (RawPeer next = answer(server, 6)) {
+          next.next(Wire.TOPICS);
+          assertEquals("there are too many observers", bulk.next(Wire.CLOSE).utf8());
+        }
+      }
+    }
+  }
+
+  private RawPeer answer(SSLServerSocket server, int number) throws IOException {
+    RawPeer raw = new RawPeer(server.accept());
+    raw.next(Wire.HELLO);
+    raw.send(Wire.HELLO, hello(number).encoded());
+    return raw;
+  }
+}
