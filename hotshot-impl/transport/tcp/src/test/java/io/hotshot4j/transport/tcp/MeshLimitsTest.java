@@ -90,6 +90,27 @@ class MeshLimitsTest {
   }
 
   @Test
+  void keysMayBeUpdatedButNotAllTheTime() throws Exception {
+    RawPeer control = join(1, Lane.CONTROL);
+    join(1, Lane.BULK);
+    inbox.awaitPeers(1);
+    Bytes vote = Bytes.ofUtf8("vote");
+    control.updateKeys();
+    control.send(Wire.DATA, vote);
+    inbox.awaitFrame(1, vote.toFrame());
+    mesh.send(peer(1), vote.toFrame());
+    assertEquals(vote, control.next(Wire.DATA));
+    try {
+      for (int i = 0; i < 100; i++) {
+        control.updateKeys();
+      }
+    } catch (IOException e) {
+      // The connection has been closed already.
+    }
+    inbox.awaitPeers();
+  }
+
+  @Test
   void aSlowMemberLosesItsOldestPayloadsAndGetsVotesAtOnce() throws Exception {
     RawPeer control = join(1, Lane.CONTROL);
     RawPeer bulk = join(1, Lane.BULK);

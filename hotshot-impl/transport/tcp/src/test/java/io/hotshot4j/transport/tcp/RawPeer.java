@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 
 /** One connection that speaks the mesh's protocol over the JDK's own TLS socket. */
 final class RawPeer implements AutoCloseable {
@@ -115,6 +116,11 @@ final class RawPeer implements AutoCloseable {
       }
       assertTrue(type != Wire.HELLO, "the peer was admitted");
     }
+  }
+
+  /** Changes the keys of this direction, and asks the other end to change its own. */
+  synchronized void updateKeys() throws IOException {
+    ((SSLSocket) socket).startHandshake();
   }
 
   String refusalOf(Hello hello) throws IOException {
