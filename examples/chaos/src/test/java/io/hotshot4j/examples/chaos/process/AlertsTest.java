@@ -153,6 +153,16 @@ class AlertsTest {
 
   @Test
   @Order(3)
+  void theQuorumIsLost() {
+    network.sequencer(3).kill();
+    await("HotShotNothingDecided", alert -> true);
+    await("HotShotNodeNotReady", isAbout("instance", "127.0.0.1:" + network.api(1).port()));
+    // The change that this starts must be pending for long, so the next faults are made meanwhile.
+    restartWithNextVersion(3);
+  }
+
+  @Test
+  @Order(4)
   void itsKeySignsWhatContradictsItself() throws Exception {
     try (Impostor impostor = new Impostor(network.state(4).resolve("key.pem"), network.cdnPort())) {
       await("HotShotLeaderFails", isAbout("leader", impostor.member()));
@@ -169,14 +179,14 @@ class AlertsTest {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void aDiskFills() {
     await("HotShotDiskFills", isAbout("instance", "127.0.0.1:" + observerPort));
   }
 
   /** It has the whole chain to get, through a line that lets less through than is decided. */
   @Test
-  @Order(5)
+  @Order(6)
   void aNodeCannotKeepUp() throws Exception {
     observer.kill();
     line.conditions(Conditions.NONE.withRate(20_000));
@@ -187,18 +197,9 @@ class AlertsTest {
   }
 
   @Test
-  @Order(6)
-  void theQuorumIsLost() {
-    network.sequencer(3).kill();
-    await("HotShotNothingDecided", alert -> true);
-    await("HotShotNodeNotReady", isAbout("instance", "127.0.0.1:" + network.api(1).port()));
-  }
-
-  @Test
   @Order(7)
   void aChangeWaitsForAMember() {
     line.conditions(Conditions.NONE);
-    restartWithNextVersion(3);
     await("HotShotChangePending", alert -> true);
   }
 
