@@ -39,6 +39,11 @@
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-client</artifactId>
     </dependency>
+    <dependency>
+      <!-- Connects to a member with a key that it must refuse. -->
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-tcp</artifactId>
+    </dependency>
     <!-- What a member is made of that signs what no sequencer would. -->
     <dependency>
       <groupId>io.hotshot4j</groupId>

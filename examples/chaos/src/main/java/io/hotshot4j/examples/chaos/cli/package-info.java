@@ -1,4 +1,7 @@
-/** The programs {@code chaos-proxy}, {@code restart-matrix} and {@code member-changes}. */
+/**
+ * The programs {@code chaos-proxy}, {@code restart-matrix}, {@code member-changes} and {@code
+ * transport-faults}.
+ */
 @NullMarked
 package io.hotshot4j.examples.chaos.cli;
 

@@ -67,8 +67,17 @@ public final class Attacks {
       List<Integer> hit = List.of(node);
       trial.hit(hit);
       network.sequencer(node).stop();
+      network.configure(node, List.of());
       trial.restart(hit);
       done("rolling restart", hit, "-", trial.awaitProgress("with " + hit + " back"));
+    }
+  }
+
+  /** Changes the members' transport by a rolling restart, unless they already use that one. */
+  void useTransport(boolean isCdnOnly) {
+    if (network.isCdnOnly() != isCdnOnly) {
+      network.cdnOnly(isCdnOnly);
+      rollingRestart();
     }
   }
 
@@ -105,19 +114,38 @@ public final class Attacks {
     done("kill -9, " + times + " times", hit, meanwhile, resumed);
   }
 
-  /** Kills the CDN server and starts it again. */
-  public void restartCdn() {
-    trial.hit(network.members());
+  /** Kills the CDN server, until {@link #reviveCdn}. */
+  public void killCdn() {
+    prepareCdnFault();
     network.cdn().kill();
-    trial.awaitStandstill("without a CDN server");
+    withoutCdn("without a CDN server");
     for (int node : network.running()) {
+      boolean isReady = !network.isCdnOnly();
       Eventually.until(
-          "node " + node + " reports not ready without a CDN server",
-          () -> !network.api(node).isReady());
+          "node "
+              + node
+              + " reports "
+              + (isReady ? "ready" : "not ready")
+              + " without a CDN server",
+          () -> network.api(node).isReady() == isReady);
     }
+  }
+
+  /** Starts the CDN server again. */
+  public void reviveCdn() {
     network.cdn().start();
-    Duration resumed = trial.awaitProgress("with the CDN server back");
-    done("kill -9, restart of CDN server", List.of(), "halts", resumed);
+    endCdnFault("kill -9, restart of CDN server");
+  }
+
+  /** SIGSTOP of the CDN server for a time. */
+  public void pauseCdn(Duration time) {
+    prepareCdnFault();
+    network.cdn().pause();
+    long end = System.nanoTime() + time.toNanos();
+    withoutCdn("with the CDN server paused");
+    Eventually.pauseUntil(end);
+    network.cdn().resume();
+    endCdnFault("SIGSTOP, SIGCONT of CDN server");
   }
 
   /** SIGSTOP of some nodes for a time. */
@@ -132,18 +160,6 @@ public final class Attacks {
     done("SIGSTOP, SIGCONT", hit, meanwhile, trial.awaitProgress("with " + hit + " resumed"));
   }
 
-  /** SIGSTOP of the CDN server for a time. */
-  public void pauseCdn(Duration time) {
-    trial.hit(network.members());
-    network.cdn().pause();
-    long end = System.nanoTime() + time.toNanos();
-    trial.awaitStandstill("with the CDN server paused");
-    Eventually.pauseUntil(end);
-    network.cdn().resume();
-    Duration resumed = trial.awaitProgress("with the CDN server resumed");
-    done("SIGSTOP, SIGCONT of CDN server", List.of(), "halts", resumed);
-  }
-
   /** Checks that the network does what it must with the nodes that run now. */
   private String meanwhile(String when) {
     if (network.running().size() < network.quorum()) {
@@ -152,6 +168,28 @@ public final class Attacks {
     }
     trial.awaitProgress(when);
     return "progresses";
+  }
+
+  /** Members with direct paths count as healthy, so the limit on pauses applies to them. */
+  private void prepareCdnFault() {
+    if (network.isCdnOnly()) {
+      trial.hit(network.members());
+    } else {
+      new MemberPaths(network).await(MemberPaths.DIRECT, network.running());
+    }
+  }
+
+  private void withoutCdn(String when) {
+    if (network.isCdnOnly()) {
+      trial.awaitStandstill(when);
+    } else {
+      trial.awaitProgress(when);
+    }
+  }
+
+  private void endCdnFault(String what) {
+    Duration resumed = trial.awaitProgress("after " + what);
+    done(what, List.of(), network.isCdnOnly() ? "halts" : "progresses", resumed);
   }
 
   private void done(String what, List<Integer> hit, String meanwhile, Duration resumed) {

@@ -78,11 +78,9 @@ final class Clients implements AutoCloseable {
     void run() {
       try {
         while (!closed && !(draining && open.isEmpty())) {
-          if (!draining && open.size() < MOST_OPEN) {
-            begin();
+          if (!network.isBooting()) {
+            round();
           }
-          ask();
-          insist();
           Eventually.pause(ROUND_MILLIS);
         }
       } catch (ScenarioException e) {
@@ -91,6 +89,14 @@ final class Clients implements AutoCloseable {
         // A defect of the client must not look like a quiet network.
         history.complain(name + " failed: " + e);
       }
+    }
+
+    private void round() {
+      if (!draining && open.size() < MOST_OPEN) {
+        begin();
+      }
+      ask();
+      insist();
     }
 
     private void begin() {

@@ -63,6 +63,7 @@ final class Commands implements AutoCloseable {
     return start(launcher, Stream.of(arguments).map(Object::toString).toList());
   }
 
+  /** Starts a launcher, or the program at an absolute path. */
   Run start(String launcher, List<String> arguments) {
     String name = "command-" + (started.size() + 1);
     Path output = directory.resolve(name + ".out");

@@ -14,7 +14,12 @@ final class Eventually {
   private Eventually() {}
 
   static void until(String what, BooleanSupplier condition) {
-    value(what, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
+    until(what, PAUSE_MILLIS, condition);
+  }
+
+  /** The same for a condition that is too costly to test often. */
+  static void until(String what, long pauseMillis, BooleanSupplier condition) {
+    value(what, pauseMillis, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
   }
 
   static void ended(List<Thread> threads, String what) {
@@ -22,6 +27,10 @@ final class Eventually {
   }
 
   static <T> T value(String what, Supplier<Optional<T>> source) {
+    return value(what, PAUSE_MILLIS, source);
+  }
+
+  private static <T> T value(String what, long pauseMillis, Supplier<Optional<T>> source) {
     long end = System.nanoTime() + LIMIT.toNanos();
     while (true) {
       Optional<T> value = source.get();
@@ -31,7 +40,7 @@ final class Eventually {
       if (System.nanoTime() > end) {
         throw new ScenarioException(what + ": timed out after " + LIMIT.toSeconds() + " s");
       }
-      pause(PAUSE_MILLIS);
+      pause(pauseMillis);
     }
   }
 

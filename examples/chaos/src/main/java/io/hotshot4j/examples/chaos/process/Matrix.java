@@ -30,6 +30,11 @@ public final class Matrix {
   public long run() {
     int size = trial.network().members().size();
     int tolerated = trial.network().tolerated();
+    attacks.useTransport(true); // The proxies see only what passes the CDN server.
+    breakCdn();
+    breakLinks(tolerated);
+    trial.check();
+    attacks.useTransport(false);
     Attacks.counts(size).forEach(attacks::killAndRestart);
     trial.check();
     if (tolerated > 0) {
@@ -44,13 +49,16 @@ public final class Matrix {
     attacks.staggeredRestart();
     attacks.crashLoop(CRASHES);
     trial.check();
-    attacks.restartCdn();
+    breakCdn();
     attacks.pause(1, PAUSE);
     attacks.pause(Math.max(1, tolerated), PAUSE);
-    attacks.pauseCdn(PAUSE);
-    trial.check();
-    breakLinks(tolerated);
     return trial.check();
+  }
+
+  private void breakCdn() {
+    attacks.killCdn();
+    attacks.reviveCdn();
+    attacks.pauseCdn(PAUSE);
   }
 
   private void breakLinks(int tolerated) {

@@ -44,6 +44,11 @@ public enum MemberAttack {
     };
   }
 
+  /** Whether it is made at the member's proxy, which the direct paths would bypass. */
+  boolean isOnTheProxy() {
+    return this == CUT || this == HALF_OPEN;
+  }
+
   /** How long it lasts. */
   Duration time() {
     return time;

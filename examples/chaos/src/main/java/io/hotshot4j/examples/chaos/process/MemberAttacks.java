@@ -35,6 +35,7 @@ public final class MemberAttacks {
   public long run(List<MemberAttack> attacks) {
     long height = 0;
     for (MemberAttack attack : attacks) {
+      new Attacks(trial, 0, report).useTransport(attack.isOnTheProxy());
       network.members().forEach(node -> run(attack, node, attack.time()));
       height = trial.check();
     }

@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -30,16 +31,26 @@ public final class NodeApi {
   private final int node;
   private final String base;
   private final Duration patience;
+  private volatile long answeredNanos = System.nanoTime();
 
   NodeApi(HttpClient http, int node, int port) {
     this(http, node, port, PATIENCE);
   }
 
+  /** The API of a node that is not on the loopback interface. */
+  NodeApi(HttpClient http, int node, String host, int port) {
+    this(http, node, "http://" + host + ":" + port, PATIENCE);
+  }
+
   /** The same with another time after which nobody seems to answer. */
   NodeApi(HttpClient http, int node, int port, Duration patience) {
+    this(http, node, "http://127.0.0.1:" + port, patience);
+  }
+
+  private NodeApi(HttpClient http, int node, String base, Duration patience) {
     this.http = http;
     this.node = node;
-    this.base = "http://127.0.0.1:" + port;
+    this.base = base;
     this.patience = patience;
   }
 
@@ -70,6 +81,11 @@ public final class NodeApi {
 
   int port() {
     return URI.create(base).getPort();
+  }
+
+  /** Whether any request was answered after this {@link System#nanoTime}. */
+  boolean hasAnsweredSince(long nanos) {
+    return answeredNanos - nanos > 0;
   }
 
   /** What a path answers; absent if nobody does. */
@@ -145,12 +161,35 @@ public final class NodeApi {
     return Eventually.value("node " + node + " serves " + path, () -> body(path));
   }
 
+  /** Waits for a successful response from {@code /metrics}. */
+  Metrics metrics() {
+    return Eventually.value(
+        "node " + node + " serves its metrics",
+        () ->
+            exchange(HttpRequest.newBuilder(URI.create(base + "/metrics")))
+                .filter(response -> response.statusCode() == 200)
+                .map(response -> new Metrics(new String(response.body(), StandardCharsets.UTF_8))));
+  }
+
   private Optional<Answer> send(HttpRequest.Builder request) {
+    return exchange(request).flatMap(NodeApi::parse);
+  }
+
+  private static Optional<Answer> parse(HttpResponse<byte[]> response) {
+    try {
+      @Nullable JsonNode body = JSON.readTree(response.body());
+      return body == null ? Optional.empty() : Optional.of(new Answer(response.statusCode(), body));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<HttpResponse<byte[]>> exchange(HttpRequest.Builder request) {
     try {
       HttpResponse<byte[]> response =
           http.send(request.timeout(patience).build(), BodyHandlers.ofByteArray());
-      @Nullable JsonNode body = JSON.readTree(response.body());
-      return body == null ? Optional.empty() : Optional.of(new Answer(response.statusCode(), body));
+      answeredNanos = System.nanoTime();
+      return Optional.of(response);
     } catch (IOException e) {
       return Optional.empty();
     } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.chaos.process;
 
+import io.hotshot4j.examples.chaos.history.NodeChain;
 import io.hotshot4j.examples.chaos.proxy.ChaosProxy;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -18,29 +19,35 @@ import java.util.stream.Stream;
 
 /**
  * A CDN server and sequencers as processes of their own, numbered from 1; none outlives {@link
- * #close}. With proxies, each node reaches the CDN server through one of its own.
+ * #close}. With proxies, each node reaches the CDN server through one of its own, and at first uses
+ * no other path, which would bypass the proxy's faults.
  */
 public final class ProcessNetwork implements AutoCloseable {
-  /** Options of a CDN server whose network decides much sooner than with the defaults. */
-  static final List<String> QUICK =
-      List.of(
-          "--start-delay=0s",
-          "--min-propose-time=20ms",
-          "--max-propose-time=500ms",
-          "--next-view-timeout=1s");
+  /** Timing with which a network decides much sooner than with the defaults. */
+  static final List<String> QUICK_TIMING =
+      List.of("--min-propose-time=20ms", "--max-propose-time=500ms", "--next-view-timeout=1s");
 
-  private final Path bin;
+  /** Options of the CDN server of such a network. */
+  static final List<String> QUICK = with(QUICK_TIMING, "--start-delay=0s");
+
+  private final Hosts hosts;
+  private final List<String> cdnOptions;
   private final Path directory;
   private final int size;
   private final long proxySeed;
   private final int cdnPort = FreePorts.next();
-  private final Program cdn;
   private final Map<Integer, Program> sequencers = new ConcurrentSkipListMap<>();
   private final Set<Program> others = ConcurrentHashMap.newKeySet();
   private final Map<Integer, NodeApi> apis = new ConcurrentSkipListMap<>();
   private final Map<Integer, ChaosProxy> proxies = new ConcurrentSkipListMap<>();
+
+  /** Handing each response to a pool of threads would cost more than the request itself. */
   private final HttpClient http =
-      HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
+      HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).executor(Runnable::run).build();
+
+  private volatile Path bin;
+  private volatile Program cdn;
+  private volatile boolean isCdnOnly;
 
   /**
    * A network; nothing runs yet.
@@ -59,19 +66,26 @@ public final class ProcessNetwork implements AutoCloseable {
       long proxySeed,
       List<String> cdnOptions,
       List<String> nodeOptions) {
+    this(bin, directory, size, proxySeed, cdnOptions, nodeOptions, Hosts.LOOPBACK);
+  }
+
+  /** The same on other hosts. */
+  ProcessNetwork(
+      Path bin,
+      Path directory,
+      int size,
+      long proxySeed,
+      List<String> cdnOptions,
+      List<String> nodeOptions,
+      Hosts hosts) {
+    this.hosts = hosts;
+    this.cdnOptions = List.copyOf(cdnOptions);
     this.bin = bin;
     this.directory = directory;
     this.size = size;
     this.proxySeed = proxySeed;
-    this.cdn =
-        new Program(
-            "cdn-server",
-            directory.resolve("cdn-server.log"),
-            with(
-                cdnOptions,
-                bin.resolve("cdn-server").toString(),
-                "--port=" + cdnPort,
-                "--num-nodes=" + size));
+    this.isCdnOnly = proxySeed >= 0;
+    this.cdn = cdnServer(bin, directory, cdnOptions, cdnPort, size);
     for (int node = 1; node <= size; node++) {
       add(nodeOptions);
     }
@@ -83,7 +97,7 @@ public final class ProcessNetwork implements AutoCloseable {
     if (proxySeed >= 0) {
       proxies.put(node, startProxy(proxySeed + node));
     }
-    apis.put(node, new NodeApi(http, node, FreePorts.next()));
+    apis.put(node, new NodeApi(http, node, hosts.api(node), FreePorts.next()));
     configure(node, options);
     return node;
   }
@@ -92,7 +106,27 @@ public final class ProcessNetwork implements AutoCloseable {
   void configure(int node, List<String> options) {
     int target = proxySeed >= 0 ? proxy(node).port() : cdnPort;
     sequencers.put(
-        node, sequencer("sequencer-" + node, api(node).port(), target, state(node), options));
+        node, sequencer("sequencer-" + node, node, api(node).port(), target, state(node), options));
+  }
+
+  /** Takes the programs from other launchers, once they are configured again. */
+  void install(Path launchers) {
+    bin = launchers;
+  }
+
+  /** Whether nodes send everything through the CDN server, instead of using the default paths. */
+  boolean isCdnOnly() {
+    return isCdnOnly;
+  }
+
+  /** Sets that for the nodes that are configured from now on. */
+  void cdnOnly(boolean only) {
+    isCdnOnly = only;
+  }
+
+  /** Configures the CDN server again; it must not be running. */
+  void configureCdn() {
+    cdn = cdnServer(bin, directory, cdnOptions, cdnPort, size);
   }
 
   /** Starts everything; returns when every node is ready. */
@@ -127,6 +161,20 @@ public final class ProcessNetwork implements AutoCloseable {
     return members().stream().filter(node -> sequencer(node).isRunning()).toList();
   }
 
+  /**
+   * Whether the JVM of a member has been started and has not answered yet. Heavy load then tests
+   * nothing that it did not test while the member was dead, and makes the start twice as long.
+   */
+  boolean isBooting() {
+    return running().stream()
+        .anyMatch(node -> !api(node).hasAnsweredSince(sequencer(node).startNanos()));
+  }
+
+  /** The chains of nodes from the genesis to a height, read at the same time. */
+  List<NodeChain> chains(List<Integer> nodes, long height) {
+    return nodes.parallelStream().map(node -> api(node).chain(height)).toList();
+  }
+
   /** The API of a node, whether it runs or not. */
   public NodeApi api(int node) {
     return find(apis, node);
@@ -156,7 +204,7 @@ public final class ProcessNetwork implements AutoCloseable {
 
   /** A further process with any state directory, for tests of misuse. Ended by the caller. */
   Program stranger(String name, Path state) {
-    return sequencer(name, FreePorts.next(), cdnPort, state, List.of());
+    return sequencer(name, Hosts.NO_NODE, FreePorts.next(), cdnPort, state, List.of());
   }
 
   /** A sequencer that is no member. */
@@ -165,7 +213,7 @@ public final class ProcessNetwork implements AutoCloseable {
   /** A further process with a new key and no state. Ended by the caller. */
   Observer observer(String name) {
     int port = FreePorts.next();
-    Program program = sequencer(name, port, cdnPort, Path.of("memory"), List.of());
+    Program program = sequencer(name, Hosts.NO_NODE, port, cdnPort, Path.of("memory"), List.of());
     others.add(program);
     return new Observer(program, new NodeApi(http, size + 1, port));
   }
@@ -241,17 +289,32 @@ public final class ProcessNetwork implements AutoCloseable {
   }
 
   private Program sequencer(
-      String name, int port, int cdnTarget, Path state, List<String> options) {
-    return new Program(
-        name,
-        directory.resolve(name + ".log"),
-        with(
-            options,
+      String name, int node, int port, int cdnTarget, Path state, List<String> options) {
+    List<String> command = new ArrayList<>(hosts.prefix(node));
+    command.addAll(
+        List.of(
             bin.resolve("sequencer").toString(),
             "--port=" + port,
-            "--host=127.0.0.1",
-            "--cdn-url=tcp://127.0.0.1:" + cdnTarget,
+            "--host=" + hosts.api(node),
             "--storage=" + state));
+    hosts.cdn().ifPresent(host -> command.add("--cdn-url=tcp://" + host + ":" + cdnTarget));
+    if (isCdnOnly) {
+      command.add("--transport=cdn");
+    }
+    command.addAll(options);
+    return new Program(name, directory.resolve(name + ".log"), command);
+  }
+
+  private static Program cdnServer(
+      Path bin, Path directory, List<String> options, int port, int size) {
+    return new Program(
+        "cdn-server",
+        directory.resolve("cdn-server.log"),
+        with(
+            options,
+            bin.resolve("cdn-server").toString(),
+            "--port=" + port,
+            "--num-nodes=" + size));
   }
 
   private ChaosProxy startProxy(long seed) {

@@ -23,6 +23,7 @@ final class Program {
   private final List<String> command;
   private volatile Optional<Process> process = Optional.empty();
   private volatile boolean paused;
+  private volatile long startNanos;
 
   Program(String name, Path log, List<String> command) {
     this(name, log, Optional.empty(), command);
@@ -38,9 +39,16 @@ final class Program {
 
   /** Whether a command can be found by its name. */
   static boolean isInstalled(String command) {
+    return find(command).isPresent();
+  }
+
+  /** Looks for a command on the PATH, and then in these directories. */
+  static Optional<Path> find(String command, String... directories) {
     String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
-    return Stream.of(path.split(File.pathSeparator))
-        .anyMatch(place -> Files.isExecutable(Path.of(place, command)));
+    return Stream.concat(Stream.of(path.split(File.pathSeparator)), Stream.of(directories))
+        .map(place -> Path.of(place, command))
+        .filter(Files::isExecutable)
+        .findFirst();
   }
 
   String name() {
@@ -53,6 +61,11 @@ final class Program {
 
   boolean isRunning() {
     return isAlive() && !paused;
+  }
+
+  /** When it was last started, by {@link System#nanoTime}. */
+  long startNanos() {
+    return startNanos;
   }
 
   /** Its number, if it runs. */
@@ -77,6 +90,7 @@ final class Program {
     builder.environment().put("HOTSHOT4J_JAVA_OPTS", JAVA_OPTIONS);
     builder.environment().putAll(environment);
     try {
+      startNanos = System.nanoTime();
       process = Optional.of(builder.start());
       paused = false;
     } catch (IOException e) {
@@ -141,6 +155,20 @@ final class Program {
     }
     try (Stream<Path> all = Files.list(files)) {
       return all.count();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Its resident set size; 0 where the system does not tell. */
+  long residentBytes() {
+    Path status = Path.of("/proc", "" + pid().orElse(0), "status");
+    try {
+      return (Files.exists(status) ? Files.readAllLines(status) : List.<String>of())
+          .stream()
+              .filter(line -> line.startsWith("VmRSS:"))
+              .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
+              .sum();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

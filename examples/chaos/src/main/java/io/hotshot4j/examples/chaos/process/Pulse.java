@@ -60,12 +60,13 @@ final class Pulse implements AutoCloseable {
 
   /** What was seen since this was called last; whoever runs counts as sound from now on. */
   Vitals next() {
-    for (int node : network.running()) {
-      // What it sees now belongs to what comes to an end here.
-      Patient patient = find(node);
-      long looks = patient.looks();
-      Eventually.until("the client of node " + node + " polls", () -> patient.looks() > looks + 1);
-    }
+    // What they see now belongs to what comes to an end here.
+    Map<Integer, Long> before = new TreeMap<>();
+    network.running().forEach(node -> before.put(node, find(node).looks()));
+    before.forEach(
+        (node, looks) ->
+            Eventually.until(
+                "the client of node " + node + " polls", () -> find(node).looks() > looks + 1));
     List<Seen> all = patients.values().stream().map(Patient::take).toList();
     List<Seen> sound = all.stream().filter(seen -> !hit.contains(seen.node())).toList();
     boolean hasQuorum = sound.size() >= network.quorum();

@@ -5,16 +5,20 @@ import io.hotshot4j.examples.chaos.history.Transactions;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 
 /**
@@ -42,8 +46,28 @@ final class SteadyLoad implements AutoCloseable {
   private volatile boolean closed;
 
   // Guarded by this.
-  private final Stretch pause = new Stretch();
-  private long height;
+  private final Map<Integer, Progress> byNode = new TreeMap<>();
+  private final Progress overall = new Progress();
+
+  /** The pauses in which a height does not rise. */
+  private static final class Progress {
+    private final Stretch pause = new Stretch();
+    private long height;
+
+    void onHeight(long told) {
+      if (told > height) {
+        height = told;
+        long now = System.nanoTime();
+        pause.end(now);
+        pause.since(now);
+      }
+    }
+
+    Duration take() {
+      pause.look(System.nanoTime());
+      return pause.take();
+    }
+  }
 
   SteadyLoad(ProcessNetwork network, History history) {
     this.network = network;
@@ -58,26 +82,34 @@ final class SteadyLoad implements AutoCloseable {
           "submitter-" + i,
           interval,
           () ->
-              any(random, node -> true)
+              choose(random::nextInt, node -> true)
                   .ifPresent(node -> submitIfTarget(node, random.nextInt(LONGEST_PADDING))));
     }
     for (int i = 0; i < READERS; i++) {
-      Random random = new Random(seed - i);
+      AtomicInteger turn = new AtomicInteger();
       int share = i; // History needs the readings of one node in order.
       repeat(
           "reader-" + i,
           Duration.ofMillis(POLL_MILLIS).toNanos(),
-          () -> any(random, node -> node % READERS == share).ifPresent(this::read));
+          () ->
+              choose(count -> turn.getAndIncrement() % count, node -> node % READERS == share)
+                  .ifPresent(this::read));
     }
   }
 
   /** Sends requests to a node from now on. */
   void serve(int node) {
     targets.add(node);
+    synchronized (this) {
+      byNode.putIfAbsent(node, new Progress());
+    }
   }
 
   /** Sends no more transactions to a node; returns when the last one has been answered. */
   void withdraw(int node) {
+    synchronized (this) {
+      byNode.remove(node);
+    }
     submitting.writeLock().lock();
     try {
       targets.remove(node);
@@ -109,8 +141,16 @@ final class SteadyLoad implements AutoCloseable {
 
   /** The longest time between two decisions since the last call, including the current pause. */
   synchronized Duration takePause() {
-    pause.look(System.nanoTime());
-    return pause.take();
+    return overall.take();
+  }
+
+  /** The same for each node that receives load, whatever the others have decided meanwhile. */
+  synchronized Duration takeLongestPauseOfANode() {
+    Duration longest = Duration.ZERO;
+    for (Progress progress : byNode.values()) {
+      longest = Collections.max(List.of(longest, progress.take()));
+    }
+    return longest;
   }
 
   /** Returns when the last request has been answered. */
@@ -135,24 +175,20 @@ final class SteadyLoad implements AutoCloseable {
     long told = network.api(node).height().orElse(0);
     if (told > 0) { // A node that does not know its network yet says 0.
       history.height(node, told);
-      onHeight(told);
+      onHeight(node, told);
     }
   }
 
-  private synchronized void onHeight(long told) {
-    if (told > height) {
-      height = told;
-      long now = System.nanoTime();
-      pause.end(now);
-      pause.since(now);
-    }
+  private synchronized void onHeight(int node, long told) {
+    overall.onHeight(told);
+    Optional.ofNullable(byNode.get(node)).ifPresent(progress -> progress.onHeight(told));
   }
 
-  private Optional<Integer> any(Random random, Predicate<Integer> among) {
+  private Optional<Integer> choose(IntUnaryOperator index, Predicate<Integer> among) {
     List<Integer> nodes = targets.stream().filter(among).toList();
     return nodes.isEmpty()
         ? Optional.empty()
-        : Optional.of(nodes.get(random.nextInt(nodes.size())));
+        : Optional.of(nodes.get(index.applyAsInt(nodes.size())));
   }
 
   private void repeat(String name, long intervalNanos, Runnable body) {

@@ -92,6 +92,8 @@ public final class Trial implements AutoCloseable {
 
   /** What was done is over; says how clients saw it. */
   Row row(String what, List<Integer> hit, List<Integer> dead, String meanwhile, Duration resumed) {
+    // A node that was hit counts as healthy from here on, so it must have recovered fully.
+    network.running().forEach(network::awaitReady);
     return new Row(what, hit, dead, meanwhile, resumed, history.height(), pulse.next());
   }
 
@@ -200,7 +202,7 @@ public final class Trial implements AutoCloseable {
           "node " + node + " reaches height " + height,
           () -> network.api(node).height().orElse(0) >= height);
     }
-    List<NodeChain> chains = nodes.stream().map(node -> network.api(node).chain(height)).toList();
+    List<NodeChain> chains = network.chains(nodes, height);
     List<String> complaints = HistoryChecker.check(history, chains, true);
     if (!complaints.isEmpty()) {
       throw new ScenarioException(String.join("\n", complaints));

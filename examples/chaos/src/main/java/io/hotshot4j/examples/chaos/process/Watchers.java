@@ -12,6 +12,7 @@ import java.util.Random;
 /** One reader per node that asks for heights and blocks all the time. */
 final class Watchers implements AutoCloseable {
   private static final long ROUND_MILLIS = 100;
+  private static final long YOUNG_NANOS = 10_000_000_000L;
   private static final String BLOCK = "/v0/availability/block/";
 
   private final ProcessNetwork network;
@@ -45,8 +46,11 @@ final class Watchers implements AutoCloseable {
         // A node that does not know its network yet says 0, too, and has no block.
         if (height.orElse(0) > 0) {
           history.height(node, height.getAsLong());
-          read(node, height.getAsLong());
-          read(node, (long) (random.nextDouble() * height.getAsLong()));
+          // What a member serves in its first moments is read even if another one still boots.
+          if (!network.isBooting() || isYoung(node)) {
+            read(node, height.getAsLong());
+            read(node, (long) (random.nextDouble() * height.getAsLong()));
+          }
         }
         Eventually.pause(ROUND_MILLIS);
       }
@@ -54,6 +58,10 @@ final class Watchers implements AutoCloseable {
       // A defect of the reader must not look like a network without contradictions.
       history.complain("the reader of node " + node + " failed: " + e);
     }
+  }
+
+  private boolean isYoung(int node) {
+    return System.nanoTime() - network.sequencer(node).startNanos() < YOUNG_NANOS;
   }
 
   private void read(int node, long height) {

@@ -60,6 +60,25 @@ class ProgramsTest {
   }
 
   @Test
+  void transportFaultsNamesItsScenariosAndRefusesOthers(@TempDir Path empty) {
+    String help = Run.of(TransportFaultsProgram.commandLine(), "--help").text();
+    assertTrue(help.contains("nats-kill") && help.contains("--from"), help);
+    Map.of(
+            List.of("storm"), "'storm', not one of cdn-kill, nats-kill, links, flood, upgrade",
+            List.of("upgrade"), "'upgrade' needs --from DIR",
+            List.of("flood", "--from=" + empty), "no other scenario takes it",
+            List.of("upgrade", "--from=" + empty), "is not a built checkout",
+            List.of("links", "--longest-pause=0"), "--longest-pause is 0")
+        .forEach(
+            (arguments, message) -> {
+              Run run =
+                  Run.of(TransportFaultsProgram.commandLine(), arguments.toArray(String[]::new));
+              assertEquals(2, run.code(), run.text());
+              assertTrue(run.text().contains(message), run.text());
+            });
+  }
+
+  @Test
   void aScriptIsPlayedToItsEnd(@TempDir Path directory) throws Exception {
     Path script = Files.writeString(directory.resolve("script"), "0ms delay 5ms\n1ms heal\n");
     Run run =

@@ -15,9 +15,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One network of four members under load, each behind a proxy that misbehaves in every way it can.
- * While at most one link is bad the others go on; with two bad ones nothing is decided; once healed
- * every node decides again within two minutes, in practice within seconds.
+ * One network of four members under load with {@code --transport cdn}, each behind a proxy that
+ * misbehaves in every way it can. While at most one link is bad the others go on; with two bad ones
+ * nothing is decided; once healed every node decides again within two minutes, in practice within
+ * seconds.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -89,6 +90,23 @@ class FaultyLinksTest {
 
   @Test
   @Order(6)
+  void n11_theCdnServerIsKilledAndRestarted() {
+    // HS-23.
+    launch.step(
+        attacks -> {
+          attacks.killCdn();
+          attacks.reviveCdn();
+        });
+  }
+
+  @Test
+  @Order(7)
+  void n17_theCdnServerIsStoppedForAWhile() {
+    launch.step(attacks -> attacks.pauseCdn(RestartMatrixTest.PAUSE));
+  }
+
+  @Test
+  @Order(8)
   void n12_flippedBitsAreNeverBelieved() {
     launch.links(links -> links.corrupt(0.0005));
   }

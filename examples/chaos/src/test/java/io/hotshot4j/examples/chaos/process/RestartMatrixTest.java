@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One network of four members under load all the while: killed, paused and started again in every
- * number. After each step every decided transaction is where it was, once, and every node has the
- * same chain: I-8, I-14, I-16, H-14, H-15, H-16.
+ * One network of four members with the default transport, under load all the while: killed, paused
+ * and started again in every number. After each step every decided transaction is where it was,
+ * once, and every node has the same chain: I-8, I-14, I-16, H-14, H-15, H-16.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -31,7 +31,7 @@ class RestartMatrixTest {
   private static final int MEMBERS = 4;
 
   /** Longer than the silence after which a connection is given up. */
-  private static final Duration PAUSE = Duration.ofMillis(6_500);
+  static final Duration PAUSE = Duration.ofMillis(6_500);
 
   private final Launch launch = new Launch();
 
@@ -54,15 +54,21 @@ class RestartMatrixTest {
     launch.step(attacks -> Attacks.counts(MEMBERS).forEach(attacks::killAndRestart));
   }
 
-  /** C-15 with f dead for ever: each further node is needed. */
+  /**
+   * C-15 with f dead: each further node is needed. N-11: the CDN server is dead all the while, so
+   * the members find each other from what they have stored. The later tests need it back.
+   */
   @Test
   @Order(2)
-  void c15_anyNumberIsKilledAndRestartedWhileOneIsDeadForEver() {
+  void c15_anyNumberIsKilledAndRestartedWhileOneAndTheCdnServerAreDead() {
+    // HS-23.
     launch.step(
         attacks -> {
+          attacks.killCdn();
           attacks.killForEver(1);
           List.of(1, 2, 3).forEach(attacks::killAndRestart);
           attacks.revive();
+          attacks.reviveCdn();
         });
   }
 
@@ -87,35 +93,28 @@ class RestartMatrixTest {
     launch.step(attacks -> attacks.crashLoop(4));
   }
 
-  @Test
-  @Order(6)
-  void n11_theCdnServerIsKilledAndRestarted() {
-    // HS-23.
-    launch.step(Attacks::restartCdn);
-  }
-
   /** N-17, I-4: what a node had in hand when it was stopped is stale when it goes on. */
   @Test
-  @Order(7)
+  @Order(6)
   void n17_aNodeIsStoppedForAWhile() {
     launch.step(attacks -> attacks.pause(1, PAUSE));
   }
 
   @Test
-  @Order(8)
+  @Order(7)
   void n17_theCdnServerIsStoppedForAWhile() {
     launch.step(attacks -> attacks.pauseCdn(PAUSE));
   }
 
   /** It comes back with nothing but its key. */
   @Test
-  @Order(9)
+  @Order(8)
   void aMemberLosesItsState() {
     launch.member(MemberAttack.WIPE, 1, Duration.ZERO);
   }
 
   @Test
-  @Order(10)
+  @Order(9)
   void theDiskOfAMemberDoesNotAnswer() {
     Assumptions.assumeTrue(
         MemberAttack.HUNG_DISK.obstacle().isEmpty(), () -> "" + MemberAttack.HUNG_DISK.obstacle());
@@ -124,7 +123,7 @@ class RestartMatrixTest {
 
   /** C-13: the directory belongs to one process. */
   @Test
-  @Order(11)
+  @Order(10)
   void c13_aSecondProcessOnAStateDirectoryIsRefused() {
     launch.step(
         attacks -> {
@@ -148,7 +147,7 @@ class RestartMatrixTest {
    * says, without its old record.
    */
   @Test
-  @Order(12)
+  @Order(11)
   void c13_aSecondSequencerWithTheSameKeyWaits() {
     launch.step(
         attacks -> {

@@ -1,0 +1,89 @@
+package io.hotshot4j.examples.chaos.process;
+
+import static io.hotshot4j.examples.chaos.process.MemberPaths.CDN;
+import static io.hotshot4j.examples.chaos.process.MemberPaths.DIRECT;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Faults of the link between members 1 and 2, and members that change their address. Member 4 is
+ * stopped during the faults, so that every quorum needs both ends of the link.
+ */
+final class LinkFaults {
+  private static final List<Integer> PAIR = List.of(1, 2);
+  private static final int STOPPED = 4;
+  private static final Duration DELAY = Duration.ofMillis(100);
+
+  /** Less than the link carries at the default load. */
+  private static final int KILOBITS = 64;
+
+  private final Namespaces hosts;
+  private final Stages stages;
+
+  private LinkFaults(Namespaces hosts, Stages stages) {
+    this.hosts = hosts;
+    this.stages = stages;
+  }
+
+  static void run(TransportSetup setup, Figures report) {
+    try (Namespaces hosts = new Namespaces(setup.bin(), setup.directory());
+        Stages stages = new Stages(setup, hosts, report)) {
+      hosts.create(stages.processes.members());
+      stages.processes.cdn().start();
+      stages.start(DIRECT);
+      stages.stop(STOPPED, true);
+      stages.hold("node 4 is stopped", Stages.SHORT, DIRECT);
+      LinkFaults faults = new LinkFaults(hosts, stages);
+      faults.cut();
+      faults.slowDown("1-2 delayed by 100 ms each way", hosts.delay(1, 2, DELAY));
+      faults.slowDown("1>2 throttled to " + KILOBITS + " kbit/s", hosts.throttle(1, 2, KILOBITS));
+      stages.bringBack(List.of(STOPPED));
+      stages.until("node 4 returns", DIRECT);
+      faults.move();
+      stages.check();
+    }
+  }
+
+  private void cut() {
+    Namespaces.Fault forth = hosts.cut(1, 2);
+    awaitFallback("1>2 cut");
+    forth.end();
+    stages.until("1>2 restored", DIRECT);
+    List<Namespaces.Fault> both = List.of(hosts.cut(1, 2), hosts.cut(2, 1));
+    awaitFallback("1>2 and 2>1 cut");
+    both.forEach(Namespaces.Fault::end);
+    stages.until("both restored", DIRECT);
+  }
+
+  private void awaitFallback(String what) {
+    long end = System.nanoTime() + Stages.LONG.toNanos();
+    Duration time = Stages.timed(() -> stages.paths.await(CDN, PAIR));
+    Eventually.pauseUntil(end);
+    stages.end(what, "; noticed after " + Row.seconds(time));
+  }
+
+  private void slowDown(String what, Namespaces.Fault fault) {
+    Eventually.pause(Stages.LONG.toMillis());
+    stages.end(what, "");
+    stages.report.line("    " + fault.end());
+    stages.until("the link is restored", DIRECT);
+  }
+
+  private void move() {
+    restartElsewhere(1, "");
+    String address = hosts.move(2);
+    // Its dead connections may count as direct paths until their silence is noticed.
+    Eventually.pause(Stages.LONG.toMillis());
+    stages.until("node 2 moves to " + address + " as it runs", DIRECT);
+    stages.processes.cdn().kill();
+    restartElsewhere(3, ", no CDN");
+  }
+
+  private void restartElsewhere(int node, String remark) {
+    stages.stop(node, true);
+    String address = hosts.move(node);
+    stages.bringBack(List.of(node));
+    stages.until("node " + node + " restarts at " + address + remark, DIRECT);
+  }
+}

@@ -1,0 +1,23 @@
+package io.hotshot4j.examples.chaos.process;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** One response of {@code /metrics}, in the Prometheus text format. */
+record Metrics(String text) {
+  /** The values of a metric's series that have all these labels, each as {@code name="value"}. */
+  List<Double> values(String name, String... labels) {
+    return text.lines()
+        .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
+        .filter(line -> Stream.of(labels).allMatch(line::contains))
+        .map(line -> Double.valueOf(line.substring(line.lastIndexOf(' ') + 1)))
+        .toList();
+  }
+
+  /** Their sum; there must be at least one. */
+  double sum(String name, String... labels) {
+    return values(name, labels).stream()
+        .reduce(Double::sum)
+        .orElseThrow(() -> new ScenarioException("no metric " + name + " " + List.of(labels)));
+  }
+}
