@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.examples.sequencer.metrics.Meters;
@@ -39,11 +40,10 @@ final class Operations {
         "/readyz",
         c -> {
           NodeGateway.Readiness readiness = node.readiness();
-          if (readiness.ready()) {
-            Json.write(c, new Ready("ready", readiness.detail(), paths()));
-          } else {
-            Json.write(c.status(503), new NotReady(503, "not_ready", readiness.detail(), paths()));
+          if (!readiness.ready()) {
+            throw ApiError.unavailable("not_ready", readiness.detail() + pathsInWords());
           }
+          Json.write(c, new Ready("ready", readiness.detail(), paths()));
         });
     for (String path : List.of("/metrics", base + "/status/metrics")) {
       routes.get(path, c -> c.contentType(Meters.TYPE).result(node.meters()));
@@ -65,6 +65,18 @@ final class Operations {
     return paths;
   }
 
+  /** All errors have the same fields, so the paths of a running node go into the message. */
+  private String pathsInWords() {
+    List<String> used =
+        paths().entrySet().stream()
+            .filter(path -> !path.getValue().isEmpty())
+            .map(path -> path.getKey() + " " + path.getValue())
+            .toList();
+    return node.status().isEmpty() || used.isEmpty()
+        ? ""
+        : "; paths to members: " + String.join(", ", used);
+  }
+
   private static byte[] description() {
     try (InputStream in = Operations.class.getResourceAsStream("/openapi.json")) {
       return Objects.requireNonNull(in, "openapi.json is missing").readAllBytes();
@@ -74,9 +86,6 @@ final class Operations {
   }
 
   record Ready(String status, String detail, Map<String, List<Integer>> paths) {}
-
-  /** An error like any other, with the paths added. */
-  record NotReady(int status, String code, String message, Map<String, List<Integer>> paths) {}
 
   /** Which program answers. */
   record Version(String name, String version) {}

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnClientListener;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,7 @@ final class CdnConnection implements CdnClientListener {
     this.state = state;
     this.keyInUse = keyInUse;
     this.consequences = consequences;
+    state.lacks(Optional.of(waiting()));
   }
 
   /**
@@ -88,6 +90,7 @@ final class CdnConnection implements CdnClientListener {
   public synchronized void onConnected(CdnAddress address) {
     LOG.info("connected to the CDN server at {}", address);
     keyInUse = false;
+    state.lacks(Optional.empty());
     if (!usesMesh) {
       state.connected(
           "connected to the CDN server at " + address + ", waiting for the start signal");
@@ -98,6 +101,7 @@ final class CdnConnection implements CdnClientListener {
   @Override
   public synchronized void onDisconnected(String reason) {
     LOG.warn("lost the CDN server at {}: {}", server, reason);
+    state.lacks(Optional.of(waiting()));
     if (!usesMesh) {
       state.disconnected(waiting(reason));
     }
@@ -129,6 +133,10 @@ final class CdnConnection implements CdnClientListener {
   }
 
   private String waiting(String why) {
-    return "waiting for the CDN server at " + server + ": " + why;
+    return waiting() + ": " + why;
+  }
+
+  private String waiting() {
+    return "waiting for the CDN server at " + server;
   }
 }

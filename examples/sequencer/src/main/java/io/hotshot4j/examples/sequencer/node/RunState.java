@@ -14,6 +14,7 @@ final class RunState {
   private @Nullable HotShotNode node;
   private @Nullable Health health;
   private String waitingFor;
+  private Optional<String> lacking = Optional.empty();
   private boolean connected;
   private boolean suspended;
   private boolean ended;
@@ -50,6 +51,11 @@ final class RunState {
     if (!connected && !ended) {
       waitingFor(what);
     }
+  }
+
+  /** Records something that the node can be ready without, but that may explain why it is not. */
+  synchronized void lacks(Optional<String> what) {
+    lacking = what;
   }
 
   /** Records the engine. Returns false if the node was suspended while the engine started. */
@@ -109,9 +115,14 @@ final class RunState {
 
   /** Returns the engine's readiness; empty unless it runs and is {@link #connected}. */
   synchronized Optional<Readiness> judged() {
-    return ended || !connected || node == null || health == null
-        ? Optional.empty()
-        : Optional.of(health.judge(node, nanoClock.getAsLong()));
+    if (ended || !connected || node == null || health == null) {
+      return Optional.empty();
+    }
+    Readiness engine = health.judge(node, nanoClock.getAsLong());
+    return Optional.of(
+        engine.ready() || lacking.isEmpty()
+            ? engine
+            : new Readiness(false, engine.detail() + "; also " + lacking.get()));
   }
 
   /** Returns a progress line if the engine is far behind and one is due. */

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.examples.sequencer.Guides;
@@ -46,10 +47,12 @@ class GuideCommandsTest {
               call.get(0), Map.of(), InputStream.nullInputStream(), OutputStream.nullOutputStream())
           .ifPresentOrElse(
               program -> parse(program, call.subList(1, call.size())),
-              () ->
-                  parse(SequencerProgram.commandLine(Map.of()), call)
-                      .<SequencerProgram>getCommand()
-                      .settings());
+              () -> {
+                // Also finds options that contradict each other.
+                CommandLine program = parse(SequencerProgram.commandLine(Map.of()), call);
+                Object options = program.getMixins().get("arguments");
+                assertInstanceOf(SequencerArguments.class, options).network.get();
+              });
     }
   }
 

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -43,6 +44,7 @@ import picocli.CommandLine;
 /**
  * Sequencers in this process, on the transports that their options choose. Both members are needed.
  */
+@Tag("slow")
 class TransportsTest {
   private final Deque<AutoCloseable> running = new ArrayDeque<>();
   private final int cdnPort = FreePorts.next();
@@ -91,7 +93,8 @@ class TransportsTest {
     Eventually.until(
         "unreachable", () -> pathMetrics(first).equals(List.of(line.formatted("none"))));
     assertEquals(503, get(first, "/readyz").status());
-    assertEquals("[1]", get(first, "/readyz").body().at("/paths/none").toString());
+    assertTrue(lacks(first, "[1]"));
+    assertTrue(first.gateway().readiness().detail().contains("waiting for the CDN server"));
     first.close();
     Sequencer firstAgain = node(0, cdn);
     Sequencer secondAgain = node(1, cdn);
@@ -137,9 +140,7 @@ class TransportsTest {
     CdnClient twin = keep(CdnClient.create(sameKey, new CdnClientListener() {}));
     Eventually.until("the twin is admitted", () -> server.status().connected() == 2);
     link.pass(true);
-    Eventually.until(
-        "it has left",
-        () -> get(second, "/readyz").body().at("/paths/none").toString().equals("[0]"));
+    Eventually.until("it has left", () -> lacks(second, "[0]"));
     Eventually.until(
         "it says why", () -> first.gateway().readiness().detail().contains("key is in use"));
     assertEquals(Optional.empty(), first.gateway().status());
@@ -160,7 +161,7 @@ class TransportsTest {
     Sequencer newcomer = node(2, peers, quick);
     awaitPaths(first, "direct", "[1]");
     decide(first, second);
-    assertEquals("[0,1]", get(newcomer, "/readyz").body().at("/paths/none").toString());
+    Eventually.until("the newcomer runs, and is not admitted", () -> lacks(newcomer, "[0, 1]"));
 
     String url = "--url=" + client(first).base();
     String change = directory.resolve("change.json").toString();
@@ -232,6 +233,12 @@ class TransportsTest {
         .lines()
         .filter(it -> it.startsWith("hotshot_member_path"))
         .toList();
+  }
+
+  /** Returns whether a node is not ready and reaches none of the other members. */
+  private static boolean lacks(Sequencer node, String members) {
+    String message = get(node, "/readyz").body().path("message").asText();
+    return message.endsWith("; paths to members: none " + members);
   }
 
   /** Waits until a node is ready and reaches these members by a path. */
