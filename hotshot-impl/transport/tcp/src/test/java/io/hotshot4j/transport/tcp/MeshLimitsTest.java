@@ -115,20 +115,21 @@ class MeshLimitsTest {
     RawPeer control = join(1, Lane.CONTROL);
     RawPeer bulk = join(1, Lane.BULK);
     inbox.awaitPeers(1);
-    for (int i = 1; i <= 40; i++) {
-      assertEquals(SENT, mesh.send(peer(1), ByteBuffer.allocate(MIB).put(0, (byte) i)));
+    int sent = 8;
+    for (int i = 1; i <= sent; i++) {
+      assertEquals(SENT, mesh.send(peer(1), ByteBuffer.allocate(4 * MIB).put(0, (byte) i)));
     }
     mesh.send(peer(1), Bytes.ofUtf8("vote").toFrame());
     assertEquals("vote", control.next(Wire.DATA).utf8());
-    assertTrue(mesh.status().droppedFrames() > 0);
-    // The socket may have taken the first few. A gap follows, since the newest were kept.
-    int expected = 1;
-    int next = bulk.next(Wire.DATA).get(0);
-    while (next == expected) {
-      expected++;
-      next = bulk.next(Wire.DATA).get(0);
+    long dropped = mesh.status().droppedFrames();
+    assertTrue(dropped > 0);
+    int last = 0;
+    for (int i = 0; i < sent - dropped; i++) {
+      int next = bulk.next(Wire.DATA).get(0);
+      assertTrue(next > last);
+      last = next;
     }
-    assertTrue(next > expected);
+    assertEquals(sent, last);
   }
 
   @Test
