@@ -84,7 +84,7 @@ final class NetworkArguments {
       paramLabel = "ADDRESS",
       description =
           "Address that the mesh listens on; 0.0.0.0 for all interfaces. [default: the interface"
-              + " that reaches the CDN server, otherwise the first of --peers]")
+              + " that reaches the CDN server or NATS, otherwise --peers]")
   private @Nullable String peerHost;
 
   @Option(

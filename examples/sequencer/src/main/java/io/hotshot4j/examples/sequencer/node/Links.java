@@ -19,6 +19,7 @@ import io.hotshot4j.transport.tcp.FallbackTransport;
 import io.hotshot4j.transport.tcp.MeshOptions;
 import io.hotshot4j.transport.tcp.MeshStatus;
 import io.hotshot4j.transport.tcp.MeshTransport;
+import io.hotshot4j.transport.tcp.PeerAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,6 +52,7 @@ final class Links implements AutoCloseable {
   private final RunState runState;
   private final Optional<Timing> storedTiming;
   private final Optional<Cdn> cdn;
+  private final Optional<NatsOptions> natsOptions;
   private final Optional<NatsTransport> nats;
   private final CompletableFuture<NetworkConfig> start = new CompletableFuture<>();
   private final OpenParts parts = new OpenParts();
@@ -77,7 +79,8 @@ final class Links implements AutoCloseable {
     this.state = state;
     this.runState = runState;
     this.storedTiming = settings.cdn().flatMap(address -> state.flatMap(TimingFile::read));
-    this.nats = settings.nats().map(this::connect);
+    this.natsOptions = settings.nats().map(this::natsOptions);
+    this.nats = natsOptions.map(options -> parts.add(NatsTransport.open(options)));
     this.cdn =
         settings
             .cdn()
@@ -91,7 +94,7 @@ final class Links implements AutoCloseable {
                 });
   }
 
-  private NatsTransport connect(NetworkSettings.Nats given) {
+  private NatsOptions natsOptions(NetworkSettings.Nats given) {
     NatsOptions options;
     try {
       options =
@@ -104,7 +107,7 @@ final class Links implements AutoCloseable {
       throw new SequencerException("cannot use the --nats options: " + e.getMessage(), e);
     }
     LOG.info("using {}", options);
-    return parts.add(NatsTransport.open(options));
+    return options;
   }
 
   // ---------------------------------------------------------------- when to start
@@ -218,7 +221,7 @@ final class Links implements AutoCloseable {
             .withObservers(given.observers());
     options = given.advertised().isEmpty() ? options : options.withAdvertised(given.advertised());
     options = given.host().map(options::withHost).orElse(options);
-    options = settings.cdn().map(CdnAddress::host).map(options::withRouteTo).orElse(options);
+    options = relayHost().map(options::withRouteTo).orElse(options);
     options = state.map(StateDirectory::peers).map(options::withAddressFile).orElse(options);
     MeshTransport opened;
     try {
@@ -243,6 +246,16 @@ final class Links implements AutoCloseable {
           opened.address());
     }
     return Optional.of(opened);
+  }
+
+  private Optional<String> relayHost() {
+    return cdn.map(server -> server.address().host())
+        .or(
+            () ->
+                natsOptions.map(
+                    it ->
+                        PeerAddress.parse(it.serverUrls().get(0).replaceFirst("^\\w+://", ""))
+                            .host()));
   }
 
   /** Lets in the members that a due change names, who must catch up before it can take place. */

@@ -157,7 +157,9 @@ class TransportsTest {
     String quick = "--min-propose-time=0s";
     String open = "--peer-observers=1";
     Sequencer first = node(0, peers, quick, "--peer-port=" + ports[0]);
-    Sequencer second = node(1, peers, quick, "--peer-port=" + ports[1]);
+    // With the mesh in front, a NATS cluster that is down holds nothing up.
+    String nats = "--nats-url=nats://127.0.0.1:" + FreePorts.next();
+    Sequencer second = node(1, peers, quick, nats, "--peer-port=" + ports[1]);
     Sequencer newcomer = node(2, peers, quick);
     awaitPaths(first, "direct", "[1]");
     decide(first, second);
