@@ -49,6 +49,8 @@ public final class TransportFaultsProgram extends ScenarioProgram {
 
   /** The program. */
   public static void main(String[] arguments) {
+    // The mesh of 'flood' has no logger here, and SLF4J would say so among the figures.
+    System.setProperty("slf4j.internal.verbosity", "ERROR");
     System.exit(commandLine().execute(arguments));
   }
 

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 final class Eventually {
   static final Duration LIMIT = Duration.ofSeconds(120);
   private static final long PAUSE_MILLIS = 20;
+  private static final long LONGEST_PAUSE_MILLIS = 100;
 
   private Eventually() {}
 
@@ -31,7 +32,8 @@ final class Eventually {
   }
 
   private static <T> T value(String what, long pauseMillis, Supplier<Optional<T>> source) {
-    long end = System.nanoTime() + LIMIT.toNanos();
+    long begin = System.nanoTime();
+    long end = begin + LIMIT.toNanos();
     while (true) {
       Optional<T> value = source.get();
       if (value.isPresent()) {
@@ -40,7 +42,9 @@ final class Eventually {
       if (System.nanoTime() > end) {
         throw new ScenarioException(what + ": timed out after " + LIMIT.toSeconds() + " s");
       }
-      pause(pauseMillis);
+      // Asking less often in a long wait leaves the processor to what is awaited.
+      long waitedMillis = (System.nanoTime() - begin) / 1_000_000;
+      pause(Math.max(pauseMillis, Math.min(LONGEST_PAUSE_MILLIS, waitedMillis / 20)));
     }
   }
 

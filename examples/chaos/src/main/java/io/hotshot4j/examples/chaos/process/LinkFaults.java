@@ -18,6 +18,9 @@ final class LinkFaults {
   /** Less than the link carries at the default load. */
   private static final int KILOBITS = 64;
 
+  /** The silence after which a connection is given up, and time to connect again and catch up. */
+  private static final Duration MOVE_LIMIT = Duration.ofSeconds(10);
+
   private final Namespaces hosts;
   private final Stages stages;
 
@@ -72,12 +75,24 @@ final class LinkFaults {
 
   private void move() {
     restartElsewhere(1, "");
-    String address = hosts.move(2);
-    // Its dead connections may count as direct paths until their silence is noticed.
-    Eventually.pause(Stages.LONG.toMillis());
-    stages.until("node 2 moves to " + address + " as it runs", DIRECT);
+    moveWhileRunning(2);
     stages.processes.cdn().kill();
     restartElsewhere(3, ", no CDN");
+  }
+
+  /** The node loses all its connections without a word, so its own pause has another limit. */
+  private void moveWhileRunning(int node) {
+    stages.network.load.withdraw(node);
+    String address = hosts.move(node);
+    Duration time = Stages.timed(() -> stages.network.awaitDecision(node));
+    stages.network.awaitReady(List.of(node));
+    stages.until("node " + node + " moves to " + address + " as it runs", DIRECT);
+    stages.report.time(
+        "    the node itself",
+        "decides again after",
+        time,
+        MOVE_LIMIT,
+        "it must first notice the silence");
   }
 
   private void restartElsewhere(int node, String remark) {

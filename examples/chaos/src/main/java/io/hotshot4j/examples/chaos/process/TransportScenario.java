@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 
 /** The scenarios in which the transport is disturbed. Each starts a network of its own. */
 public enum TransportScenario {
-  CDN_KILL("the CDN server is stopped and killed; all members restart without it", 1),
-  NATS_KILL("one of three NATS servers is killed, twice; needs nats-server", 5),
-  LINKS("a link is cut, delayed and throttled; members move; needs root", 5),
-  FLOOD("silent connections, huge frames and a wrong key at a member's port", 1),
-  UPGRADE("a network of an earlier release is upgraded one node at a time", 5);
+  CDN_KILL("the CDN server dies; all members restart without it", 1),
+  NATS_KILL("one of three NATS servers is killed; needs nats-server", 5),
+  LINKS("a link is cut and slowed; members move; needs root", 5),
+  FLOOD("a member gets silent peers, huge frames and a wrong key", 1),
+  UPGRADE("an earlier release is upgraded one node at a time", 5);
 
   private final String description;
   private final int pauseSeconds;
