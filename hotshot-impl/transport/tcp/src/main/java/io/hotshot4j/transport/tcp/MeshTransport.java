@@ -9,6 +9,7 @@ import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.ReportingTransport;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.tcp.internal.Directory;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.transport.tcp.internal.mesh.Counters;
