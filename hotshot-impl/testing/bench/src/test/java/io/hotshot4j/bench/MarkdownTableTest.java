@@ -59,4 +59,22 @@ class MarkdownTableTest {
     assertEquals(
         "| 16 | 500 | – | – | 1.20 | 7.50 | 1.50x | – | – | – | – | – | – | – |", rows.get(3));
   }
+
+  @Test
+  void transportsAreComparedWithTheCdnAtEachLoad() {
+    String table =
+        Transports.table(
+            List.of(4),
+            List.of(Settings.TransportKind.mesh),
+            Map.of("cdn, n = 4", bothLoads(1000, 4), "mesh, n = 4", bothLoads(900, 2)));
+    assertEquals(
+        "| 4 | mesh | 900 | 0.900 | 50.0 | 2.00 | 0.500 | – | – |", table.lines().toList().get(2));
+  }
+
+  private static List<Figures> bothLoads(int saturatedRate, int singleMillis) {
+    String json = "{\"window\":%d,\"txPerSecond\":%d,\"latencyP50Millis\":%d}";
+    return List.of(
+        Figures.parse(json.formatted(1024, saturatedRate, 50)),
+        Figures.parse(json.formatted(1, 1000 / singleMillis, singleMillis)));
+  }
 }
