@@ -53,8 +53,6 @@ final class CdnFaults {
       processes.cdn().start();
       stages.hold("the upgraded CDN server starts", Stages.LONG, DIRECT);
       observe(stages);
-      processes.cdn().kill();
-      stages.hold("kill -9 of the upgraded CDN server", Stages.SHORT, DIRECT);
       stages.check();
     }
   }
