@@ -42,6 +42,9 @@ public final class TlsSocket extends NioSocketChannel implements SendQueue.Short
   /** How much of Netty's queue is in {@link #unwritten}. It stays there until that is written. */
   private long encryptedBytes;
 
+  /** What a sender's write has failed with. The event loop throws it, which closes the socket. */
+  private @Nullable IOException failure;
+
   private boolean loopIsWriting;
   private @Nullable Shortcut shortcut;
 
@@ -99,8 +102,8 @@ public final class TlsSocket extends NioSocketChannel implements SendQueue.Short
         return true;
       }
     } catch (IOException e) {
-      pipeline().fireExceptionCaught(e);
-      return true;
+      failure = e;
+      shortcut = null;
     } finally {
       writing.unlock();
     }
@@ -131,6 +134,9 @@ public final class TlsSocket extends NioSocketChannel implements SendQueue.Short
   protected void doWrite(ChannelOutboundBuffer flushed) throws IOException {
     writing.lock();
     try {
+      if (failure != null) {
+        throw failure;
+      }
       loopIsWriting = true;
       if (unwritten.hasRemaining()) {
         javaChannel().write(unwritten);
