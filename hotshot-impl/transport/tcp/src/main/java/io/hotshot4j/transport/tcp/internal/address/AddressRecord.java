@@ -53,13 +53,17 @@ public record AddressRecord(
     CanonicalReader reader = new CanonicalReader(encoded);
     PeerId key = Wire.readPeer(reader);
     long sequence = reader.counter("sequence number");
-    boolean admitsObservers = reader.u8() != 0;
+    int admitsObservers = reader.u8();
+    if (admitsObservers > 1) {
+      throw new DecodeException("the flag for observers is " + admitsObservers + ", not 0 or 1");
+    }
     List<Endpoint> endpoints = new ArrayList<>();
     for (int left = reader.count(MAX_ENDPOINTS, "number of addresses"); left > 0; left--) {
       endpoints.add(Endpoint.read(reader));
     }
     Signature signature = Wire.readSignature(reader);
     reader.end();
-    return new AddressRecord(key, sequence, admitsObservers, List.copyOf(endpoints), signature);
+    return new AddressRecord(
+        key, sequence, admitsObservers == 1, List.copyOf(endpoints), signature);
   }
 }
