@@ -13,6 +13,8 @@ import io.hotshot4j.transport.cdn.internal.client.CdnClientFuzz;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnMessagesFuzz;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnStreamFuzz;
 import io.hotshot4j.transport.cdn.internal.server.CdnServerFuzz;
+import io.hotshot4j.transport.nats.internal.NatsMessagesFuzz;
+import io.hotshot4j.transport.tcp.internal.pieces.TcpMessagesFuzz;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -36,6 +38,9 @@ enum Target {
   CDN_STREAM(CdnStreamFuzz.class, CdnStreamFuzz::fuzzerTestOneInput, CdnStreamFuzz::seeds),
   CDN_SERVER(CdnServerFuzz.class, CdnServerFuzz::fuzzerTestOneInput, CdnServerFuzz::seeds),
   CDN_CLIENT(CdnClientFuzz.class, CdnClientFuzz::fuzzerTestOneInput, CdnClientFuzz::seeds),
+  TCP_MESSAGES(TcpMessagesFuzz.class, TcpMessagesFuzz::fuzzerTestOneInput, TcpMessagesFuzz::seeds),
+  NATS_MESSAGES(
+      NatsMessagesFuzz.class, NatsMessagesFuzz::fuzzerTestOneInput, NatsMessagesFuzz::seeds),
   HTTP(HttpFuzz.class, HttpFuzz::fuzzerTestOneInput, HttpFuzz::seeds),
   GENESIS_FILE(GenesisFileFuzz.class, GenesisFileFuzz::fuzzerTestOneInput, GenesisFileFuzz::seeds),
   CHANGES(ChangesFuzz.class, ChangesFuzz::fuzzerTestOneInput, ChangesFuzz::seeds),

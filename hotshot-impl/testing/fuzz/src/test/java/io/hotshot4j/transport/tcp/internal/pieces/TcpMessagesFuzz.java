@@ -1,0 +1,143 @@
+package io.hotshot4j.transport.tcp.internal.pieces;
+
+import static io.hotshot4j.fuzz.Laws.canonical;
+import static io.hotshot4j.fuzz.Laws.stable;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.fuzz.Laws;
+import io.hotshot4j.fuzz.Samples;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.tcp.internal.address.AddressFile;
+import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
+import io.hotshot4j.transport.tcp.internal.address.Endpoint;
+import io.hotshot4j.transport.tcp.internal.wire.Hello;
+import io.hotshot4j.transport.tcp.internal.wire.Lane;
+import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
+import io.hotshot4j.transport.tcp.internal.wire.Topics;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Bodies of the TCP transport's frames, and its address file. The first byte selects which. */
+public final class TcpMessagesFuzz {
+  private static final int HELLO = 0;
+  private static final int TOPICS = 1;
+  private static final int RECORD = 2;
+  private static final int FILE = 3;
+  private static final int MANIFEST = 4;
+  private static final int PIECE = 5;
+  private static final int LONGEST_FRAME = 1 << 30;
+
+  private TcpMessagesFuzz() {}
+
+  /** One execution. */
+  public static void fuzzerTestOneInput(byte[] data) {
+    var unused = decoded(data);
+  }
+
+  private static Optional<?> decoded(byte[] data) {
+    if (data.length == 0) {
+      return Optional.empty();
+    }
+    byte[] body = Samples.behindSelector(data);
+    return switch (data[0] & 0xff) {
+      // Later versions may append fields to a hello, and topics come in any order.
+      case HELLO -> stable(body, 64, Hello::decode, Hello::encoded);
+      case TOPICS -> stable(body, 256, Topics::decode, TcpMessagesFuzz::sorted);
+      case RECORD -> canonical(body, 64, AddressRecord::decode, AddressRecord::encoded);
+      case FILE -> canonical(body, 64, TcpMessagesFuzz::content, TcpMessagesFuzz::file);
+      case MANIFEST ->
+          canonical(body, 64, input -> Manifest.decode(input, LONGEST_FRAME), Manifest::encoded);
+      case PIECE -> canonical(body, 64, Piece::decode, TcpMessagesFuzz::body);
+      default -> Optional.empty();
+    };
+  }
+
+  private static Bytes sorted(Set<Topic> topics) {
+    Set<Topic> sorted = new TreeSet<>(Comparator.comparing(Topic::name));
+    sorted.addAll(topics);
+    return Topics.encode(sorted);
+  }
+
+  private static Bytes body(Piece piece) {
+    Outgoing frame = piece.outgoing();
+    ByteBuffer body = ByteBuffer.allocate(frame.prefix().length() + frame.payload().remaining());
+    return Bytes.wrap(body.put(frame.prefix().asReadOnlyBuffer()).put(frame.payload()).array());
+  }
+
+  /** Calls the private decoder, because {@link AddressFile#read} only logs a rejection's reason. */
+  private static AddressFile.Content content(Bytes file) throws DecodeException {
+    try {
+      Method decode = AddressFile.class.getDeclaredMethod("decode", Bytes.class);
+      decode.setAccessible(true);
+      return (AddressFile.Content) decode.invoke(null, file);
+    } catch (ReflectiveOperationException e) {
+      if (e.getCause() instanceof DecodeException rejection) {
+        throw rejection;
+      }
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static Bytes file(AddressFile.Content content) {
+    try {
+      Path file = Files.createTempFile("peers", null);
+      try {
+        AddressFile.write(file, content);
+        return Bytes.wrap(Files.readAllBytes(file));
+      } finally {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Inputs to begin with. Each must decode to the value that it was made from. */
+  public static Map<String, byte[]> seeds() {
+    PeerId a = Samples.KEYS.get(0).publicKey().toPeerId();
+    PeerId b = Samples.KEYS.get(1).publicKey().toPeerId();
+    Signature signature = new Signature(Bytes.ofHex("dead"));
+    Endpoint named = new Endpoint("node1.example", 50_100);
+    Hello control = new Hello(Samples.hash(1), a, signature, Lane.CONTROL, Optional.empty());
+    Hello bulk = new Hello(Samples.hash(1), a, signature, Lane.BULK, Optional.of(b));
+    Set<Topic> topics = Set.of(new Topic("a"), new Topic("b.c-1"));
+    AddressRecord record =
+        new AddressRecord(a, 7, true, List.of(new Endpoint("::1", 1), named), signature);
+    AddressFile.Content content =
+        new AddressFile.Content(
+            named, List.of(record, new AddressRecord(b, 0, false, List.of(), signature)));
+    Manifest manifest =
+        new Manifest(-3, 1 << 20, List.of(a, b), List.of(Samples.hash(2), Samples.hash(3)));
+    Piece piece = new Piece(a, -3, Bytes.ofHex("010203"));
+
+    Map<String, byte[]> seeds = new LinkedHashMap<>();
+    seeds.put("hello-control", seed(HELLO, control, control.encoded()));
+    seeds.put("hello-bulk", seed(HELLO, bulk, bulk.encoded()));
+    seeds.put("topics", seed(TOPICS, topics, sorted(topics)));
+    seeds.put("record", seed(RECORD, record, record.encoded()));
+    seeds.put("file", seed(FILE, content, file(content)));
+    seeds.put("manifest", seed(MANIFEST, manifest, manifest.encoded()));
+    seeds.put("piece", seed(PIECE, piece, body(piece)));
+    return seeds;
+  }
+
+  private static byte[] seed(int selector, Object value, Bytes encoded) {
+    byte[] seed = Samples.selected(selector, encoded);
+    Laws.require(decoded(seed).equals(Optional.of(value)), "not read as written: " + value);
+    return seed;
+  }
+}
