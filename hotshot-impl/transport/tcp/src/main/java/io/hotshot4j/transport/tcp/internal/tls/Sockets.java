@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.tcp.internal.tls;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.ServerChannel;
@@ -18,7 +19,12 @@ public final class Sockets {
 
   /** Heap memory in chunks of 1 MiB, because the JDK's ciphers are fastest on arrays. */
   private final ByteBufAllocator allocator =
-      new PooledByteBufAllocator(false, 1, 0, 8192, 7, 0, 0, false);
+      new PooledByteBufAllocator(false, 1, 0, 8192, 7, 0, 0, false) {
+        @Override
+        public ByteBuf ioBuffer(int initialCapacity) {
+          return heapBuffer(initialCapacity);
+        }
+      };
 
   /** Returns a socket that is about to connect. */
   public TlsSocket outgoing() {
