@@ -31,12 +31,6 @@ final class Bench extends Program {
         Measurement measurement = new Measurement(settings, workspace)) {
       measurement.warmUp();
       measure(measurement);
-      if (settings.thenWindow != null) {
-        settings.window = settings.thenWindow;
-        settings.load(measurement.generator());
-        measurement.window("settling", Math.max(1, settings.warmup / 4));
-        measure(measurement);
-      }
     }
     return 0;
   }

@@ -19,8 +19,10 @@ import io.hotshot4j.transport.tcp.FallbackTransport;
 import io.hotshot4j.transport.tcp.MeshOptions;
 import io.hotshot4j.transport.tcp.MeshTransport;
 import io.hotshot4j.transport.tcp.PeerAddress;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -28,8 +30,13 @@ import java.util.stream.IntStream;
  * A replica's way to the others. The replica closes the transport.
  *
  * @param genesis completes when the network is known
+ * @param mesh completes when the transport is created, if it has a mesh
  */
-record Connection(CompletableFuture<Genesis> genesis, Function<Genesis, Transport> transport) {
+record Connection(
+    CompletableFuture<Genesis> genesis,
+    Function<Genesis, Transport> transport,
+    CompletableFuture<MeshTransport> mesh) {
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final String HOST = "127.0.0.1";
 
   static Genesis genesis(int nodes, Availability availability) {
@@ -46,6 +53,12 @@ record Connection(CompletableFuture<Genesis> genesis, Function<Genesis, Transpor
    */
   static Connection open(TransportKind kind, int index, int port, Genesis own) {
     CryptoSuite crypto = Ed25519.suite(Ed25519.insecureKeyPair(index));
+    CompletableFuture<MeshTransport> mesh = new CompletableFuture<>();
+    Function<MeshOptions, MeshTransport> opener =
+        options -> {
+          mesh.complete(MeshTransport.open(options));
+          return mesh.join();
+        };
     if (kind.usesCdn()) {
       CdnClientOptions options =
           CdnClientOptions.of(new CdnAddress(HOST, port), crypto.signer(), 0);
@@ -56,14 +69,27 @@ record Connection(CompletableFuture<Genesis> genesis, Function<Genesis, Transpor
               kind == TransportKind.cdn
                   ? client.transport()
                   : FallbackTransport.of(
-                      MeshTransport.open(MeshOptions.of(genesis, crypto)), client.transport()));
+                      opener.apply(MeshOptions.of(genesis, crypto)), client.transport()),
+          mesh);
     }
     return new Connection(
         CompletableFuture.completedFuture(own),
         genesis ->
             kind == TransportKind.nats
                 ? nats(genesis, crypto, port)
-                : mesh(genesis, crypto, index, port));
+                : opener.apply(seeded(MeshOptions.of(genesis, crypto), index, port)),
+        mesh);
+  }
+
+  /** Waits until the mesh, if there is one, is connected to so many members. */
+  void awaitDirectPeers(int count) throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    while (mesh.isDone() && mesh.join().status().connected().size() < count) {
+      if (System.nanoTime() - start > PATIENCE_NANOS) {
+        throw new IOException("a replica has not connected to " + count + " others within 60 s");
+      }
+      Thread.sleep(10);
+    }
   }
 
   private static Transport nats(Genesis genesis, CryptoSuite crypto, int port) {
@@ -71,11 +97,9 @@ record Connection(CompletableFuture<Genesis> genesis, Function<Genesis, Transpor
         NatsOptions.of(genesis, crypto, List.of("nats://" + HOST + ":" + port)));
   }
 
-  private static Transport mesh(Genesis genesis, CryptoSuite crypto, int index, int port) {
-    MeshOptions options = MeshOptions.of(genesis, crypto);
-    return MeshTransport.open(
-        index == 0
-            ? options.withPort(port)
-            : options.withPeers(List.of(new PeerAddress(HOST, port))));
+  private static MeshOptions seeded(MeshOptions options, int index, int port) {
+    return index == 0
+        ? options.withPort(port)
+        : options.withPeers(List.of(new PeerAddress(HOST, port)));
   }
 }

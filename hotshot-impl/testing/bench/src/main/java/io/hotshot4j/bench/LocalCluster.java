@@ -42,13 +42,13 @@ final class LocalCluster implements Cluster {
         IntStream.range(0, settings.nodes()).mapToObj(Ed25519::insecureKeyPair).toList();
     Genesis genesis = Connection.genesis(settings.nodes(), settings.availability());
     List<Transport> transports = new ArrayList<>();
+    List<Connection> connections = new ArrayList<>();
     if (settings.transport() == Settings.TransportKind.memory) {
       MemoryNetwork memory = MemoryNetwork.create();
       keys.forEach(key -> transports.add(memory.endpoint(key.publicKey().toPeerId())));
     } else {
       Relay started = Relay.start(settings);
       relay = Optional.of(started);
-      List<Connection> connections = new ArrayList<>();
       for (int i = 0; i < settings.nodes(); i++) {
         connections.add(Connection.open(settings.transport(), i, started.port(), genesis));
       }
@@ -67,6 +67,10 @@ final class LocalCluster implements Cluster {
       target.replica = replica;
       replicas.add(replica);
       targets.add(target);
+      if (!connections.isEmpty()) {
+        // On one machine, the TLS handshakes of all members at once would exceed their timeout.
+        connections.get(i).awaitDirectPeers(i);
+      }
     }
   }
 

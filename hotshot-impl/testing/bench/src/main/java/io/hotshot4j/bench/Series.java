@@ -78,13 +78,11 @@ abstract class Series extends Program {
     List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments();
     try (Child child = Child.start("run", Bench.class.getName(), arguments, flags, List.of())) {
       List<Figures> figures = new ArrayList<>();
-      for (int loads = options.contains("--then-window") ? 2 : 1; loads > 0; loads--) {
-        for (int i = 0; i < windows; i++) {
-          figures.add(Figures.parse(child.readLine()));
-        }
-        if (windows > 1) {
-          child.readLine(); // Their medians.
-        }
+      for (int i = 0; i < windows; i++) {
+        figures.add(Figures.parse(child.readLine()));
+      }
+      if (windows > 1) {
+        child.readLine(); // Their medians.
       }
       child.await();
       return figures;

@@ -122,12 +122,6 @@ final class Settings {
   @Nullable Integer window;
 
   @Option(
-      names = "--then-window",
-      paramLabel = "W",
-      description = "Afterwards, measure as many windows again with W transactions in flight.")
-  @Nullable Integer thenWindow;
-
-  @Option(
       names = "--rate",
       paramLabel = "R",
       description =
@@ -160,10 +154,6 @@ final class Settings {
     program.requireAtLeast("--warmup-window", warmupWindow, 1);
     program.requireAtLeast("--repeat", repeat, 1);
     program.require(window == null || rate == null, "--window cannot be used with --rate");
-    if (thenWindow != null) {
-      program.requireAtLeast("--then-window", thenWindow, 1);
-      program.require(rate == null, "--then-window cannot be used with --rate");
-    }
     if (rate == null) {
       program.requireAtLeast("--window", window(), 1);
     } else {

@@ -5,6 +5,10 @@ import static io.hotshot4j.bench.MarkdownTable.number;
 import static io.hotshot4j.bench.MarkdownTable.spread;
 
 import io.hotshot4j.bench.Settings.TransportKind;
+import io.hotshot4j.bench.load.Workspace;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -14,9 +18,12 @@ import picocli.CommandLine.Option;
 @Command(
     name = "transports",
     description =
-        "Measures each transport at saturation and with one transaction in flight, in interleaved"
-            + " rounds, and prints a Markdown table. nats needs nats-server on the PATH.")
-final class Transports extends Series {
+        "Measures each transport with one transaction in flight and at saturation, and prints a"
+            + " Markdown table. The networks of one size run side by side and get the load in"
+            + " turns. nats needs nats-server on the PATH.")
+final class Transports extends Program {
+  private static final int SATURATING = 1024;
+
   @Option(names = "--nodes", paramLabel = "N", split = ",", description = "Committee sizes.")
   List<Integer> sizes = List.of(4, 10, 31);
 
@@ -28,10 +35,30 @@ final class Transports extends Series {
   List<TransportKind> kinds = List.of(TransportKind.values());
 
   @Option(
-      names = "--processes-up-to",
-      paramLabel = "N",
-      description = "Larger committees, and the memory transport, run in one JVM.")
-  int processesUpTo = 4;
+      names = "--processes",
+      description =
+          "Run each replica and server in its own process, except for the memory transport. Each"
+              + " JVM then compiles for itself, which needs a warm-up of several minutes.")
+  boolean processes;
+
+  @Option(
+      names = "--warmup",
+      paramLabel = "S",
+      description =
+          "Warm-up of each network with one transaction in flight; saturation gets half of it."
+              + " In one JVM, the later sizes reuse the compiled code and get an eighth.")
+  int warmup = 40;
+
+  @Option(names = "--latency-only", description = "Do not measure at saturation.")
+  boolean latencyOnly;
+
+  @Option(names = "--repeat", paramLabel = "K", description = "Turns of each network and load.")
+  int repeat = 7;
+
+  @Option(names = "--seconds", paramLabel = "S", description = "Length of a turn.")
+  int seconds = 2;
+
+  private final Map<String, List<Figures>> measured = new HashMap<>();
 
   /** See {@code --help}. */
   public static void main(String[] arguments) {
@@ -39,18 +66,62 @@ final class Transports extends Series {
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws Exception {
+    sizes.forEach(size -> requireRange("--nodes", size, 1, 64));
+    requireAtLeast("--warmup", warmup, 0);
+    requireAtLeast("--repeat", repeat, 1);
+    requireAtLeast("--seconds", seconds, 1);
     for (int size : sizes) {
-      for (TransportKind kind : kinds) {
-        boolean isSeparate = size <= processesUpTo && kind != TransportKind.memory;
-        String where = isSeparate ? " --processes" : "";
-        add(
-            name(size, kind),
-            "--nodes " + size + " --transport " + kind + where + " --then-window 1");
-      }
+      compare(size);
     }
-    System.out.print(table(sizes, kinds, measure()));
-    return report();
+    System.out.print(table(sizes, kinds, measured));
+    return 0;
+  }
+
+  private record Network(String name, Settings settings, Measurement measurement) {
+    Figures turn(int window, int seconds) throws InterruptedException {
+      settings.window = window;
+      settings.load(measurement.generator());
+      measurement.window(name + ", settling", 1);
+      Figures figures = measurement.window(name + ", " + window + " in flight", seconds);
+      measurement.generator().drain();
+      return figures;
+    }
+  }
+
+  private void compare(int size) throws Exception {
+    List<Network> networks = new ArrayList<>();
+    try (Workspace workspace = new Workspace()) {
+      for (TransportKind kind : kinds) {
+        Settings settings = new Settings();
+        settings.nodes = size;
+        settings.transport = kind;
+        settings.processes = processes && kind != TransportKind.memory;
+        networks.add(new Network(name(size, kind), settings, new Measurement(settings, workspace)));
+      }
+      int warmupSeconds = processes || measured.isEmpty() ? warmup : warmup / 8;
+      alternate(networks, 1, warmupSeconds);
+      if (!latencyOnly) {
+        alternate(networks, SATURATING, warmupSeconds / 2);
+      }
+    } finally {
+      networks.forEach(network -> network.measurement().close());
+    }
+  }
+
+  /** The speed of a shared machine drifts, so the turns are short and their order is reversed. */
+  private void alternate(List<Network> networks, int window, int warmupSeconds)
+      throws InterruptedException {
+    for (Network network : networks) {
+      network.turn(window, warmupSeconds);
+    }
+    for (int round = 0; round < repeat; round++) {
+      for (Network network : networks) {
+        Figures figures = network.turn(window, seconds);
+        measured.computeIfAbsent(network.name(), name -> new ArrayList<>()).add(figures);
+      }
+      Collections.reverse(networks);
+    }
   }
 
   private static String name(int size, TransportKind kind) {
@@ -74,8 +145,7 @@ final class Transports extends Series {
             .cell("p50 ms", median(saturated(own), "latencyP50Millis"))
             .cell("one in flight, p50 ms", spread(single(own), "latencyP50Millis"))
             .cell("p50 relative to cdn", ratio(single(own), single(cdn), "latencyP50Millis"))
-            .cell("errors", number(MarkdownTable.of(own, "errors").max()))
-            .cell("other CPU s", number(MarkdownTable.of(own, "otherCpuSeconds").max()));
+            .cell("errors", number(MarkdownTable.of(own, "errors").max()));
       }
     }
     return table.toString();

@@ -68,7 +68,7 @@ class MarkdownTableTest {
             List.of(Settings.TransportKind.mesh),
             Map.of("cdn, n = 4", bothLoads(1000, 4), "mesh, n = 4", bothLoads(900, 2)));
     assertEquals(
-        "| 4 | mesh | 900 | 0.900 | 50.0 | 2.00 | 0.500 | – | – |", table.lines().toList().get(2));
+        "| 4 | mesh | 900 | 0.900 | 50.0 | 2.00 | 0.500 | – |", table.lines().toList().get(2));
   }
 
   private static List<Figures> bothLoads(int saturatedRate, int singleMillis) {
