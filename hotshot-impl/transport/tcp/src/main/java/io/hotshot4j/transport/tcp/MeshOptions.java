@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 
 /** The settings of a {@link MeshTransport}. Immutable: each {@code with} method returns a copy. */
 public final class MeshOptions {
-  /** The default of {@link #withPiecesFrom}: 4 MiB. */
-  public static final long DEFAULT_PIECES_FROM = 4 << 20;
+  /** The default of {@link #withPiecesFrom}: 1 MiB. */
+  public static final long DEFAULT_PIECES_FROM = 1 << 20;
 
   private static final int MAX_OBSERVERS = 1_024;
 
