@@ -14,6 +14,7 @@ import io.hotshot4j.transport.cdn.internal.protocol.Lane;
 import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
 import io.hotshot4j.transport.cdn.internal.protocol.Wire;
+import io.hotshot4j.transport.netty.internal.Frames;
 import io.hotshot4j.transport.netty.internal.SendQueue;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
@@ -117,7 +118,7 @@ final class RelayTransport implements ReportingTransport {
 
   @Override
   public SendResult send(PeerId to, ByteBuffer frame) {
-    check(frame);
+    Frames.check(frame, maxPayload);
     if (closed || handler == null) {
       return SendResult.CLOSED;
     }
@@ -128,21 +129,11 @@ final class RelayTransport implements ReportingTransport {
 
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
-    check(frame);
+    Frames.check(frame, maxPayload);
     if (closed || handler == null) {
       return SendResult.CLOSED;
     }
     return queue(Wire.BROADCAST, topic.name().getBytes(StandardCharsets.US_ASCII), frame);
-  }
-
-  private void check(ByteBuffer frame) {
-    if (!frame.hasArray()) {
-      throw new IllegalArgumentException("a frame must be a heap buffer that is not read-only");
-    }
-    if (frame.remaining() > maxPayload) {
-      throw new IllegalArgumentException(
-          "a frame may have at most " + maxPayload + " bytes, not " + frame.remaining());
-    }
   }
 
   private SendResult queue(int type, byte[] target, ByteBuffer frame) {

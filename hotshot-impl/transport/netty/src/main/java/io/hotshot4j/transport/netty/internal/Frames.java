@@ -1,4 +1,4 @@
-package io.hotshot4j.transport.tcp.internal;
+package io.hotshot4j.transport.netty.internal;
 
 import java.nio.ByteBuffer;
 
