@@ -97,8 +97,12 @@ class OptionVariablesTest {
 
   @TempDir Path directory;
 
-  /** An option of a program and the variable that stands in for it. */
-  record Case(Function<Map<String, String>, CommandLine> program, String option, String variable) {
+  /** An option of a program and the variable that stands in for it. Nothing parses with spec. */
+  record Case(
+      Function<Map<String, String>, CommandLine> program,
+      CommandSpec spec,
+      String option,
+      String variable) {
     /** What the option is with so much in the environment and on the command line. */
     String value(Map<String, String> environment, String... arguments) {
       Map<String, String> all = new HashMap<>(environment);
@@ -115,10 +119,6 @@ class OptionVariablesTest {
       String[] more = needsFile ? new String[] {"file"} : new String[0];
       line.parseArgs(Stream.concat(Stream.of(more), Stream.of(arguments)).toArray(String[]::new));
       return String.valueOf(line.getCommandSpec().findOption(option).<Object>getValue());
-    }
-
-    CommandSpec spec() {
-      return program.apply(Map.of()).getCommandSpec();
     }
 
     @Override
@@ -144,12 +144,15 @@ class OptionVariablesTest {
             KeygenProgram::commandLine,
             SequencerProgram::commandLine,
             environment -> VerifyProgram.commandLine(environment, InputStream.nullInputStream()))
-        .flatMap(
-            program ->
-                program.apply(Map.of()).getCommandSpec().options().stream()
-                    .filter(option -> !variableOf(option).isEmpty())
-                    .filter(option -> !option.longestName().equals(ServiceArguments.CONFIG))
-                    .map(option -> new Case(program, option.longestName(), variableOf(option))));
+        .flatMap(OptionVariablesTest::optionsOf);
+  }
+
+  private static Stream<Case> optionsOf(Function<Map<String, String>, CommandLine> program) {
+    CommandSpec spec = program.apply(Map.of()).getCommandSpec();
+    return spec.options().stream()
+        .filter(option -> !variableOf(option).isEmpty())
+        .filter(option -> !option.longestName().equals(ServiceArguments.CONFIG))
+        .map(option -> new Case(program, spec, option.longestName(), variableOf(option)));
   }
 
   @ParameterizedTest
