@@ -189,9 +189,17 @@
                 <property name="made" value="${project.build.directory}/sample"/>
                 <delete dir="${made}"/>
                 <mkdir dir="${made}"/>
+                <!-- The JVM archives no class of a signed jar, and checks the signature at every start. -->
+                <jar destfile="${made}/unsigned.jar" compress="false">
+                  <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" excludes="META-INF/*.MF,META-INF/*.SF,META-INF/*SA"/>
+                  <manifest><attribute name="Multi-Release" value="true"/></manifest>
+                </jar>
+                <move file="${made}/unsigned.jar"
+                    tofile="${project.build.directory}/lib/bcprov-jdk18on-${bouncycastle.version}.jar"/>
                 <java classname="io.hotshot4j.examples.sequencer.cli.SampleProgram"
                     fork="true" failonerror="false" timeout="120000" output="${made}/log">
                   <jvmarg value="-XX:ArchiveClassesAtExit=${made}/classes.jsa"/>
+                  <jvmarg line="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"/>
                   <classpath path="${project.build.directory}/${project.build.finalName}.jar"/>
                   <arg value="${made}/state"/>
                 </java>
