@@ -7,9 +7,9 @@ import io.hotshot4j.runtimesim.mutant.RuntimeMutant;
 import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.sim.kit.FreshSeeds;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
@@ -50,7 +50,7 @@ class AwayMembersTest {
   }
 
   @Test
-  void theyComeBackWithTheRegressionSeedsAndTheFirstOnes() {
+  void theyComeBackWithTheRegressionSeedsAndTheFirstOnes() throws InterruptedException {
     run(
         LongStream.concat(
             REGRESSIONS.stream().mapToLong(Long::longValue), LongStream.rangeClosed(1, FAST_SEEDS)),
@@ -59,7 +59,7 @@ class AwayMembersTest {
 
   @Test
   @Tag("slow")
-  void theyComeBackWhateverGoesWrong() {
+  void theyComeBackWhateverGoesWrong() throws InterruptedException {
     long fresh = FreshSeeds.first("away members");
     System.out.printf("seeds %d..%d and %d..%d%n", FAST_SEEDS + 1, FIXED, fresh, fresh + FRESH - 1);
     LongStream seeds =
@@ -71,18 +71,21 @@ class AwayMembersTest {
   }
 
   /** Fails if any seed violates anything, and returns how many snapshots were restored. */
-  private static long run(LongStream seeds, @Nullable Consumer<String> log) {
-    long restored = 0;
-    List<String> broken = new ArrayList<>();
-    for (long seed : seeds.toArray()) {
-      RuntimeSimulation simulation = simulation(seed, 20, log);
-      turnOff(simulation, 14 * SECOND);
-      RunReport report = simulation.run();
-      restored += simulation.restored();
-      report.violation().ifPresent(violation -> broken.add(report.summary()));
-    }
-    assertEquals(List.of(), broken);
-    return restored;
+  private static long run(LongStream seeds, @Nullable Consumer<String> log)
+      throws InterruptedException {
+    AtomicLong restored = new AtomicLong();
+    List<Optional<String>> violations =
+        Runs.inParallel(
+            seeds.boxed().toList(),
+            seed -> {
+              RuntimeSimulation simulation = simulation(seed, 20, log);
+              turnOff(simulation, 14 * SECOND);
+              RunReport report = simulation.run();
+              restored.addAndGet(simulation.restored());
+              return report.violation().map(violation -> report.summary());
+            });
+    assertEquals(List.of(), violations.stream().flatMap(Optional::stream).toList());
+    return restored.get();
   }
 
   /**
@@ -91,24 +94,30 @@ class AwayMembersTest {
    */
   @Test
   @Tag("slow")
-  void aCrashAnywhereOnTheWayIsGoneOnFrom() {
+  void aCrashAnywhereOnTheWayIsGoneOnFrom() throws InterruptedException {
     long[] restored = {0};
     RuntimeSimulation undisturbed =
         late(time -> restored[0] = restored[0] == 0 ? time : restored[0]);
     assertEquals(Optional.empty(), undisturbed.run().violation());
     assertTrue(restored[0] > 0, "no snapshot was needed");
-    for (int moment = -CRASHES / 2; moment < CRASHES / 2; moment++) {
-      RuntimeSimulation simulation = late(null);
-      Host late = simulation.hosts().get(LATE);
-      simulation
-          .universe()
-          .time
-          .at(restored[0] + moment * CRASH_EVERY_NANOS, () -> late.crash(true));
-      RunReport report = simulation.run();
-      String when = "power lost " + moment * CRASH_EVERY_NANOS + " ns after the restore: ";
-      assertEquals(Optional.empty(), report.violation(), () -> when + report.summary());
-      assertTrue(simulation.restored() > 0, when);
+    List<Optional<String>> failures =
+        Runs.inParallel(
+            LongStream.range(-CRASHES / 2, CRASHES / 2).boxed().toList(),
+            moment -> crash(restored[0], moment * CRASH_EVERY_NANOS));
+    assertEquals(List.of(), failures.stream().flatMap(Optional::stream).toList());
+  }
+
+  /** Returns what went wrong, if anything, when power was lost so long after the restore. */
+  private static Optional<String> crash(long restoredNanos, long afterNanos) {
+    RuntimeSimulation simulation = late(null);
+    Host late = simulation.hosts().get(LATE);
+    simulation.universe().time.at(restoredNanos + afterNanos, () -> late.crash(true));
+    RunReport report = simulation.run();
+    String when = "power lost " + afterNanos + " ns after the restore: ";
+    if (report.violation().isPresent()) {
+      return Optional.of(when + report.summary());
     }
+    return simulation.restored() > 0 ? Optional.empty() : Optional.of(when + "nothing restored");
   }
 
   /** Once the network has begun: who comes later has nothing that it could go on from. */
