@@ -187,24 +187,36 @@
             <configuration>
               <target>
                 <property name="made" value="${project.build.directory}/sample"/>
-                <delete dir="${made}"/>
-                <mkdir dir="${made}"/>
-                <!-- The JVM archives no class of a signed jar, and checks the signature at every start. -->
-                <jar destfile="${made}/unsigned.jar" compress="false">
-                  <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" excludes="META-INF/*.MF,META-INF/*.SF,META-INF/*SA"/>
-                  <manifest><attribute name="Multi-Release" value="true"/></manifest>
-                </jar>
-                <move file="${made}/unsigned.jar"
-                    tofile="${project.build.directory}/lib/bcprov-jdk18on-${bouncycastle.version}.jar"/>
-                <java classname="io.hotshot4j.examples.sequencer.cli.SampleProgram"
-                    fork="true" failonerror="false" timeout="120000" output="${made}/log">
-                  <jvmarg value="-XX:ArchiveClassesAtExit=${made}/classes.jsa"/>
-                  <jvmarg line="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"/>
+                <!-- The JVM accepts the last archive only if it and all jars are unchanged. -->
+                <java classname="io.hotshot4j.examples.sequencer.cli.KeygenProgram" fork="true" outputproperty="loaded">
+                  <jvmarg line="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:class+load"/>
+                  <jvmarg value="-XX:SharedArchiveFile=${project.build.directory}/classes.jsa"/>
                   <classpath path="${project.build.directory}/${project.build.finalName}.jar"/>
-                  <arg value="${made}/state"/>
+                  <arg value="--version"/>
                 </java>
-                <!-- Whole or not at all: the JVM does not survive half an archive. -->
-                <move file="${made}/classes.jsa" todir="${project.build.directory}" failonerror="false"/>
+                <condition property="accepted">
+                  <contains string="${loaded}" substring="common.cli.Programs source: shared objects file"/>
+                </condition>
+                <sequential xmlns:unless="ant:unless" unless:set="accepted">
+                  <delete dir="${made}"/>
+                  <mkdir dir="${made}"/>
+                  <!-- The JVM archives no class of a signed jar, and checks the signature at every start. -->
+                  <jar destfile="${made}/unsigned.jar" compress="false">
+                    <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" excludes="META-INF/*.MF,META-INF/*.SF,META-INF/*SA"/>
+                    <manifest><attribute name="Multi-Release" value="true"/></manifest>
+                  </jar>
+                  <move file="${made}/unsigned.jar"
+                      tofile="${project.build.directory}/lib/bcprov-jdk18on-${bouncycastle.version}.jar"/>
+                  <java classname="io.hotshot4j.examples.sequencer.cli.SampleProgram"
+                      fork="true" failonerror="false" timeout="120000" output="${made}/log">
+                    <jvmarg value="-XX:ArchiveClassesAtExit=${made}/classes.jsa"/>
+                    <jvmarg line="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"/>
+                    <classpath path="${project.build.directory}/${project.build.finalName}.jar"/>
+                    <arg value="${made}/state"/>
+                  </java>
+                  <!-- Whole or not at all: the JVM does not survive half an archive. -->
+                  <move file="${made}/classes.jsa" todir="${project.build.directory}" failonerror="false"/>
+                </sequential>
               </target>
             </configuration>
           </execution>
