@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 
+@Tag("slow-network")
 class BenchTest {
   private static final List<String> PROMISED =
       List.of(

@@ -8,13 +8,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
  * Runs the test classes of {@code process} packages one at a time, across the modules that Maven
- * builds in parallel. Each starts a network of JVMs, and two of those would starve each other.
+ * builds in parallel. Each starts a network of JVMs, and two of those would starve each other. The
+ * same goes for a class tagged {@code slow-network}, which starts none in the fast tier.
  */
 public final class OneNetworkAtATime implements TestExecutionListener {
   private @Nullable FileChannel lock;
@@ -45,7 +47,10 @@ public final class OneNetworkAtATime implements TestExecutionListener {
   }
 
   private static boolean startsNetwork(TestIdentifier test) {
+    boolean isTagged =
+        test.getTags().contains(TestTag.create("slow-network"))
+            && !TierFilter.tier().equals("fast");
     return test.getSource().orElse(null) instanceof ClassSource source
-        && source.getClassName().matches(".*\\.process\\.\\w+");
+        && (isTagged || source.getClassName().matches(".*\\.process\\.\\w+"));
   }
 }
