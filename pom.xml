@@ -48,6 +48,10 @@
     <argLine>${test.jvm} -XX:TieredStopAtLevel=1</argLine>
     <!-- The profiles "slow" and "full" select the other tiers; see TierFilter. -->
     <test.tier>fast</test.tier>
+    <!-- Modules whose tests run in virtual time are skipped by the first, all others by the second; see .ci/run. -->
+    <skipVirtualTime>false</skipVirtualTime>
+    <skipRealTime>false</skipRealTime>
+    <skipTests>${skipRealTime}</skipTests>
     <test.shared>${maven.multiModuleProjectDirectory}/hotshot-impl/testing/checks/src/shared</test.shared>
     <!-- What tests print goes to target/*-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>

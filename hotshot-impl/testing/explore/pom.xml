@@ -14,6 +14,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <skipTests>${skipVirtualTime}</skipTests>
   </properties>
 
   <dependencies>
