@@ -209,11 +209,19 @@
                       tofile="${project.build.directory}/lib/bcprov-jdk18on-${bouncycastle.version}.jar"/>
                   <java classname="io.hotshot4j.examples.sequencer.cli.SampleProgram"
                       fork="true" failonerror="false" timeout="120000" output="${made}/log">
-                    <jvmarg value="-XX:ArchiveClassesAtExit=${made}/classes.jsa"/>
+                    <jvmarg value="-XX:DumpLoadedClassList=${made}/classes"/>
                     <jvmarg line="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"/>
                     <classpath path="${project.build.directory}/${project.build.finalName}.jar"/>
                     <arg value="${made}/state"/>
                   </java>
+                  <!-- A static archive: a dynamic one leaves out old class files, such as picocli's. -->
+                  <exec executable="${java.home}/bin/java" failonerror="false" timeout="120000" output="${made}/dump.log">
+                    <arg line="-Xshare:dump -Xmx512m -XX:+UseSerialGC"/>
+                    <arg value="-XX:SharedClassListFile=${made}/classes"/>
+                    <arg value="-XX:SharedArchiveFile=${made}/classes.jsa"/>
+                    <arg value="-cp"/>
+                    <arg file="${project.build.directory}/${project.build.finalName}.jar"/>
+                  </exec>
                   <!-- Whole or not at all: the JVM does not survive half an archive. -->
                   <move file="${made}/classes.jsa" todir="${project.build.directory}" failonerror="false"/>
                 </sequential>
