@@ -62,6 +62,7 @@ public final class ApiServer implements AutoCloseable {
     BlockAnswers answers = new BlockAnswers(decided);
     Streams streams =
         new Streams(decided, answers, settings.trustedProxies(), settings.pageOrigins());
+    Submission submission = new Submission(node, guards.tokens());
     Javalin server =
         Javalin.create(
             config -> {
@@ -78,7 +79,7 @@ public final class ApiServer implements AutoCloseable {
               // Answers are compressed for who takes that.
               config.routes.before(context -> context.header("Vary", "Accept-Encoding"));
               config.routes.before(settings.pageOrigins()::answer);
-              new Submission(node, guards.tokens()).register(config.routes, BASE);
+              submission.register(config.routes, BASE);
               Throttle large = new Throttle(LARGE_ANSWERS);
               Lasting lasting = new Lasting(node);
               new Availability(decided, answers, lasting, large).register(config.routes, BASE);
