@@ -7,13 +7,20 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.BoundedBody;
 import io.hotshot4j.examples.common.http.ForeignPages;
+import io.hotshot4j.examples.common.http.Guards;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.common.http.SubmitTokens;
+import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.query.internal.db.ChainReader;
+import io.javalin.config.JavalinConfig;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +58,52 @@ final class Submission {
     this.tokens = tokens;
   }
 
+  Submission(
+      NodeGateway node, ChainReader unusedChain, Guards guards, TrustedProxies unusedProxies) {
+    this(node, guards.tokens());
+  }
+
+  /** Reads a whole request body; every fault of it is an {@link ApiError}. */
+  interface BodyReader {
+    Transaction read(ByteBuffer body, boolean isBinary);
+  }
+
+  /** Makes the response for a transaction that the node has taken. It must not block. */
+  interface Answerer {
+    Answer answer(Transaction transaction, boolean wantsBinary);
+  }
+
+  /** A response with the status 200. */
+  record Answer(String contentType, Bytes body) {}
+
+  private record Added(String prefix, BodyReader reader, Answerer answerer) {}
+
+  private final List<Added> added = new ArrayList<>();
+
+  /** Adds {@code submit/submit} in every version under a prefix. Call it before registering. */
+  Submission add(String prefix, BodyReader reader, Answerer answerer) {
+    added.add(new Added(prefix, reader, answerer));
+    return this;
+  }
+
+  void register(JavalinConfig config) {
+    register(config.routes, "/v0");
+    for (Added route : added) {
+      config.routes.post(route.prefix() + "/v0/submit/submit", c -> submit(c, route));
+    }
+  }
+
+  private void submit(Context context, Added route) throws IOException, InterruptedException {
+    Optional<String> submitter = tokens.map(known -> admit(context, known));
+    String type = mediaType(context.contentType());
+    ForeignPages.refuse(context, type);
+    byte[] body = new BoundedBody(context.req().getInputStream(), MAX_JSON).readAllBytes();
+    Transaction transaction = route.reader().read(ByteBuffer.wrap(body), type.equals(BINARY));
+    take(transaction, submitter);
+    Answer answer = route.answerer().answer(transaction, Binary.isWanted(context));
+    context.contentType(answer.contentType()).result(answer.body().toByteArray());
+  }
+
   void register(RoutesConfig routes, String base) {
     routes.post(base + "/submit/submit", c -> submit(c, SubmitBody.CURRENT, MAX_JSON));
     routes.post("/api/submit", c -> submit(c, SubmitBody.LEGACY, MAX_LEGACY_JSON));
@@ -67,11 +120,14 @@ final class Submission {
       drain(context.req().getInputStream());
       throw e;
     }
+    take(transaction, submitter);
+    Json.write(context, transaction.hash().toString());
+  }
+
+  private void take(Transaction transaction, Optional<String> submitter)
+      throws InterruptedException {
     switch (answer(transaction)) {
-      case ACCEPTED, DUPLICATE -> {
-        submitter.ifPresent(node::submittedBy);
-        Json.write(context, transaction.hash().toString());
-      }
+      case ACCEPTED, DUPLICATE -> submitter.ifPresent(node::submittedBy);
       case POOL_FULL ->
           throw ApiError.of(429, "pool_full", "the transaction pool is full; try again later");
       case TOO_LARGE ->

@@ -14,9 +14,12 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.text.UserText;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +57,17 @@ final class SubmitBody {
 
   private SubmitBody(boolean legacy) {
     this.legacy = legacy;
+  }
+
+  /** Reads a whole body from a heap buffer; every fault of it is an {@link ApiError}. */
+  Transaction read(ByteBuffer body, int maxPayloadBytes) {
+    try {
+      return read(
+          new ByteArrayInputStream(body.array(), body.position(), body.remaining()),
+          maxPayloadBytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Reads one JSON document; every fault of it is an {@link ApiError}. */

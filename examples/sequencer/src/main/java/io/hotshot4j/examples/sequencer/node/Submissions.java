@@ -6,6 +6,8 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.query.internal.db.QueryDatabase;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,6 +33,16 @@ final class Submissions {
   /** Applies the size limits of a network to early transactions. */
   void learn(Genesis network) {
     early.learn(network);
+  }
+
+  /** Opens the accepted log for the life of the process. The caller closes it. */
+  AcceptedLog keepIn(Path file, QueryDatabase database) {
+    AcceptedLog log =
+        AcceptedLog.open(
+            file, PoolLimits.defaults(), hash -> database.reader().transaction(hash).isPresent());
+    database.beforeForgetting(log::letGo);
+    keepIn(log);
+    return log;
   }
 
   /** Stores accepted transactions in a log, which replaces any earlier one. */
