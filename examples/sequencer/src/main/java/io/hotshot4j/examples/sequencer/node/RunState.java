@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class RunState {
   private final LongSupplier nanoClock;
   private volatile Supplier<Optional<String>> trouble = Optional::empty;
+  private volatile boolean isBacklogged;
   private @Nullable HotShotNode node;
   private @Nullable Health health;
   private String waitingFor;
@@ -27,6 +28,15 @@ final class RunState {
   /** Makes the node unready while the supplier gives a reason why queries fail. */
   void needs(Supplier<Optional<String>> queries) {
     trouble = queries;
+  }
+
+  /** Returns whether queries are so far behind the chain that submitters must slow down. */
+  boolean isBacklogged() {
+    return isBacklogged;
+  }
+
+  void setBacklogged(boolean now) {
+    isBacklogged = now;
   }
 
   synchronized void waitingFor(String what) {

@@ -1,5 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
+import io.hotshot4j.api.types.Payload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,8 @@ final class Arrivals {
   private final Set<Waiting> all = ConcurrentHashMap.newKeySet();
 
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+  private final List<ChainReader.Listener> payloadListeners = new CopyOnWriteArrayList<>();
 
   private record Waiting(long height, CompletableFuture<Void> arrival) {}
 
@@ -49,6 +52,17 @@ final class Arrivals {
   /** Has one told of everything that comes from now on. */
   void listen(Runnable listener) {
     listeners.add(listener);
+  }
+
+  void listen(ChainReader.Listener listener) {
+    payloadListeners.add(listener);
+  }
+
+  /** Reports that the payload of a block can be queried. */
+  void announce(long height, Payload payload) {
+    if (!payload.transactions().isEmpty()) {
+      payloadListeners.forEach(each -> each.onTransactions(height, payload.transactions()));
+    }
   }
 
   /** How many wait. */

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTable;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -76,6 +78,25 @@ public final class ChainReader implements BlockReader {
    */
   public void onChange(Runnable listener) {
     arrivals.listen(listener);
+  }
+
+  /** Receives the transactions of decided blocks. */
+  public interface Listener {
+    /** Runs on the thread that writes, and must be quick. The list is in the block's order. */
+    void onTransactions(long height, List<Transaction> transactions);
+  }
+
+  /**
+   * Reports each payload with transactions from now on, once it can be queried. A payload may be
+   * reported more than once, and one that arrives after its header is reported out of order.
+   */
+  public void onTransactions(Listener listener) {
+    arrivals.listen(listener);
+  }
+
+  /** Returns the look-up by a second hash of transactions. Every call must define the same hash. */
+  public SecondHashes bySecondHash(Function<Transaction, Hash> definition) {
+    return new SecondHashes(this, definition);
   }
 
   /** Reads of what blocks have of a namespace. */

@@ -370,6 +370,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return run(
         () -> {
           update(writing(at), (connection, there) -> chain.fill(connection, there, at, payload));
+          arrivals.announce(at, payload);
           arrivals.tellListeners();
           former.ifPresent(old -> old.replacedBy(height, reader));
         });
@@ -381,6 +382,9 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return run(
         () -> {
           update(writing(first), (connection, there) -> chain.write(connection, there, blocks));
+          for (Entry entry : blocks) {
+            entry.payload().ifPresent(it -> arrivals.announce(entry.block().height().value(), it));
+          }
           arrivals.tellListeners();
           if ((first - 1) / PRUNE_EVERY != (first - 1 + blocks.size()) / PRUNE_EVERY) {
             housekeeping.pruneInSteps();
