@@ -4,8 +4,9 @@ import java.net.URI;
 import java.time.Duration;
 
 /**
- * Receives notice of node failures, on the thread that uses the client or stream. Without a
- * listener, they are logged through {@link System.Logger}.
+ * Receives notice of node failures, on the thread that uses the client or stream, or for {@link
+ * HotShotClient#submitAsync} on one of the client's threads. Without a listener, they are logged
+ * through {@link System.Logger}.
  */
 @FunctionalInterface
 public interface ClientListener {
@@ -18,7 +19,8 @@ public interface ClientListener {
   void nodeLeft(URI node, String reason);
 
   /**
-   * Called when all nodes have failed in a row. A stream keeps retrying.
+   * Called when all nodes have failed in a row. A stream keeps retrying, and an asynchronous
+   * submission retries if a pool was full.
    *
    * @param pause the delay before the next attempt, which grows with each round of failures
    */

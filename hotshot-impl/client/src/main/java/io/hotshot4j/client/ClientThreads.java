@@ -41,6 +41,10 @@ final class ClientThreads implements ThreadFactory {
     return http;
   }
 
+  boolean ownsCurrent() {
+    return threads.contains(Thread.currentThread());
+  }
+
   /** Ends the HTTP client's thread and the pool; waits for them unless called by one of them. */
   void end(ExecutorService pool) {
     Thread adopted = selector;
@@ -55,7 +59,7 @@ final class ClientThreads implements ThreadFactory {
 
   private void join(Thread thread) {
     try {
-      if (!threads.contains(Thread.currentThread())) {
+      if (!ownsCurrent()) {
         thread.join(PATIENCE_MILLIS);
       }
     } catch (InterruptedException e) {

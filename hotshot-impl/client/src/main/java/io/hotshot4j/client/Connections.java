@@ -3,6 +3,7 @@ package io.hotshot4j.client;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,32 @@ final class Connections implements AutoCloseable {
   /** Where answers are checked. */
   ExecutorService threads() {
     return threads;
+  }
+
+  /** Runs a task on one of the client's threads or, once they have ended, on the caller's. */
+  void execute(Runnable task) {
+    try {
+      threads.execute(task);
+    } catch (RejectedExecutionException e) {
+      task.run();
+    }
+  }
+
+  boolean isOwnThread() {
+    return own.ownsCurrent();
+  }
+
+  /** Returns a future that completes after a delay, or earlier if the client is closed. */
+  CompletableFuture<Void> after(Duration delay) {
+    return CompletableFuture.runAsync(
+        () -> {
+          try {
+            pause(delay.toNanos());
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        },
+        this::execute);
   }
 
   /**
@@ -98,13 +126,13 @@ final class Connections implements AutoCloseable {
       return (RuntimeException) failure;
     }
     if (failure instanceof TimeoutException) {
-      return NodeFault.of("no complete response within " + patience.toMillis() + " ms");
+      return NodeFault.silence("no complete response within " + patience.toMillis() + " ms");
     }
-    if (failure instanceof ConnectException) {
-      return NodeFault.of("cannot connect to the node");
+    if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
+      return NodeFault.silence("cannot connect to the node");
     }
     if (failure instanceof IOException) {
-      return NodeFault.of("the connection was lost: " + failure.getMessage());
+      return NodeFault.undelivered("the connection was lost: " + failure.getMessage());
     }
     return new CompletionException(failure);
   }

@@ -33,6 +33,7 @@ public final class HotShotClient implements AutoCloseable {
   private final ClientListener listener;
   private final Optional<String> token;
   private final Ring ring;
+  private final AsyncSubmissions submissions;
 
   private HotShotClient(
       Network network,
@@ -51,6 +52,7 @@ public final class HotShotClient implements AutoCloseable {
         new Ring(
             uris.stream().map(uri -> new Node(uri, connections, network, pace, token)).toList(),
             listener);
+    this.submissions = new AsyncSubmissions(ring, connections, pace);
   }
 
   /**
@@ -199,12 +201,33 @@ public final class HotShotClient implements AutoCloseable {
    * Resubmitting it returns the same hash, and has no effect on a node that remembers it. The same
    * bytes can still be decided more than once, so consumers need their own replay protection.
    *
+   * <p>Concurrent submissions share requests. A lone submission is sent at once.
+   *
    * @param namespace the transaction's namespace, an unsigned number
    * @throws ClientException if no node accepts the transaction
    */
   public Hash submit(long namespace, Bytes payload) {
     Transaction transaction = new NamespacedTransaction(namespace, payload).toTransaction();
     return ask(node -> node.submit(transaction));
+  }
+
+  /**
+   * Submits a transaction like {@link #submit}, without waiting for a node. Pending submissions
+   * share requests, and may be ordered differently from the calls. If no node accepts a transaction
+   * and a pool was full, it is retried for about 10 seconds.
+   *
+   * <p>This method blocks while 32 MiB of submissions are pending. Callbacks of the result run on
+   * the client's threads and should not block; there, a submission fails instead of waiting for
+   * room. Cancelling the result stops failover and retries, but a node may still get the
+   * transaction.
+   *
+   * @param namespace the transaction's namespace, an unsigned number
+   * @return the hash, or a {@link ClientException} if no node accepts the transaction, the calling
+   *     thread is interrupted, or the client is closed meanwhile
+   */
+  public CompletableFuture<Hash> submitAsync(long namespace, Bytes payload) {
+    requireOpen();
+    return submissions.submit(new NamespacedTransaction(namespace, payload).toTransaction());
   }
 
   /**
@@ -237,32 +260,27 @@ public final class HotShotClient implements AutoCloseable {
     return new NamespaceStream(namespace, from, connections, ring, pace);
   }
 
-  /** Asks one node after the other. Who refuses what the next one takes is left, too. */
+  /** Asks one node after the other. */
   private <T> T ask(Function<Node, CompletableFuture<T>> question) {
-    if (connections.isClosed()) {
-      throw new IllegalStateException("the client is closed");
-    }
-    List<Node> order = ring.inOrder();
-    NodeFault last = NodeFault.of("not asked");
-    for (int i = 0; i < order.size(); i++) {
-      Node node = order.get(i);
+    requireOpen();
+    Round round = new Round(ring);
+    while (true) {
       try {
-        T answer = await(node.uri(), question.apply(node));
-        if (i > 0 && last.isRefusal()) {
-          ring.leave(order.get(i - 1), node, last.reason() + ", but " + node + " accepted it");
-        }
+        T answer = await(round.node().uri(), question.apply(round.node()));
+        round.succeeded();
         return answer;
       } catch (NodeFault e) {
-        if (e.needsUpgrade()) {
-          throw new UpgradeRequiredException(node.uri(), e);
-        }
-        last = e;
-        if (!e.isRefusal()) {
-          ring.leave(node, e.reason());
+        if (!round.failed(e)) {
+          throw round.failure();
         }
       }
     }
-    throw new ClientException(order.get(order.size() - 1).uri(), last.reason(), last);
+  }
+
+  private void requireOpen() {
+    if (connections.isClosed()) {
+      throw new IllegalStateException("the client is closed");
+    }
   }
 
   static <T> T await(URI node, CompletableFuture<T> answer) {
@@ -273,17 +291,27 @@ public final class HotShotClient implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new ClientException(node, "interrupted during the request", e);
     } catch (CancellationException e) {
-      throw new ClientException(node, "the client was closed during the request", e);
+      throw unanswered(node, e);
     } catch (ExecutionException e) {
       Throwable cause = Connections.cause(e);
       if (cause instanceof NodeFault fault) {
         throw fault;
       }
-      throw new ClientException(node, "the request failed: " + cause, cause);
+      throw unanswered(node, cause);
     }
   }
 
-  /** Cancels all requests and streams of this client and waits for its threads to end. */
+  /** Returns the exception for a failure that is not the node's fault. */
+  static ClientException unanswered(URI node, Throwable cause) {
+    return cause instanceof CancellationException
+        ? new ClientException(node, "the client was closed during the request", cause)
+        : new ClientException(node, "the request failed: " + cause, cause);
+  }
+
+  /**
+   * Cancels all requests, pending submissions and streams of this client, and waits for its threads
+   * to end.
+   */
   @Override
   public void close() {
     connections.close();

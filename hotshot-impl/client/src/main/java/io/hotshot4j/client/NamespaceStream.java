@@ -143,11 +143,9 @@ public final class NamespaceStream implements AutoCloseable {
     lag.forget();
     failures++;
     if (failures % ring.size() == 0) {
-      int doublings = Math.min(failures / ring.size() - 1, 16);
-      long pause =
-          Math.min(pace.longestPause().toNanos(), pace.firstPause().toNanos() << doublings);
-      ring.allFailed(Duration.ofNanos(pause));
-      pausedUntil = System.nanoTime() + pause;
+      Duration pause = pace.pause(failures / ring.size() - 1);
+      ring.allFailed(pause);
+      pausedUntil = System.nanoTime() + pause.toNanos();
     }
   }
 

@@ -46,6 +46,7 @@ final class Node {
   private final Network network;
   private final Pace pace;
   private final Optional<String> token;
+  private final SubmitQueue submissions;
 
   /** Whether it has said that it is of the network, since it last failed. */
   private volatile boolean isMember;
@@ -59,6 +60,12 @@ final class Node {
     this.network = network;
     this.pace = pace;
     this.token = token;
+    this.submissions =
+        new SubmitQueue(
+            new SubmitRoutes(this::post),
+            connections::execute,
+            System::nanoTime,
+            pace.longestPause());
   }
 
   URI uri() {
@@ -88,27 +95,16 @@ final class Node {
    * says.
    */
   CompletableFuture<Hash> submit(Transaction transaction) {
+    return submissions.submit(transaction);
+  }
+
+  private CompletableFuture<Answer> post(String route, byte[] body) {
     HttpRequest.Builder request =
-        request(uri, "submit/submit")
+        request(uri, route)
             .header("Content-Type", BINARY)
-            .POST(HttpRequest.BodyPublishers.ofByteArray(transaction.bytes().toByteArray()));
+            .POST(HttpRequest.BodyPublishers.ofByteArray(body));
     token.ifPresent(known -> request.header("Authorization", "Bearer " + known));
-    return ask(request.build(), SMALL_BYTES, pace.answer())
-        .thenApply(
-            answer -> {
-              if (answer.status() == 400 || answer.status() == 413) {
-                throw NodeFault.refusal(answer.problem());
-              }
-              String taken = successful(answer).text();
-              if (!taken.equals("\"" + transaction.hash() + "\"")) {
-                throw NodeFault.of(
-                    "the node did not acknowledge transaction "
-                        + transaction.hash()
-                        + ": "
-                        + new Answer(answer.status(), answer.body()).problem());
-              }
-              return transaction.hash();
-            });
+    return ask(request.build(), SMALL_BYTES, pace.answer());
   }
 
   /** Height of its last block, as it says. */

@@ -1,16 +1,22 @@
 package io.hotshot4j.client;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+
 /** Why a node did not do what it was asked, in words. Without a stack trace: nodes make many. */
 final class NodeFault extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private enum Kind {
     NODE,
+    SILENT,
+    UNDELIVERED,
+    FULL,
     REQUEST,
     RELEASE
   }
 
   private final Kind kind;
+  private final AtomicBoolean reported = new AtomicBoolean();
 
   private NodeFault(String reason, Kind kind) {
     super(reason, null, false, false);
@@ -20,6 +26,21 @@ final class NodeFault extends RuntimeException {
   /** The next node may do better. */
   static NodeFault of(String reason) {
     return new NodeFault(reason, Kind.NODE);
+  }
+
+  /** The node is unreachable or does not respond, so further requests would fail too. */
+  static NodeFault silence(String reason) {
+    return new NodeFault(reason, Kind.SILENT);
+  }
+
+  /** This request did not get through, but one in another form might. */
+  static NodeFault undelivered(String reason) {
+    return new NodeFault(reason, Kind.UNDELIVERED);
+  }
+
+  /** The node's pool is full for now. */
+  static NodeFault full(String reason) {
+    return new NodeFault(reason, Kind.FULL);
   }
 
   /** The request is at fault, and every honest node says so. */
@@ -32,12 +53,29 @@ final class NodeFault extends RuntimeException {
     return new NodeFault(reason, Kind.RELEASE);
   }
 
+  boolean isSilence() {
+    return kind == Kind.SILENT;
+  }
+
+  boolean isUndelivered() {
+    return kind == Kind.UNDELIVERED;
+  }
+
+  boolean isFull() {
+    return kind == Kind.FULL;
+  }
+
   boolean isRefusal() {
     return kind == Kind.REQUEST;
   }
 
   boolean needsUpgrade() {
     return kind == Kind.RELEASE;
+  }
+
+  /** Returns true once. The transactions of a batch share a fault, and only one reports it. */
+  boolean claimReport() {
+    return !reported.getAndSet(true);
   }
 
   /** The reason. */

@@ -9,7 +9,8 @@ import java.time.Duration;
  * @param answer how long an answer may take beyond that
  * @param lag how long another node may have had a block before the one in use is left
  * @param firstPause after all nodes have failed once; it doubles each time
- * @param longestPause the most it grows to
+ * @param longestPause the most it grows to, and how long a node gets no batches after it has
+ *     rejected one
  */
 record Pace(
     Duration poll, Duration answer, Duration lag, Duration firstPause, Duration longestPause) {
@@ -20,4 +21,10 @@ record Pace(
           Duration.ofSeconds(2),
           Duration.ofMillis(100),
           Duration.ofSeconds(5));
+
+  /** Returns the pause that follows this many earlier ones. */
+  Duration pause(int earlier) {
+    return Duration.ofNanos(
+        Math.min(longestPause.toNanos(), firstPause.toNanos() << Math.min(earlier, 16)));
+  }
 }

@@ -8,18 +8,23 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.RangeProof;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -68,6 +73,17 @@ final class ScriptedNode implements AutoCloseable {
 
   volatile int asked;
 
+  /** The result code that it gives a transaction of a batch. */
+  volatile ToIntFunction<Transaction> verdict = transaction -> 0;
+
+  /** Submissions are answered once this is open. */
+  volatile CountDownLatch gate = new CountDownLatch(0);
+
+  volatile boolean hasBatchRoute = true;
+
+  final List<Transaction> offered = new CopyOnWriteArrayList<>();
+  final AtomicInteger batches = new AtomicInteger();
+
   ScriptedNode(TestChain chain) {
     this(chain, 0);
   }
@@ -105,6 +121,12 @@ final class ScriptedNode implements AutoCloseable {
         answer(exchange, 200, genesis.encoded().toByteArray());
       } else if (path.equals("/v0/status/block-height")) {
         answer(exchange, 200, Long.toString(height()));
+      } else if (path.equals("/v0/submit/batch") && hasBatchRoute) {
+        batch(exchange);
+      } else if (path.equals("/v0/submit/submit")) {
+        Transaction single = Transaction.of(Bytes.wrap(exchange.getRequestBody().readAllBytes()));
+        offered.add(single);
+        answer(exchange, 200, "\"" + single.hash() + "\"");
       } else if (range.matches()) {
         range(exchange, range);
       } else if (path.startsWith("/v0/node/epoch-ends/") && page != null) {
@@ -122,6 +144,35 @@ final class ScriptedNode implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns the transactions in the body of a batch. */
+  static List<Transaction> unframe(byte[] body) {
+    List<Transaction> transactions = new ArrayList<>();
+    for (ByteBuffer rest = ByteBuffer.wrap(body); rest.hasRemaining(); ) {
+      byte[] bytes = new byte[rest.getInt()];
+      rest.get(bytes);
+      transactions.add(Transaction.of(Bytes.wrap(bytes)));
+    }
+    return transactions;
+  }
+
+  private void batch(HttpExchange exchange) throws IOException, InterruptedException {
+    List<Transaction> transactions = unframe(exchange.getRequestBody().readAllBytes());
+    gate.await();
+    batches.incrementAndGet();
+    offered.addAll(transactions);
+    byte[] codes = new byte[transactions.size()];
+    boolean allFull = true;
+    for (int i = 0; i < codes.length; i++) {
+      codes[i] = (byte) verdict.applyAsInt(transactions.get(i));
+      allFull &= codes[i] == 2;
+    }
+    if (allFull) {
+      answer(exchange, 429, "{\"status\":429,\"code\":\"pool_full\",\"message\":\"full\"}");
+    } else {
+      answer(exchange, 200, garble.apply(codes));
     }
   }
 

@@ -20,6 +20,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +66,20 @@ class ClientTest {
     assertEquals(TransactionStatus.decided(1), client.status(hash));
     assertEquals(1, client.height());
     assertEquals(SampleChain.GENESIS, client.genesis());
+  }
+
+  @Test
+  void manyTransactionsArriveOnceEach() {
+    List<Bytes> payloads =
+        IntStream.range(0, 100)
+            .mapToObj(i -> Bytes.wrap(new byte[i % 10 == 0 ? 900_000 + i : i]))
+            .toList();
+    List<CompletableFuture<Hash>> results =
+        payloads.stream().map(payload -> client.submitAsync(7, payload)).toList();
+    assertEquals(
+        results.stream().map(CompletableFuture::join).collect(Collectors.toSet()),
+        api.node.submitted.stream().map(Transaction::hash).collect(Collectors.toSet()));
+    assertEquals(payloads.size(), api.node.submitted.size());
   }
 
   @Test

@@ -1,0 +1,139 @@
+package io.hotshot4j.client;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Takes transactions from node to node without a waiting thread, retries them while pools are full,
+ * and limits the memory that they hold. Any thread.
+ */
+final class AsyncSubmissions {
+  static final int MAX_BYTES = 32 << 20;
+
+  /** About the size of the objects that track one transaction. */
+  static final int OVERHEAD_BYTES = 512;
+
+  /** The default pauses before these add up to 11 seconds. */
+  static final int RETRIES = 7;
+
+  private final Ring ring;
+  private final Connections connections;
+  private final Pace pace;
+  private final Semaphore room = new Semaphore(MAX_BYTES, true);
+
+  /** The latest pause before each retry, shared so that batches form again. Guarded by this. */
+  private final Map<Integer, CompletableFuture<Void>> pauses = new HashMap<>();
+
+  AsyncSubmissions(Ring ring, Connections connections, Pace pace) {
+    this.ring = ring;
+    this.connections = connections;
+    this.pace = pace;
+  }
+
+  /** Waits until there is room for the transaction, and starts to submit it. */
+  CompletableFuture<Hash> submit(Transaction transaction) {
+    int bytes = (int) Math.min(MAX_BYTES, (long) OVERHEAD_BYTES + transaction.bytes().length());
+    try {
+      if (!connections.isOwnThread()) {
+        room.acquire(bytes);
+      } else if (!room.tryAcquire(bytes)) {
+        // This thread may be the one that would make room.
+        return notSent(
+            "%s MiB of submissions are pending, and a callback cannot wait for them; submit later"
+                .formatted(MAX_BYTES >> 20),
+            new RejectedExecutionException());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return notSent("interrupted before the request", e);
+    }
+    Submission submission = new Submission(transaction, bytes);
+    submission.send();
+    return submission.result;
+  }
+
+  private CompletableFuture<Hash> notSent(String problem, Throwable cause) {
+    return CompletableFuture.failedFuture(new ClientException(ring.inUse().uri(), problem, cause));
+  }
+
+  private CompletableFuture<Void> pause(int retry) {
+    Duration length = pace.pause(retry);
+    CompletableFuture<Void> pause;
+    synchronized (this) {
+      pause = pauses.get(retry);
+      if (pause != null && !pause.isDone()) {
+        return pause;
+      }
+      pause = connections.after(length);
+      pauses.put(retry, pause);
+    }
+    ring.allFailed(length);
+    return pause;
+  }
+
+  /** One transaction, which is handed from thread to thread. */
+  private final class Submission {
+    private final CompletableFuture<Hash> result = new CompletableFuture<>();
+    private final Transaction transaction;
+    private final int bytes;
+    private Round round = new Round(ring);
+    private int retries;
+
+    Submission(Transaction transaction, int bytes) {
+      this.transaction = transaction;
+      this.bytes = bytes;
+    }
+
+    void send() {
+      if (result.isDone()) {
+        room.release(bytes); // The caller has cancelled it.
+        return;
+      }
+      round
+          .node()
+          .submit(transaction)
+          .whenComplete(
+              (hash, failure) -> {
+                try {
+                  if (failure == null) {
+                    round.succeeded();
+                    room.release(bytes);
+                    result.complete(hash);
+                  } else {
+                    failed(Connections.cause(failure));
+                  }
+                } catch (RuntimeException | Error e) {
+                  fail(e); // From the listener.
+                }
+              });
+    }
+
+    private void failed(Throwable cause) {
+      if (!(cause instanceof NodeFault fault)) {
+        fail(HotShotClient.unanswered(round.node().uri(), cause));
+      } else if (round.failed(fault)) {
+        send();
+      } else if (round.metFullPool() && retries < RETRIES) {
+        pause(retries++)
+            .thenRun(
+                () -> {
+                  round = new Round(ring);
+                  send();
+                });
+      } else {
+        fail(round.failure());
+      }
+    }
+
+    private void fail(Throwable failure) {
+      room.release(bytes);
+      result.completeExceptionally(failure);
+    }
+  }
+}
