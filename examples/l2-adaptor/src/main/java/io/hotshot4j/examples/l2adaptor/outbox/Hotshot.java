@@ -4,14 +4,23 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.TransactionStatus;
 import io.hotshot4j.light.NamespacedTransaction;
+import java.util.concurrent.CompletableFuture;
 
-/** The HotShot calls that an outbox makes. They block, and throw if no node responds. */
+/**
+ * The HotShot calls that an outbox makes. Unless stated otherwise, they block, and throw if no node
+ * responds.
+ */
 public interface Hotshot {
   /** Half of a sequencer's limit, so that a request in base64 stays below 1 MiB. */
   int MAX_ENVELOPE_BYTES = 512 << 10;
 
   /** Submits an envelope. */
   void submit(Bytes envelope);
+
+  /** Submits an envelope without waiting for a node, so that several can share a request. */
+  default CompletableFuture<?> submitAsync(Bytes envelope) {
+    return CompletableFuture.runAsync(() -> submit(envelope), Runnable::run);
+  }
 
   /** Returns the status of an envelope. */
   TransactionStatus status(Bytes envelope);
@@ -30,6 +39,11 @@ public interface Hotshot {
       @Override
       public void submit(Bytes envelope) {
         client.submit(namespace, envelope);
+      }
+
+      @Override
+      public CompletableFuture<?> submitAsync(Bytes envelope) {
+        return client.submitAsync(namespace, envelope);
       }
 
       @Override

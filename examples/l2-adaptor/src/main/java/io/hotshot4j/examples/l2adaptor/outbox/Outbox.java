@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -41,7 +42,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>HotShot may reorder envelopes, and the rollup skips a transaction that comes before a lower
  * nonce. An account therefore has one envelope in flight at a time. Under rules 2 it holds all of
- * the account's consecutive nonces, and under rules 1 the first.
+ * the account's consecutive nonces, and under rules 1 the first. The envelopes of different
+ * accounts are submitted at once.
  */
 public final class Outbox implements FeedListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
@@ -286,20 +288,21 @@ public final class Outbox implements FeedListener, AutoCloseable {
 
   // ---------------------------------------------------------------- submitting
 
-  /** Whatever becomes ready during one submission shares the next. */
+  /** Whatever becomes ready during one wave shares the next. */
   private void submitAll() {
-    for (Optional<Flight> next = nextFlight(); next.isPresent(); next = nextFlight()) {
-      try {
-        hotshot.submit(next.get().envelope);
-      } catch (RuntimeException e) {
-        failed(next.get(), e);
-      }
+    for (Wave wave = nextWave(); !wave.isEmpty(); wave = nextWave()) {
+      failed(wave.submit(hotshot));
     }
   }
 
-  private synchronized void failed(Flight flight, RuntimeException cause) {
-    List<Waiting> left = recall(flight);
-    LOG.warn("cannot submit {}, will retry: {}", describe(left), cause.getMessage());
+  private synchronized void failed(Map<Flight, Throwable> failures) {
+    if (failures.isEmpty()) {
+      return;
+    }
+    List<Waiting> left = new ArrayList<>();
+    failures.keySet().forEach(flight -> left.addAll(recall(flight)));
+    Throwable first = failures.values().iterator().next();
+    LOG.warn("cannot submit {}, will retry: {}", describe(left), first.getMessage());
     pausedUntilNanos = now() + RETRY_NANOS;
   }
 
@@ -307,22 +310,26 @@ public final class Outbox implements FeedListener, AutoCloseable {
     return some.size() == 1 ? some.get(0).hash.toString() : some.size() + " transactions";
   }
 
-  private Optional<Flight> nextFlight() {
+  private Wave nextWave() {
     // Outside the lock, which the feed takes too.
     Optional<Stage> stage = progress.stage();
     if (stage.equals(Optional.of(Stage.NEW)) && hasReady() && progress.activate()) {
       stage = Optional.empty();
     }
     synchronized (this) {
-      Optional<Flight> next =
-          now() - pausedUntilNanos < 0 ? Optional.empty() : stage.flatMap(this::pack);
-      next.ifPresent(
-          flight -> {
-            flight.lastTryNanos = now();
-            flights.add(flight);
-          });
-      sending = next.isPresent();
-      return next;
+      Wave wave = new Wave();
+      // Packing makes an account unready, so it is in one envelope at most.
+      while (now() - pausedUntilNanos >= 0 && !wave.isFull()) {
+        Optional<Flight> next = stage.flatMap(this::pack);
+        if (next.isEmpty()) {
+          break;
+        }
+        next.get().lastTryNanos = now();
+        flights.add(next.get());
+        wave.add(next.get());
+      }
+      sending = !wave.isEmpty();
+      return wave;
     }
   }
 
@@ -378,7 +385,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
       // Until the feed has caught up, the rollup node may have any earlier state.
       if (progress.stage().isPresent()) {
         checkAccounts();
-        overdueFlights().forEach(this::check);
+        checkFlights();
       }
     } catch (ClientException e) {
       LOG.debug("cannot check pending transactions: {}", e.getMessage());
@@ -444,16 +451,19 @@ public final class Outbox implements FeedListener, AutoCloseable {
     return overdue;
   }
 
-  private void check(Flight flight) {
-    TransactionStatus status = hotshot.status(flight.envelope);
-    if (status.isDecided()) {
-      decided(flight, status.height());
-      return;
-    }
+  private void checkFlights() {
+    Wave again = new Wave();
     try {
-      hotshot.submit(flight.envelope); // The node that took it may have lost it.
-    } catch (RuntimeException e) {
-      failed(flight, e);
+      for (Flight flight : overdueFlights()) {
+        TransactionStatus status = hotshot.status(flight.envelope);
+        if (status.isDecided()) {
+          decided(flight, status.height());
+        } else {
+          again.add(flight); // The node that took it may have lost it.
+        }
+      }
+    } finally {
+      failed(again.submit(hotshot));
     }
   }
 

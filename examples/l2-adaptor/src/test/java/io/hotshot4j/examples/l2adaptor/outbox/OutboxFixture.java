@@ -22,9 +22,13 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** An outbox without threads, between a fake HotShot, feed, rollup node and clock. */
@@ -43,6 +47,12 @@ abstract class OutboxFixture {
   final List<String> submitted = new ArrayList<>();
 
   private final Map<Bytes, String> names = new HashMap<>();
+
+  /** The number of envelopes that had been submitted whenever the outbox waited for a result. */
+  final List<Integer> awaitedAfter = new ArrayList<>();
+
+  /** Envelopes that no node accepts, in the short form. */
+  final Set<String> rejected = new HashSet<>();
 
   boolean down;
   int maxEnvelopeBytes = Hotshot.MAX_ENVELOPE_BYTES;
@@ -151,6 +161,22 @@ abstract class OutboxFixture {
       } catch (DecodeException e) {
         throw new AssertionError(e);
       }
+    }
+
+    @Override
+    public CompletableFuture<?> submitAsync(Bytes envelope) {
+      submit(envelope);
+      boolean isRejected = rejected.contains(submitted.get(submitted.size() - 1));
+      return new CompletableFuture<Boolean>() {
+        @Override
+        public Boolean get() throws ExecutionException {
+          awaitedAfter.add(envelopes.size());
+          if (isRejected) {
+            throw new ExecutionException(new IllegalStateException("the pool is full"));
+          }
+          return true;
+        }
+      };
     }
 
     private String name(Bytes transaction) {

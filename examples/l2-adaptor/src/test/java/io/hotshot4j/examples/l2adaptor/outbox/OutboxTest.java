@@ -70,6 +70,35 @@ class OutboxTest extends OutboxFixture {
   }
 
   @Test
+  void accountsAreSubmittedAtOnceWithOneEnvelopeEach() throws OutboxException {
+    stage = Optional.empty();
+    add(alice(0), alice(1), bob(0), bob(1));
+    stage = Optional.of(Stage.USED);
+    outbox.reached(1);
+    assertSubmitted("a0", "b0");
+    assertEquals(List.of(2, 2), awaitedAfter);
+    tick(5);
+    assertSubmitted("a0", "b0");
+    assertEquals(List.of(2, 2, 4, 4), awaitedAfter);
+  }
+
+  @Test
+  void onlyTheBundleThatFailedIsSubmittedAgain() throws OutboxException {
+    maxEnvelopeBytes = 1_024;
+    stage = Optional.empty();
+    add(withData(ALICE, 0, 600), withData(ALICE, 1, 600), withData(BOB, 0, 600));
+    rejected.add("[a0]");
+    stage = Optional.of(ACTIVE);
+    outbox.reached(1);
+    assertSubmitted("[a0]", "[b0]");
+    rejected.clear();
+    tick(1);
+    assertSubmitted("[a0]");
+    executed(withData(ALICE, 0, 600));
+    assertSubmitted("[a1]");
+  }
+
+  @Test
   void aNewRollupIsActivatedByItsFirstTransaction() throws OutboxException {
     stage = Optional.of(Stage.NEW);
     add(alice(1));

@@ -1,0 +1,56 @@
+package io.hotshot4j.examples.l2adaptor.outbox;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/** Envelopes that are submitted at once, and so share requests. One thread. */
+final class Wave {
+  // These limit how long the outbox is locked to fill a wave.
+  static final int MAX_ENVELOPES = 256;
+  private static final int MAX_BYTES = 4 << 20;
+
+  private final List<Flight> flights = new ArrayList<>();
+  private long bytes;
+
+  void add(Flight flight) {
+    flights.add(flight);
+    bytes += flight.envelope.length();
+  }
+
+  boolean isEmpty() {
+    return flights.isEmpty();
+  }
+
+  boolean isFull() {
+    return flights.size() >= MAX_ENVELOPES || bytes >= MAX_BYTES;
+  }
+
+  /** Submits all envelopes, waits for the results, and returns those that failed with the cause. */
+  Map<Flight, Throwable> submit(Hotshot hotshot) {
+    List<CompletableFuture<?>> results = new ArrayList<>();
+    for (Flight flight : flights) {
+      try {
+        results.add(hotshot.submitAsync(flight.envelope));
+      } catch (RuntimeException e) {
+        results.add(CompletableFuture.failedFuture(e));
+      }
+    }
+    Map<Flight, Throwable> failures = new LinkedHashMap<>();
+    for (int i = 0; i < flights.size(); i++) {
+      try {
+        results.get(i).get();
+      } catch (ExecutionException e) {
+        failures.put(flights.get(i), Objects.requireNonNullElse(e.getCause(), e));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        failures.put(flights.get(i), new InterruptedException("the adaptor is shutting down"));
+      }
+    }
+    return failures;
+  }
+}
