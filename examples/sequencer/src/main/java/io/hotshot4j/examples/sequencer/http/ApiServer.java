@@ -62,7 +62,7 @@ public final class ApiServer implements AutoCloseable {
     BlockAnswers answers = new BlockAnswers(decided);
     Streams streams =
         new Streams(decided, answers, settings.trustedProxies(), settings.pageOrigins());
-    Submission submission = new Submission(node, guards.tokens());
+    Submission submission = new Submission(node, chain, guards, settings.trustedProxies());
     Javalin server =
         Javalin.create(
             config -> {
@@ -79,7 +79,7 @@ public final class ApiServer implements AutoCloseable {
               // Answers are compressed for who takes that.
               config.routes.before(context -> context.header("Vary", "Accept-Encoding"));
               config.routes.before(settings.pageOrigins()::answer);
-              submission.register(config.routes, BASE);
+              submission.register(config);
               Throttle large = new Throttle(LARGE_ANSWERS);
               Lasting lasting = new Lasting(node);
               new Availability(decided, answers, lasting, large).register(config.routes, BASE);
