@@ -26,7 +26,11 @@ final class MarkdownTable {
 
   /** Median, and least and most if they were measured more than once. */
   static String spread(List<Figures> measured, String name) {
-    Spread spread = of(measured, name);
+    return spread(measured.stream().map(figures -> figures.number(name)).toList());
+  }
+
+  static String spread(List<Double> measured) {
+    Spread spread = Spread.of(measured.stream().mapToDouble(value -> value).toArray());
     return measured.size() < 2 || Double.isNaN(spread.median())
         ? number(spread.median())
         : number(spread.median()) + " (" + number(spread.min()) + "–" + number(spread.max()) + ")";

@@ -8,8 +8,6 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.DoubleSupplier;
@@ -25,7 +23,7 @@ record Relay(int port, DoubleSupplier cpuSeconds, Runnable stop) {
     if (settings.transport().usesCdn()) {
       return settings.processes ? cdnProcess(settings) : cdnInThisJvm(settings);
     }
-    int port = freePort();
+    int port = OperatingSystem.freePorts(1).get(0);
     if (settings.transport() != TransportKind.nats) {
       return new Relay(port, () -> 0, () -> {});
     }
@@ -65,11 +63,5 @@ record Relay(int port, DoubleSupplier cpuSeconds, Runnable stop) {
     return CdnServer.start(
         CdnServerOptions.of(0, nodes).withStartDelay(Duration.ZERO).withAvailability(availability),
         Ed25519.verifier());
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 }

@@ -51,19 +51,29 @@ abstract class Series extends Program {
     Map<String, List<Figures>> measured = new LinkedHashMap<>();
     for (int round = 1; round <= repeat; round++) {
       for (Map.Entry<String, String> configuration : configurations.entrySet()) {
-        Measurement.progress("round " + round + "/" + repeat + ": " + configuration.getKey());
         List<Figures> figures =
             measured.computeIfAbsent(configuration.getKey(), name -> new ArrayList<>());
-        try {
-          figures.addAll(measure(configuration.getValue()));
-        } catch (IOException e) {
-          String what = configuration.getKey() + " in round " + round + ": " + e.getMessage();
-          Measurement.progress("no result for " + what);
-          failures.add(what);
-        }
+        attempt(
+            configuration.getKey(), round, () -> figures.addAll(measure(configuration.getValue())));
       }
     }
     return measured;
+  }
+
+  interface Step {
+    void run() throws IOException, InterruptedException;
+  }
+
+  /** Runs one measurement, and keeps its failure for the {@link #report}. */
+  final void attempt(String name, int round, Step step) throws InterruptedException {
+    Measurement.progress("round " + round + "/" + repeat + ": " + name);
+    try {
+      step.run();
+    } catch (IOException e) {
+      String what = name + " in round " + round + ": " + e.getMessage();
+      Measurement.progress("no result for " + what);
+      failures.add(what);
+    }
   }
 
   /** Says below the table which figures are missing; the exit code. */
@@ -72,7 +82,8 @@ abstract class Series extends Program {
     return failures.isEmpty() ? 0 : 1;
   }
 
-  private List<Figures> measure(String options) throws IOException, InterruptedException {
+  /** Measures one start of {@code run} with these options. */
+  final List<Figures> measure(String options) throws IOException, InterruptedException {
     String timing = " --seconds " + seconds + " --warmup " + warmup + " --repeat " + windows;
     List<String> arguments = List.of((options + timing + " --json").split(" ", -1));
     List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments();

@@ -57,9 +57,22 @@ public final class Child implements AutoCloseable {
 
   /** Starts any program. */
   public static Child start(String name, List<String> command) throws IOException {
+    return new Child(name, new ProcessBuilder(command).redirectError(errors()).start());
+  }
+
+  /** Starts a program whose output nobody reads. */
+  public static Child startWithoutAnswers(String name, List<String> command) throws IOException {
+    return new Child(
+        name,
+        new ProcessBuilder(command)
+            .redirectOutput(Redirect.DISCARD)
+            .redirectError(errors())
+            .start());
+  }
+
+  private static Redirect errors() {
     String log = System.getProperty("bench.errors");
-    Redirect errors = log == null ? Redirect.INHERIT : Redirect.appendTo(new File(log));
-    return new Child(name, new ProcessBuilder(command).redirectError(errors).start());
+    return log == null ? Redirect.INHERIT : Redirect.appendTo(new File(log));
   }
 
   /** Flags of a child's JVM: those of an environment variable or, if it is not set, others. */
