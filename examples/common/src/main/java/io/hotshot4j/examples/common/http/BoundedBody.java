@@ -54,11 +54,16 @@ public final class BoundedBody extends FilterInputStream {
 
   private void count(int more) {
     taken += more;
+    check(taken, limit, nanoClock.getAsLong() - begin);
+  }
+
+  /** Refuses a body of which so many bytes have arrived in so many nanoseconds, if it must. */
+  static void check(long taken, long limit, long nanos) {
     if (taken > limit) {
       throw tooLarge(limit);
     }
     long allowed = PATIENCE_NANOS + TimeUnit.SECONDS.toNanos(1) * taken / BYTES_PER_SECOND;
-    if (nanoClock.getAsLong() - begin > allowed) {
+    if (nanos > allowed) {
       throw ApiError.of(
           408,
           "too_slow",

@@ -59,11 +59,11 @@ public final class Errors {
     log(request.getMethod(), request.getHttpURI().getPath(), error);
   }
 
-  private static void log(String method, String path, Throwable failure) {
+  static void log(String method, String path, Throwable failure) {
     LOG.error("request {} {} failed", method, ApiError.echo(path), failure);
   }
 
-  private static ApiError internal() {
+  static ApiError internal() {
     return ApiError.of(500, "internal", "internal error; see the node's log");
   }
 
@@ -85,7 +85,7 @@ public final class Errors {
     return e.getDetails().getOrDefault("availableMethods", "");
   }
 
-  private static ApiError incomplete() {
+  static ApiError incomplete() {
     return ApiError.badRequest("incomplete_body", "the request body is incomplete");
   }
 
@@ -100,8 +100,7 @@ public final class Errors {
     ApiError.ErrorBody body = error.body();
     context.status(body.status());
     context.contentType("application/json");
-    if (body.status() == 408 || body.status() == 413 || body.status() == 415) {
-      // The rest of the body is not worth reading.
+    if (endsConnection(body.status())) {
       context.header("Connection", "close");
     }
     if (response.getHeader("Content-Encoding") == null) {
@@ -109,6 +108,11 @@ public final class Errors {
     } else {
       writePlain(response, Json.bytes(body));
     }
+  }
+
+  /** Whether the rest of the request body is not worth reading. */
+  static boolean endsConnection(int status) {
+    return status == 408 || status == 413 || status == 415;
   }
 
   /** Past the compression, which has begun with the answer that failed. */

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.common.http;
 
-import io.javalin.http.Context;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
@@ -23,8 +22,8 @@ public final class ForeignPages {
    *
    * @param mediaType of its body, in lower case, empty if it says none
    */
-  public static void refuse(Context context, String mediaType) {
-    if (!ASKED_FOR.contains(mediaType) && isForeign(context::header)) {
+  public static void refuse(Exchange exchange, String mediaType) {
+    if (!ASKED_FOR.contains(mediaType) && isForeign(exchange::header)) {
       throw ApiError.of(
           403, "foreign_page", "a web page from another origin may not submit transactions");
     }

@@ -27,9 +27,12 @@ public final class HttpBounds {
   private static final int CONNECTIONS_PER_CLIENT = 256;
 
   /** Silence in the middle of a request; a connection between requests may be silent longer. */
-  private static final int STALL_MILLIS = 10_000;
+  static final int STALL_MILLIS = 10_000;
 
   private static final int HEADER_BYTES = 16 * 1024;
+
+  /** Read from a socket at once. A connection has this buffer only while it holds data. */
+  private static final int READ_BYTES = 32 * 1024;
 
   private HttpBounds() {}
 
@@ -95,6 +98,7 @@ public final class HttpBounds {
   private static void limit(HttpConfiguration http) {
     http.setSendServerVersion(false);
     http.setRequestHeaderSize(HEADER_BYTES);
+    http.setInputBufferSize(READ_BYTES);
     http.setIdleTimeout(STALL_MILLIS);
   }
 

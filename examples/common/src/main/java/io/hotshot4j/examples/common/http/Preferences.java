@@ -3,6 +3,7 @@ package io.hotshot4j.examples.common.http;
 import io.javalin.http.Context;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.eclipse.jetty.http.QuotedQualityCSV;
@@ -13,7 +14,12 @@ public final class Preferences {
 
   /** Reads all lines of a header. A malformed line is ignored, and so are other parameters. */
   public Preferences(Context context, String header) {
-    for (String line : Collections.list(context.req().getHeaders(header))) {
+    this(Collections.list(context.req().getHeaders(header)));
+  }
+
+  /** Reads the lines of a header. */
+  public Preferences(List<String> lines) {
+    for (String line : lines) {
       QuotedQualityCSV values = new QuotedQualityCSV();
       try {
         values.addValue(line.toLowerCase(Locale.ROOT));
@@ -24,6 +30,14 @@ public final class Preferences {
         weights.merge(value.getValue().split(";", 2)[0].strip(), value.getWeight(), Math::max);
       }
     }
+  }
+
+  /** Whether {@code Accept} prefers bytes to JSON, or names them and likes both equally. */
+  public boolean prefersBinary() {
+    String type = "application/octet-stream";
+    double binary = weight(type, "application/*", "*/*");
+    double json = weight("application/json", "application/*", "*/*");
+    return binary > json || (binary == json && weight(type) > 0);
   }
 
   /**

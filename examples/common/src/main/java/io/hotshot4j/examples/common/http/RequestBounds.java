@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.common.http;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.handler.ThreadLimitHandler;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds the requests under way of each client: whoever reads or writes slowly keeps a thread
@@ -19,16 +19,20 @@ final class RequestBounds extends ThreadLimitHandler {
   }
 
   @Override
-  protected @Nullable String getRemoteIP(Request request) {
-    if (!(request.getConnectionMetaData().getRemoteSocketAddress()
-        instanceof InetSocketAddress peer)) {
-      return null;
-    }
+  protected String getRemoteIP(Request request) {
+    return clientOf(request, proxies).toString();
+  }
+
+  /** Returns the addresses that count as the client of a request. */
+  static AddressRange clientOf(Request request, TrustedProxies proxies) {
+    InetAddress peer =
+        request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress from
+            ? from.getAddress()
+            : InetAddress.getLoopbackAddress(); // A closed socket may have no address.
     return AddressRange.ofClient(
-            proxies.client(
-                peer.getAddress(),
-                request.getHeaders().getValuesList(HttpHeader.FORWARDED),
-                request.getHeaders().getValuesList(HttpHeader.X_FORWARDED_FOR)))
-        .toString();
+        proxies.client(
+            peer,
+            request.getHeaders().getValuesList(HttpHeader.FORWARDED),
+            request.getHeaders().getValuesList(HttpHeader.X_FORWARDED_FOR)));
   }
 }

@@ -23,18 +23,25 @@ import io.hotshot4j.examples.sequencer.members.Roster;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletionStage;
 
 /** The node as the API sees it, from before the network starts until after it has ended. */
 public interface NodeGateway {
   /**
-   * Offers a transaction; before the start it waits in a pool of its own. The stage fails with
-   * {@link IllegalStateException} if the node takes nothing any more.
+   * Offers transactions without blocking; before the start they wait in a pool of their own. Those
+   * that are accepted or duplicates would survive a kill, if the node has storage.
+   *
+   * @return a result for each, in order
+   * @throws IllegalStateException if the node takes nothing any more; it may have taken some
    */
-  CompletionStage<SubmitResult> submit(Transaction transaction);
+  List<SubmitResult> submit(List<Transaction> transactions);
 
-  /** Counts a transaction that was taken from somebody with a token, by name. */
-  void submittedBy(String name);
+  /** Whether queries are so far behind consensus that submitters must wait. */
+  default boolean isBacklogged() {
+    return false;
+  }
+
+  /** Counts transactions that were taken from somebody with a token, by name. */
+  void submittedBy(String name, int count);
 
   /** Whether a transaction waits here to be decided. */
   boolean isPending(Hash transaction);

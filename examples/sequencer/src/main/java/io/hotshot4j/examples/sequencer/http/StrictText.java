@@ -4,6 +4,7 @@ import io.hotshot4j.examples.common.http.ApiError;
 import java.io.FilterReader;
 import java.io.IOException;
 import java.io.Reader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses control characters inside the strings of a JSON text, and whatever follows the padding of
@@ -22,24 +23,36 @@ final class StrictText extends FilterReader {
   /** Whether the string has padding, which ends base64. */
   private boolean padded;
 
+  private @Nullable ApiError fault;
+
   StrictText(Reader text) {
     super(text);
   }
 
   @Override
   public int read() throws IOException {
-    int value = super.read();
-    if (value >= 0) {
-      check((char) value);
-    }
-    return value;
+    char[] one = new char[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0];
   }
 
+  /** Reports a fault only when the parser reaches it, which then knows the transaction. */
   @Override
   public int read(char[] target, int offset, int length) throws IOException {
+    if (fault != null) {
+      throw fault;
+    }
     int read = super.read(target, offset, length);
-    for (int i = offset; i < offset + read; i++) {
-      check(target[i]);
+    int checked = 0;
+    try {
+      for (; checked < read; checked++) {
+        check(target[offset + checked]);
+      }
+    } catch (ApiError e) {
+      fault = e;
+      if (checked == 0) {
+        throw e;
+      }
+      return checked;
     }
     return read;
   }

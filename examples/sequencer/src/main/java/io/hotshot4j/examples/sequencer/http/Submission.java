@@ -5,63 +5,50 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.common.http.ApiError;
-import io.hotshot4j.examples.common.http.BoundedBody;
+import io.hotshot4j.examples.common.http.DirectRoutes;
+import io.hotshot4j.examples.common.http.Exchange;
 import io.hotshot4j.examples.common.http.ForeignPages;
 import io.hotshot4j.examples.common.http.Guards;
-import io.hotshot4j.examples.common.http.Json;
+import io.hotshot4j.examples.common.http.Preferences;
 import io.hotshot4j.examples.common.http.SubmitTokens;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.query.internal.db.ChainReader;
 import io.javalin.config.JavalinConfig;
-import io.javalin.config.RoutesConfig;
-import io.javalin.http.Context;
-import java.io.IOException;
-import java.io.InputStream;
+import io.javalin.http.NotFoundResponse;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.eclipse.jetty.util.component.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code POST} of transactions: answers the hash once the pool has the transaction. */
+/** The routes that take transactions. They run on the server's selector, so nothing may block. */
 final class Submission {
   static final int MAX_TRANSACTION = PoolLimits.MAX_TRANSACTION_BYTES;
   private static final int MAX_PAYLOAD = MAX_TRANSACTION - NamespacedTransaction.PREFIX_LENGTH;
 
   /** Base64 of the longest payload, with room for the rest of the object. */
-  private static final long MAX_JSON = 2L << 20;
+  private static final int MAX_JSON = 2 << 20;
 
   /** Up to five characters for each byte of the array. */
-  private static final long MAX_LEGACY_JSON = 6L << 20;
+  private static final int MAX_LEGACY_JSON = 6 << 20;
 
-  private static final long ANSWER_SECONDS = 10;
-  private static final long MAX_DRAINED = 32L << 20;
-  private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final String BINARY = "application/octet-stream";
+  private static final String JSON = "application/json";
 
   /** What says nothing about the body is taken for JSON: it is what curl sends without -H. */
   private static final Set<String> JSON_TYPES =
-      Set.of("", "application/json", "text/plain", "application/x-www-form-urlencoded");
+      Set.of("", JSON, "text/plain", "application/x-www-form-urlencoded");
 
-  private final NodeGateway node;
-  private final Optional<SubmitTokens> tokens;
-
-  /** Takes them from everybody, or from those who have a token. */
-  Submission(NodeGateway node, Optional<SubmitTokens> tokens) {
-    this.node = node;
-    this.tokens = tokens;
-  }
-
-  Submission(
-      NodeGateway node, ChainReader unusedChain, Guards guards, TrustedProxies unusedProxies) {
-    this(node, guards.tokens());
-  }
+  private static final ApiError POOL_FULL =
+      ApiError.of(429, "pool_full", "the transaction pool is full; try again later");
+  private static final ApiError BACKLOGGED =
+      ApiError.of(429, "pool_full", "the query database is behind consensus; try again later");
 
   /** Reads a whole request body; every fault of it is an {@link ApiError}. */
   interface BodyReader {
@@ -76,76 +63,193 @@ final class Submission {
   /** A response with the status 200. */
   record Answer(String contentType, Bytes body) {}
 
-  private record Added(String prefix, BodyReader reader, Answerer answerer) {}
+  /** A request that may submit, with the name of its token. */
+  private record Admitted(Exchange exchange, Optional<String> submitter, boolean isBinary) {}
 
-  private final List<Added> added = new ArrayList<>();
+  private final NodeGateway node;
+  private final Optional<SubmitTokens> tokens;
+  private final DirectRoutes direct;
+  private final Waiters waiters;
+  private final List<String> paths = new ArrayList<>();
+
+  /** Takes transactions from everybody, or from those who have a token. */
+  Submission(NodeGateway node, ChainReader chain, Guards guards, TrustedProxies proxies) {
+    this.node = node;
+    this.tokens = guards.tokens();
+    this.direct = new DirectRoutes(proxies, guards.tls().isPresent());
+    this.waiters = new Waiters(chain, Waiters.MOST);
+    post("", "submit", request -> single(request, SubmitBody.CURRENT, MAX_JSON));
+    post("", "batch", this::batch);
+    post("", "wait", this::submitAndWait);
+    paths.add("/api/submit");
+    direct.post(
+        "/api/submit", exchange -> single(admit(exchange), SubmitBody.LEGACY, MAX_LEGACY_JSON));
+  }
 
   /** Adds {@code submit/submit} in every version under a prefix. Call it before registering. */
   Submission add(String prefix, BodyReader reader, Answerer answerer) {
-    added.add(new Added(prefix, reader, answerer));
+    post(prefix, "submit", request -> single(request, reader, answerer));
     return this;
   }
 
+  private void post(String prefix, String name, Consumer<Admitted> route) {
+    paths.add(prefix + "/v0/submit/" + name);
+    for (String version : List.of("/v0", "/v1", "")) {
+      direct.post(prefix + version + "/submit/" + name, exchange -> route.accept(admit(exchange)));
+    }
+  }
+
+  /** Puts the routes in front of the server's handlers, which must have been configured. */
   void register(JavalinConfig config) {
-    register(config.routes, "/v0");
-    for (Added route : added) {
-      config.routes.post(route.prefix() + "/v0/submit/submit", c -> submit(c, route));
+    config.jetty.modifyServer(
+        server -> {
+          server.insertHandler(direct);
+          server.addEventListener(
+              new LifeCycle.Listener() {
+                @Override
+                public void lifeCycleStopping(LifeCycle stopping) {
+                  waiters.close();
+                }
+              });
+        });
+    // The router lists these paths and refuses other methods on them. It never gets their POST.
+    for (String path : paths) {
+      config.routes.post(
+          path,
+          context -> {
+            throw new NotFoundResponse();
+          });
     }
   }
 
-  private void submit(Context context, Added route) throws IOException, InterruptedException {
-    Optional<String> submitter = tokens.map(known -> admit(context, known));
-    String type = mediaType(context.contentType());
-    ForeignPages.refuse(context, type);
-    byte[] body = new BoundedBody(context.req().getInputStream(), MAX_JSON).readAllBytes();
-    Transaction transaction = route.reader().read(ByteBuffer.wrap(body), type.equals(BINARY));
-    take(transaction, submitter);
-    Answer answer = route.answerer().answer(transaction, Binary.isWanted(context));
-    context.contentType(answer.contentType()).result(answer.body().toByteArray());
+  private void single(Admitted request, SubmitBody form, int jsonLimit) {
+    read(
+        request,
+        form,
+        jsonLimit,
+        transaction -> {
+          submit(request, transaction);
+          request.exchange().answer(JSON, SubmitAnswers.hash(transaction));
+        });
   }
 
-  void register(RoutesConfig routes, String base) {
-    routes.post(base + "/submit/submit", c -> submit(c, SubmitBody.CURRENT, MAX_JSON));
-    routes.post("/api/submit", c -> submit(c, SubmitBody.LEGACY, MAX_LEGACY_JSON));
+  private void single(Admitted request, BodyReader reader, Answerer answerer) {
+    Exchange exchange = request.exchange();
+    exchange.read(
+        MAX_JSON,
+        body -> {
+          Transaction transaction = reader.read(body, request.isBinary());
+          submit(request, transaction);
+          Answer answer = answerer.answer(transaction, wantsBinary(exchange));
+          exchange.answer(answer.contentType(), answer.body().asReadOnlyBuffer());
+        });
   }
 
-  private void submit(Context context, SubmitBody form, long bodyLimit)
-      throws IOException, InterruptedException {
-    Transaction transaction;
-    Optional<String> submitter;
+  private void submitAndWait(Admitted request) {
+    Exchange exchange = request.exchange();
+    Duration timeout = Waiters.timeout(exchange.query());
+    read(
+        request,
+        SubmitBody.CURRENT,
+        MAX_JSON,
+        transaction -> {
+          exchange.expectSilence(timeout);
+          var unused =
+              waiters
+                  .await(exchange.client(), transaction, timeout, each -> submit(request, each))
+                  .whenComplete(
+                      (decided, failure) -> {
+                        if (failure == null) {
+                          exchange.answer(JSON, SubmitAnswers.decided(decided));
+                        } else {
+                          exchange.refuse(failure);
+                        }
+                      });
+        });
+  }
+
+  private void batch(Admitted request) {
+    Exchange exchange = request.exchange();
+    exchange.read(
+        request.isBinary() ? BatchLimits.BINARY_BYTES : BatchLimits.JSON_BYTES,
+        body -> {
+          List<Transaction> batch =
+              request.isBinary() ? BinaryBody.batch(body) : SubmitBody.CURRENT.batch(body);
+          boolean binary = wantsBinary(exchange);
+          exchange.reserve(binary ? batch.size() : SubmitAnswers.jsonLength(batch.size()));
+          List<SubmitResult> results = submit(request, batch);
+          exchange.answer(
+              binary ? BINARY : JSON,
+              binary ? SubmitAnswers.binary(results) : SubmitAnswers.json(batch, results));
+        });
+  }
+
+  private static void read(
+      Admitted request, SubmitBody form, int jsonLimit, Consumer<Transaction> then) {
+    if (request.isBinary()) {
+      request.exchange().read(MAX_TRANSACTION, body -> then.accept(BinaryBody.single(body)));
+    } else {
+      request.exchange().read(jsonLimit, body -> then.accept(form.read(body, MAX_PAYLOAD)));
+    }
+  }
+
+  private void submit(Admitted request, Transaction transaction) {
+    if (submit(request, List.of(transaction)).get(0) == SubmitResult.TOO_LARGE) {
+      throw ApiError.tooLarge(
+          "the transaction of " + transaction.bytes().length() + " bytes does not fit in a block");
+    }
+  }
+
+  private List<SubmitResult> submit(Admitted request, List<Transaction> transactions) {
+    List<SubmitResult> results;
     try {
-      submitter = tokens.map(known -> admit(context, known));
-      transaction = read(context, form, bodyLimit);
-    } catch (ApiError e) {
-      drain(context.req().getInputStream());
-      throw e;
+      results = node.submit(transactions);
+    } catch (IllegalStateException e) {
+      throw ApiError.unavailable(
+          "not_running", "the node is not accepting transactions; see /readyz for the reason");
     }
-    take(transaction, submitter);
-    Json.write(context, transaction.hash().toString());
+    int taken = 0;
+    int full = 0;
+    for (SubmitResult result : results) {
+      taken += result == SubmitResult.ACCEPTED || result == SubmitResult.DUPLICATE ? 1 : 0;
+      full += result == SubmitResult.POOL_FULL ? 1 : 0;
+    }
+    if (full == results.size()) {
+      throw POOL_FULL;
+    }
+    if (taken > 0 && request.submitter().isPresent()) {
+      node.submittedBy(request.submitter().get(), taken);
+    }
+    return results;
   }
 
-  private void take(Transaction transaction, Optional<String> submitter)
-      throws InterruptedException {
-    switch (answer(transaction)) {
-      case ACCEPTED, DUPLICATE -> submitter.ifPresent(node::submittedBy);
-      case POOL_FULL ->
-          throw ApiError.of(429, "pool_full", "the transaction pool is full; try again later");
-      case TOO_LARGE ->
-          throw ApiError.tooLarge(
-              "the transaction of "
-                  + transaction.bytes().length()
-                  + " bytes does not fit in a block");
+  /** Checks everything that the head of a request shows. */
+  private Admitted admit(Exchange exchange) {
+    Optional<String> submitter = tokens.map(known -> submitter(exchange, known));
+    @Nullable String encoding = exchange.header("Content-Encoding");
+    if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
+      throw unsupported("Content-Encoding " + ApiError.echo(encoding));
     }
+    String type = mediaType(exchange.header("Content-Type"));
+    ForeignPages.refuse(exchange, type);
+    boolean binary = type.equals(BINARY);
+    if (!binary && !JSON_TYPES.contains(type)) {
+      throw unsupported("Content-Type " + ApiError.echo(type));
+    }
+    if (node.isBacklogged()) {
+      throw BACKLOGGED;
+    }
+    return new Admitted(exchange, submitter, binary);
   }
 
-  private static String admit(Context context, SubmitTokens known) {
-    @Nullable String said = context.header("Authorization");
+  private static String submitter(Exchange exchange, SubmitTokens known) {
+    @Nullable String said = exchange.header("Authorization");
     return known
         .submitter(said)
         .orElseThrow(
             () -> {
               String fault = said == null ? "" : ", error=\"invalid_token\"";
-              context.header("WWW-Authenticate", "Bearer realm=\"submit\"" + fault);
+              exchange.setHeader("WWW-Authenticate", "Bearer realm=\"submit\"" + fault);
               return ApiError.of(
                   401,
                   "unauthorized",
@@ -155,71 +259,16 @@ final class Submission {
             });
   }
 
-  private SubmitResult answer(Transaction transaction) throws InterruptedException {
-    try {
-      return node.submit(transaction).toCompletableFuture().get(ANSWER_SECONDS, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      throw ApiError.unavailable(
-          "not_running", "the node is not accepting transactions; see /readyz for the reason");
-    } catch (TimeoutException e) {
-      throw ApiError.unavailable(
-          "no_answer",
-          "the node timed out; transaction %s may be in its pool, and it is safe to resubmit"
-              .formatted(transaction.hash()));
-    }
-  }
-
-  /** A client that is cut off while it still sends does not see why; so it may send a while. */
-  private static void drain(InputStream body) throws IOException {
-    long end = System.nanoTime() + DRAIN_NANOS;
-    byte[] chunk = new byte[16 * 1024];
-    for (long drained = 0; drained < MAX_DRAINED && System.nanoTime() < end; ) {
-      int read = body.read(chunk);
-      if (read < 0) {
-        return;
-      }
-      drained += read;
-    }
-  }
-
-  private static Transaction read(Context context, SubmitBody form, long jsonLimit)
-      throws IOException {
-    @Nullable String encoding = context.header("Content-Encoding");
-    if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
-      throw unsupported("Content-Encoding " + ApiError.echo(encoding));
-    }
-    String type = mediaType(context.contentType());
-    ForeignPages.refuse(context, type);
-    boolean binary = type.equals(BINARY);
-    if (!binary && !JSON_TYPES.contains(type)) {
-      throw unsupported("Content-Type " + ApiError.echo(type));
-    }
-    long limit = binary ? MAX_TRANSACTION : jsonLimit;
-    long claimed = context.req().getContentLengthLong();
-    if (claimed > limit) {
-      throw BoundedBody.tooLarge(limit);
-    }
-    InputStream body = new BoundedBody(context.req().getInputStream(), limit);
-    return binary ? binary(body, claimed) : form.read(body, MAX_PAYLOAD);
-  }
-
-  /**
-   * With its length known, a short body is read into its place. Memory for a long one follows what
-   * has come.
-   */
-  private static Transaction binary(InputStream body, long claimed) throws IOException {
-    byte[] bytes = claimed < 0 ? body.readAllBytes() : body.readNBytes((int) claimed);
-    if (bytes.length < NamespacedTransaction.PREFIX_LENGTH) {
-      throw ApiError.badRequest(
-          "malformed_transaction",
-          "a binary transaction must start with an 8-byte namespace, but the body has %s bytes"
-              .formatted(bytes.length));
-    }
-    return Transaction.of(Bytes.wrap(bytes));
+  private static boolean wantsBinary(Exchange exchange) {
+    return new Preferences(exchange.headers("Accept")).prefersBinary();
   }
 
   private static String mediaType(@Nullable String contentType) {
-    return contentType == null ? "" : contentType.split(";", 2)[0].trim().toLowerCase(Locale.ROOT);
+    if (contentType == null) {
+      return "";
+    }
+    int end = contentType.indexOf(';');
+    return (end < 0 ? contentType : contentType.substring(0, end)).trim().toLowerCase(Locale.ROOT);
   }
 
   private static ApiError unsupported(String what) {

@@ -21,12 +21,13 @@ import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a submitted transaction as it streams in: memory follows the payload, never the text around
- * it. People send files as they saved them, so a byte order mark counts; else it is strict: UTF-8,
- * each field once, no field that is not asked for.
+ * Reads submitted transactions in JSON. People send files as they saved them, so a byte order mark
+ * counts; else it is strict: UTF-8, each field once, no field that is not asked for.
  */
 final class SubmitBody {
   /** {@code {"namespace": 1, "payload": "<base64>"}}. */
@@ -59,25 +60,44 @@ final class SubmitBody {
     this.legacy = legacy;
   }
 
-  /** Reads a whole body from a heap buffer; every fault of it is an {@link ApiError}. */
+  /** Reads one transaction from a heap buffer; every fault is an {@link ApiError}. */
   Transaction read(ByteBuffer body, int maxPayloadBytes) {
-    try {
-      return read(
-          new ByteArrayInputStream(body.array(), body.position(), body.remaining()),
-          maxPayloadBytes);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Transaction plain = new PlainJson(body).single(maxPayloadBytes);
+    return plain != null ? plain : parse(body, maxPayloadBytes);
   }
 
-  /** Reads one JSON document; every fault of it is an {@link ApiError}. */
-  Transaction read(InputStream body, int maxPayloadBytes) throws IOException {
-    try (JsonParser parser = JSON.createParser(new StrictText(UserText.reader(body)))) {
-      Transaction transaction = document(parser, maxPayloadBytes);
+  /** Reads one transaction with the general parser. */
+  Transaction parse(ByteBuffer body, int maxPayloadBytes) {
+    return parse(body, "object", parser -> object(parser, maxPayloadBytes));
+  }
+
+  /** Reads an array of transactions, of any size: the pool reports those that are too large. */
+  List<Transaction> batch(ByteBuffer body) {
+    List<Transaction> plain = new PlainJson(body).batch();
+    return plain != null ? plain : parseBatch(body);
+  }
+
+  /** Reads an array of transactions with the general parser. */
+  List<Transaction> parseBatch(ByteBuffer body) {
+    return parse(body, "array", this::array);
+  }
+
+  /** Reads the value that begins with the parser's current token. */
+  private interface Value<T> {
+    T read(JsonParser parser) throws IOException;
+  }
+
+  private static <T> T parse(ByteBuffer body, String kind, Value<T> value) {
+    InputStream bytes =
+        new ByteArrayInputStream(
+            body.array(), body.arrayOffset() + body.position(), body.remaining());
+    try (JsonParser parser = JSON.createParser(new StrictText(UserText.reader(bytes)))) {
+      parser.nextToken();
+      T read = value.read(parser);
       if (parser.nextToken() != null) {
-        throw malformed("unexpected data after the object");
+        throw malformed("unexpected data after the " + kind);
       }
-      return transaction;
+      return read;
     } catch (CharacterCodingException e) {
       throw malformed(String.valueOf(e.getMessage()));
     } catch (JsonEOFException e) {
@@ -88,15 +108,33 @@ final class SubmitBody {
               .formatted(MAX_DIGITS, MAX_NAME, MAX_DEPTH));
     } catch (JacksonException e) {
       throw malformed("syntax error or duplicate field" + where(e.getLocation()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
+  }
+
+  private List<Transaction> array(JsonParser parser) throws IOException {
+    if (parser.currentToken() != JsonToken.START_ARRAY) {
+      throw malformed("expected an array such as [" + shape() + "]");
+    }
+    List<Transaction> batch = new ArrayList<>();
+    while (parser.nextToken() != JsonToken.END_ARRAY) {
+      BatchLimits.requireRoom(batch);
+      try {
+        batch.add(object(parser, BatchLimits.JSON_BYTES));
+      } catch (ApiError e) {
+        throw BatchLimits.at(batch.size(), e);
+      }
+    }
+    return BatchLimits.requireAny(batch);
   }
 
   private static String where(@Nullable JsonLocation place) {
     return place == null ? "" : " at line " + place.getLineNr() + ", column " + place.getColumnNr();
   }
 
-  private Transaction document(JsonParser parser, int maxPayloadBytes) throws IOException {
-    if (parser.nextToken() != JsonToken.START_OBJECT) {
+  private Transaction object(JsonParser parser, int maxPayloadBytes) throws IOException {
+    if (parser.currentToken() != JsonToken.START_OBJECT) {
       throw malformed("expected an object such as " + shape());
     }
     @Nullable Long namespace = null;

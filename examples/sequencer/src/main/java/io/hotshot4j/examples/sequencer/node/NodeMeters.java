@@ -105,12 +105,12 @@ final class NodeMeters {
     running.events().subscribe(engine);
   }
 
-  void submittedBy(String name) {
+  void submittedBy(String name, int count) {
     Counter.builder("hotshot.submissions")
         .description("Transactions accepted with a bearer token, by token name.")
         .tag("submitter", name)
         .register(meters.registry())
-        .increment();
+        .increment(count);
   }
 
   Meters all() {

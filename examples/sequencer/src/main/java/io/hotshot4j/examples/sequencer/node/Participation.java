@@ -3,14 +3,12 @@ package io.hotshot4j.examples.sequencer.node;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeState;
-import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.handover.Handovers;
 import io.hotshot4j.examples.sequencer.live.WatchedTransport;
@@ -72,7 +70,7 @@ final class Participation implements AutoCloseable {
   private final Links links;
   private final Retainer retainer;
 
-  /** The log of accepted transactions, the connections, the engine. */
+  /** The connections and the engine. */
   private final OpenParts parts = new OpenParts();
 
   /**
@@ -96,7 +94,6 @@ final class Participation implements AutoCloseable {
     this.outcome = outcome;
     this.retainer = new Retainer(settings, state, database);
     try {
-      state.ifPresent(directory -> gateway.submissions().keepIn(parts.add(acceptedLog(directory))));
       links =
           parts.add(
               new Links(settings, identity, state, gateway.state(), keyInUse, consequences()));
@@ -115,22 +112,6 @@ final class Participation implements AutoCloseable {
         .thenAcceptAsync(this::join, task -> new Thread(task, "sequencer-start").start())
         .whenComplete((nothing, failure) -> failed(failure));
     return this;
-  }
-
-  private AcceptedLog acceptedLog(StateDirectory directory) {
-    AcceptedLog log =
-        AcceptedLog.open(directory.accepted(), PoolLimits.defaults(), this::isDecided);
-    database.beforeForgetting(log::letGo);
-    return log;
-  }
-
-  /** Fails at once while the database is unavailable, because submissions wait for this. */
-  private boolean isDecided(Hash transaction) {
-    Optional<String> trouble = database.trouble();
-    if (trouble.isPresent()) {
-      throw new QueryException(trouble.get());
-    }
-    return database.reader().transaction(transaction).isPresent();
   }
 
   /**

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,12 +68,6 @@ final class PreStartPool {
   /** Whether a transaction waits here. */
   synchronized boolean contains(Hash transaction) {
     return waiting.containsKey(transaction);
-  }
-
-  /** Lets go of some without a word. */
-  synchronized void forget(Predicate<Hash> which) {
-    waiting.values().removeIf(transaction -> which.test(transaction.hash()));
-    bytes = waiting.values().stream().mapToLong(each -> each.bytes().length()).sum();
   }
 
   /** Offers what waits to the engine, oldest first; what finds no room stays for the next time. */

@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StoredBlock;
@@ -125,18 +124,11 @@ final class Reclaim {
   /** Stops once space is no longer scarce, because the running node prunes the rest. */
   private void pruneDatabase() throws IOException {
     Housekeeping housekeeping = database.housekeeping();
-    try (AcceptedLog accepted =
-        AcceptedLog.open(
-            state.accepted(),
-            PoolLimits.defaults(),
-            hash -> database.reader().transaction(hash).isPresent())) {
-      database.beforeForgetting(accepted::letGo);
-      boolean isDue = true;
-      while (isDue && DiskSpace.isScarce(disk.usableBytes(), disk.totalBytes())) {
-        isDue = housekeeping.prune();
-        while (housekeeping.shrink(disk.usableBytes(), true)) {
-          // Step by step, so that the write-ahead log stays small.
-        }
+    boolean isDue = true;
+    while (isDue && DiskSpace.isScarce(disk.usableBytes(), disk.totalBytes())) {
+      isDue = housekeeping.prune();
+      while (housekeeping.shrink(disk.usableBytes(), true)) {
+        // Step by step, so that the write-ahead log stays small.
       }
     }
   }

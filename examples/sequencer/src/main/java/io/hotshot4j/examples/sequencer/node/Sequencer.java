@@ -66,6 +66,8 @@ public final class Sequencer implements AutoCloseable {
       database.retain(settings.retention());
       identity.genesis().ifPresent(this::learn);
       state.ifPresent(directory -> gateway.registry().watchDisk(directory.path()));
+      state.ifPresent(
+          directory -> parts.add(gateway.submissions().keepIn(directory.accepted(), database)));
       api = parts.add(ApiServer.start(settings.api(), database.reader(), gateway));
       api.bindTo(gateway.registry().registry());
       disk = state.map(directory -> parts.add(watch(directory, disks)));

@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
@@ -63,7 +62,7 @@ public final class SequencerGateway implements NodeGateway {
    */
   SequencerGateway(RunState state, PoolLimits limits, boolean retrieves, EthereumKey key) {
     this.state = state;
-    this.submissions = new Submissions(state, limits);
+    this.submissions = new Submissions(state, limits, retrieves);
     this.retrieves = retrieves;
     this.ethereumKey = key;
     this.meters = new NodeMeters(this, this::meshStatus);
@@ -114,13 +113,18 @@ public final class SequencerGateway implements NodeGateway {
   }
 
   @Override
-  public CompletionStage<SubmitResult> submit(Transaction transaction) {
-    return submissions.submit(transaction);
+  public List<SubmitResult> submit(List<Transaction> transactions) {
+    return submissions.submit(transactions);
   }
 
   @Override
-  public void submittedBy(String name) {
-    meters.submittedBy(name);
+  public boolean isBacklogged() {
+    return state.isBacklogged();
+  }
+
+  @Override
+  public void submittedBy(String name, int count) {
+    meters.submittedBy(name, count);
   }
 
   @Override

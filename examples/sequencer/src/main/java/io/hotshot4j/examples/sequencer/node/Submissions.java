@@ -6,27 +6,58 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Accepts transactions: into a pool of its own before the engine starts, into the engine's after
- * that, and into the accepted log if there is one. Guarded by the monitor of the node's state.
+ * that, and into the accepted log if there is one. Thread-safe; locks are taken in the order run
+ * state, this, accepted log.
  */
 final class Submissions {
   private static final Logger LOG = LoggerFactory.getLogger(Submissions.class);
 
-  private final RunState state;
-  private final PreStartPool early;
-  private Optional<AcceptedLog> accepted = Optional.empty();
+  /** A batch takes the lock for this many transactions at a time. */
+  private static final int AT_ONCE = 256;
 
-  Submissions(RunState state, PoolLimits limits) {
+  private static final long NONE = -1;
+
+  private final RunState state;
+  private final PoolLimits limits;
+  private final boolean retrieves;
+  private final PreStartPool early;
+  private final Function<Transaction, SubmitResult> pool = this::offer;
+  private volatile Optional<AcceptedLog> accepted = Optional.empty();
+  private volatile LongPredicate isStored = height -> true;
+
+  /** The engine whose pool holds the log's transactions. Changed under the lock. */
+  private volatile @Nullable HotShotNode engine;
+
+  /** Whether the last transaction found no room. Then the next are not hashed in advance. */
+  private volatile boolean wasFull;
+
+  /** The height that the query database must reach before unfinished transactions are offered. */
+  private volatile long awaited = NONE;
+
+  /**
+   * Starts without an engine and without a log.
+   *
+   * @param retrieves whether missing payloads are fetched
+   */
+  Submissions(RunState state, PoolLimits limits, boolean retrieves) {
     this.state = state;
+    this.limits = limits;
+    this.retrieves = retrieves;
     this.early = new PreStartPool(limits);
   }
 
@@ -35,71 +66,121 @@ final class Submissions {
     early.learn(network);
   }
 
-  /** Opens the accepted log for the life of the process. The caller closes it. */
+  /** Opens the accepted log, before the first submission. The caller closes it. */
   AcceptedLog keepIn(Path file, QueryDatabase database) {
-    AcceptedLog log =
-        AcceptedLog.open(
-            file, PoolLimits.defaults(), hash -> database.reader().transaction(hash).isPresent());
+    AcceptedLog log = AcceptedLog.open(file, limits, hash -> isDecided(database, hash));
     database.beforeForgetting(log::letGo);
-    keepIn(log);
+    keepIn(log, height -> isStored(database, height));
     return log;
   }
 
-  /** Stores accepted transactions in a log, which replaces any earlier one. */
-  void keepIn(AcceptedLog log) {
-    synchronized (state) {
-      accepted.ifPresent(log::takeOver);
-      accepted = Optional.of(log);
+  /** Uses a log, and a test for whether all transactions up to a height can be looked up. */
+  void keepIn(AcceptedLog log, LongPredicate stored) {
+    log.follow(this::isPooled);
+    isStored = stored;
+    accepted = Optional.of(log);
+  }
+
+  /** Fails at once while the database is unavailable. */
+  private static boolean isDecided(QueryDatabase database, Hash transaction) {
+    Optional<String> trouble = database.trouble();
+    if (trouble.isPresent()) {
+      throw new QueryException(trouble.get());
+    }
+    return database.reader().transaction(transaction).isPresent();
+  }
+
+  private boolean isStored(QueryDatabase database, long height) {
+    try {
+      return database.reader().height() >= height
+          && (!retrieves || database.reader().firstMissing(0, height + 1).isEmpty());
+    } catch (QueryException e) {
+      return false;
     }
   }
 
-  private Optional<AcceptedLog> log() {
-    synchronized (state) {
-      return accepted;
+  /**
+   * Returns a result for each transaction, after the accepted ones are stored.
+   *
+   * @throws IllegalStateException if the node takes no transactions
+   */
+  List<SubmitResult> submit(List<Transaction> transactions) {
+    Optional<String> refusal = state.refusal();
+    if (refusal.isPresent()) {
+      throw new IllegalStateException(refusal.get());
+    }
+    List<SubmitResult> results = new ArrayList<>(transactions.size());
+    while (results.size() < transactions.size()) {
+      int until = Math.min(transactions.size(), results.size() + AT_ONCE);
+      for (int i = results.size(); i < until && !wasFull; i++) {
+        var unused = transactions.get(i).hash();
+      }
+      accept(transactions, until, results);
+      wasFull = results.get(until - 1) == SubmitResult.POOL_FULL;
+    }
+    return results;
+  }
+
+  private synchronized void accept(List<Transaction> all, int until, List<SubmitResult> results) {
+    Optional<AcceptedLog> log = accepted;
+    for (int i = results.size(); i < until; i++) {
+      results.add(log.isPresent() ? log.get().accept(all.get(i), pool) : offer(all.get(i)));
     }
   }
 
-  CompletionStage<SubmitResult> submit(Transaction transaction) {
-    return offer(transaction)
-        .thenCompose(
-            result ->
-                log()
-                    .filter(log -> result == SubmitResult.ACCEPTED)
-                    .map(log -> log.add(transaction).thenApply(stored -> result))
-                    .orElseGet(() -> CompletableFuture.completedStage(result)));
-  }
-
-  private CompletionStage<SubmitResult> offer(Transaction transaction) {
-    Optional<HotShotNode> running;
-    synchronized (state) {
-      Optional<String> refusal = state.refusal();
-      if (refusal.isPresent()) {
-        return CompletableFuture.failedStage(new IllegalStateException(refusal.get()));
-      }
-      running = state.running();
-      if (running.isEmpty()) {
-        return CompletableFuture.completedStage(early.add(transaction));
-      }
+  private SubmitResult offer(Transaction transaction) {
+    HotShotNode node = engine;
+    if (node == null) {
+      return early.add(transaction);
     }
     // Earlier transactions go first. Otherwise clients that retry would take all free capacity.
-    return early.size() == 0
-        ? running.get().submit(transaction)
-        : CompletableFuture.completedStage(
-            early.contains(transaction.hash()) ? SubmitResult.DUPLICATE : SubmitResult.POOL_FULL);
+    if (early.size() > 0) {
+      return early.contains(transaction.hash()) ? SubmitResult.DUPLICATE : SubmitResult.POOL_FULL;
+    }
+    return offer(node, transaction);
+  }
+
+  /** The engine's pool answers on the calling thread, so this never waits. */
+  private static SubmitResult offer(HotShotNode node, Transaction transaction) {
+    try {
+      return node.submit(transaction).toCompletableFuture().join();
+    } catch (CompletionException e) {
+      throw new IllegalStateException("the engine did not take the transaction", e.getCause());
+    }
+  }
+
+  /** Looks in the order in which a transaction moves, so that none is missed. */
+  private boolean isPooled(Hash transaction) {
+    if (early.contains(transaction)) {
+      return true;
+    }
+    HotShotNode node = engine;
+    return node != null && node.isPending(transaction);
   }
 
   boolean isPending(Hash transaction) {
-    return early.contains(transaction)
-        || state.running().filter(node -> node.isPending(transaction)).isPresent()
-        || log().filter(log -> log.isUnfinished(transaction)).isPresent();
+    return accepted.filter(log -> log.isUnfinished(transaction)).isPresent()
+        || isPooled(transaction);
   }
 
   /** Hands the early transactions to an engine that has just started, oldest first. */
-  void handOver(HotShotNode node) {
+  synchronized void handOver(HotShotNode node) {
+    retire(engine);
+    engine = node;
     if (early.size() > 0) {
       LOG.info("submitting {} transactions accepted before the network started", early.size());
     }
     early.offer(node::submit);
+    var unused = node.termination().whenComplete((end, failure) -> retire(node));
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private synchronized void retire(@Nullable HotShotNode stopped) {
+    if (stopped != null && stopped == engine) {
+      accepted.ifPresent(log -> log.recall(early::contains));
+      engine = null;
+      awaited = NONE;
+    }
   }
 
   /**
@@ -107,9 +188,29 @@ final class Submissions {
    * database have caught up, also resubmits those that were accepted before the last shutdown.
    */
   void offerAgain() {
-    state.running().ifPresent(node -> early.offer(node::submit));
-    if (state.readiness().ready()) {
-      state.running().ifPresent(node -> log().ifPresent(log -> log.resume(node::submit)));
+    HotShotNode node = engine;
+    if (node != null) {
+      early.offer(node::submit);
+      accepted.ifPresent(AcceptedLog::sweep);
+      accepted.filter(log -> log.unfinished() > 0).ifPresent(log -> resume(log, node));
+    }
+  }
+
+  /** The database knows the transactions up to the awaited height, and the pool the later ones. */
+  private void resume(AcceptedLog log, HotShotNode node) {
+    if (!state.readiness().ready()) {
+      awaited = NONE;
+      return;
+    }
+    long height = awaited == NONE ? node.status().decidedHeight().value() : awaited;
+    awaited = height;
+    if (isStored.test(height)) {
+      awaited = NONE;
+      try {
+        log.resume(transaction -> offer(node, transaction));
+      } catch (IllegalStateException e) {
+        LOG.debug("resubmission is postponed", e);
+      }
     }
   }
 
@@ -121,7 +222,7 @@ final class Submissions {
   /** Returns the number of transactions that this node holds and has not seen decided. */
   int pending() {
     // In the order in which a transaction moves, so that none is missed.
-    return log().map(AcceptedLog::unfinished).orElse(0)
+    return accepted.map(AcceptedLog::unfinished).orElse(0)
         + early()
         + state.running().map(node -> node.status().poolTransactions()).orElse(0);
   }
@@ -131,7 +232,7 @@ final class Submissions {
     int waiting = early() + state.running().map(node -> node.status().poolTransactions()).orElse(0);
     if (waiting > 0) {
       LOG.warn(
-          log().isEmpty()
+          accepted.isEmpty()
               ? "{} transactions are still in the pool and will be lost: clients can safely"
                   + " resubmit any that are not decided"
               : "{} transactions are still in the pool: they are stored and will be resubmitted at"

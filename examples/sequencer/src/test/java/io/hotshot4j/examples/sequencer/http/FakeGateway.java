@@ -29,14 +29,14 @@ import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.query.SampleChain;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A node that answers what a test tells it to. */
@@ -44,6 +44,8 @@ final class FakeGateway implements NodeGateway {
   final List<Transaction> submitted = new CopyOnWriteArrayList<>();
   final List<String> submitters = new CopyOnWriteArrayList<>();
   volatile SubmitResult result = SubmitResult.ACCEPTED;
+  volatile Function<Transaction, SubmitResult> pool = transaction -> result;
+  volatile boolean backlogged;
   volatile boolean running = true;
 
   /** Whether block 1 is decided, and the node is unready because its database lacks it. */
@@ -79,23 +81,30 @@ final class FakeGateway implements NodeGateway {
     submitted.clear();
     submitters.clear();
     result = SubmitResult.ACCEPTED;
+    pool = transaction -> result;
+    backlogged = false;
     running = true;
     refilling = false;
     member = OptionalInt.of(0);
   }
 
   @Override
-  public CompletionStage<SubmitResult> submit(Transaction transaction) {
+  public List<SubmitResult> submit(List<Transaction> transactions) {
     if (!running) {
-      return CompletableFuture.failedStage(new IllegalStateException("internal words"));
+      throw new IllegalStateException("internal words");
     }
-    submitted.add(transaction);
-    return CompletableFuture.completedStage(result);
+    submitted.addAll(transactions);
+    return transactions.stream().map(pool).toList();
   }
 
   @Override
-  public void submittedBy(String name) {
-    submitters.add(name);
+  public boolean isBacklogged() {
+    return backlogged;
+  }
+
+  @Override
+  public void submittedBy(String name, int count) {
+    submitters.addAll(Collections.nCopies(count, name));
   }
 
   @Override

@@ -61,6 +61,14 @@ class SubmitTokensTest {
         assertEquals(List.of("alpha", "beta"), api.node.submitters);
         api.node.reset();
       }
+      api.error(401, "unauthorized", submit(api, "/v0/submit/wait", Optional.empty()));
+      String two = "[" + BODY + "," + BODY + "]";
+      api.error(401, "unauthorized", api.post("/v0/submit/batch", two));
+      api.send(
+          api.request("/v0/submit/batch")
+              .header("Authorization", "Bearer " + ALPHA)
+              .POST(BodyPublishers.ofString(two)));
+      assertEquals(List.of("alpha", "alpha"), api.node.submitters);
       api.get("/v0/config/genesis");
     }
   }

@@ -2,11 +2,14 @@ package io.hotshot4j.examples.sequencer.node;
 
 import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.BlockTree;
@@ -15,26 +18,42 @@ import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.query.internal.db.Retention;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * A log that is not closed before the file is opened again belongs to a process that was killed.
+ */
 class AcceptedLogTest {
+  /** Allows a file of two segments. */
+  private static final PoolLimits SMALL = new PoolLimits(100, 1 << 20, 1 << 20);
+
   @TempDir private Path directory = Path.of(".");
 
   private final Set<Hash> decided = new HashSet<>();
-  private final FakeNode node = new FakeNode();
+  private final List<Transaction> pool = new ArrayList<>();
+  private int room = Integer.MAX_VALUE;
+  private int lookups;
+
+  private AcceptedLog open(PoolLimits limits, Predicate<Hash> isDecided) {
+    pool.clear();
+    AcceptedLog log = AcceptedLog.open(file(), limits, isDecided);
+    log.follow(hash -> pool.stream().anyMatch(each -> each.hash().equals(hash)));
+    return log;
+  }
 
   private AcceptedLog open(PoolLimits limits) {
-    return AcceptedLog.open(file(), limits, decided::contains);
+    return open(limits, hash -> ++lookups > 0 && decided.contains(hash));
   }
 
   private AcceptedLog open() {
@@ -45,12 +64,27 @@ class AcceptedLogTest {
     return directory.resolve("accepted.log");
   }
 
-  private static void add(AcceptedLog log, Transaction... transactions) {
+  private SubmitResult offer(Transaction transaction) {
+    if (pool.size() >= room) {
+      return SubmitResult.POOL_FULL;
+    }
+    pool.add(transaction);
+    return SubmitResult.ACCEPTED;
+  }
+
+  private void add(AcceptedLog log, Transaction... transactions) {
     for (Transaction transaction : transactions) {
-      log.add(transaction).toCompletableFuture().join();
+      assertEquals(SubmitResult.ACCEPTED, log.accept(transaction, this::offer));
     }
   }
 
+  private List<Transaction> stored() throws IOException {
+    List<Transaction> all = new ArrayList<>();
+    AcceptedLog.read(file(), PoolLimits.defaults(), all::add);
+    return all;
+  }
+
+  /** Four of them fill a segment. */
   private static Transaction large(int number) {
     return transaction(number, "x".repeat(500_000));
   }
@@ -61,8 +95,7 @@ class AcceptedLogTest {
     Transaction second = transaction(1, "b");
     add(open(), first, second);
     AcceptedLog log =
-        AcceptedLog.open(
-            file(),
+        open(
             PoolLimits.defaults(),
             hash -> {
               if (decided.isEmpty()) {
@@ -70,14 +103,14 @@ class AcceptedLogTest {
               }
               return decided.contains(hash);
             });
-    log.resume(node::submit);
-    assertEquals(List.of(), node.submitted);
+    log.resume(this::offer);
+    assertEquals(List.of(), pool);
+    assertFalse(log.letGo(10, 20), "nor may blocks be pruned");
     decided.add(first.hash());
-    log.resume(node::submit);
-    assertEquals(List.of(second), node.submitted);
+    log.resume(this::offer);
+    assertEquals(List.of(second), pool);
   }
 
-  /** The one that wrote is never closed: its process was killed. */
   @Test
   void whatWasNotDecidedIsSubmittedAgainOnce() {
     Transaction first = transaction(1, "a");
@@ -86,115 +119,161 @@ class AcceptedLogTest {
     add(open(), first, second, third);
     decided.add(first.hash());
     AcceptedLog log = open();
-    assertEquals(2, log.unfinished());
+    assertEquals(SubmitResult.DUPLICATE, log.accept(first, this::offer), "a client's retry");
     decided.add(third.hash());
-    log.resume(node::submit);
-    log.resume(node::submit);
-    assertEquals(List.of(second), node.submitted);
+    log.resume(this::offer);
+    log.resume(this::offer);
+    assertEquals(List.of(second), pool);
     assertEquals(0, log.unfinished());
     assertEquals(1, open().unfinished(), "until it is decided");
   }
 
   @Test
-  void aPoolWithoutRoomGetsItLater() {
+  void aPoolWithoutRoomGetsItLaterAndBeforeNewOnes() {
     add(open(), transaction(1, "a"));
     AcceptedLog log = open();
-    node.room = 0;
-    log.resume(node::submit);
+    room = 0;
+    log.resume(this::offer);
     assertEquals(1, log.unfinished());
-    node.room = 1;
-    log.resume(node::submit);
-    assertEquals(List.of(transaction(1, "a")), node.submitted);
-  }
-
-  @Test
-  void aRecordThatWasCutOffIsLeftOut() throws IOException {
-    add(open(), transaction(1, "a"), transaction(1, "b"));
-    byte[] whole = Files.readAllBytes(file());
-    for (int length = 0; length < whole.length; length++) {
-      Files.write(file(), Arrays.copyOf(whole, length));
-      assertEquals(2 * length / whole.length, open().unfinished(), "cut to " + length);
-    }
-    whole[whole.length - 1]++;
-    Files.write(file(), whole);
-    AcceptedLog log = open();
-    assertEquals(1, log.unfinished());
-    add(log, transaction(1, "c"));
-    assertEquals(2, open().unfinished(), "later ones stand behind the last good one");
-  }
-
-  /** A disk that is full for a moment may leave a part of a record. */
-  @Test
-  void whatAFailedWriteLeavesHidesNothing() throws IOException {
-    add(open(), transaction(1, "a"));
-    AcceptedLog log = open();
-    Files.write(file(), new byte[] {0, 0, 0, 9, 1}, StandardOpenOption.APPEND);
+    room = 2;
+    assertEquals(SubmitResult.POOL_FULL, log.accept(transaction(1, "b"), this::offer));
+    log.resume(this::offer);
     add(log, transaction(1, "b"));
-    assertEquals(2, open().unfinished());
+    assertEquals(List.of(transaction(1, "a"), transaction(1, "b")), pool);
   }
 
-  /** A node whose disk was full leaves and comes back in the same process, with another log. */
   @Test
-  void whatTheFileHadNoRoomForIsSubmittedAgain() throws IOException {
-    AcceptedLog full = open();
+  void whatThePoolRefusesIsNotStored() throws IOException {
+    room = 0;
+    assertEquals(SubmitResult.POOL_FULL, open().accept(transaction(1, "a"), this::offer));
+    assertEquals(List.of(), stored());
+  }
+
+  @Test
+  void aFileOfRelease2IsConvertedUpToARecordThatWasCutOff() throws IOException {
+    List<Transaction> both = List.of(transaction(1, "a"), transaction(1, "b"));
+    ByteBuffer old = ByteBuffer.allocate(2 * (8 + 9));
+    for (Transaction each : both) {
+      CRC32C crc = new CRC32C();
+      crc.update(each.bytes().toByteArray());
+      old.putInt(9).putInt((int) crc.getValue()).put(each.bytes().toByteArray());
+    }
+    for (int length = 0; length <= old.capacity(); length++) {
+      Files.write(file(), Arrays.copyOf(old.array(), length));
+      assertEquals(both.subList(0, length / 17), stored(), "cut to " + length);
+    }
+    old.put(old.capacity() - 1, (byte) 'x');
+    Files.write(file(), old.array());
+    add(open(), transaction(1, "c"));
+    open().resume(this::offer);
+    assertEquals(List.of(transaction(1, "a"), transaction(1, "c")), pool);
+  }
+
+  @Test
+  void recordsThatAreCutOffOrDamagedAreLeftOut() throws IOException {
+    List<Transaction> both = List.of(transaction(1, "a"), transaction(1, "b"));
+    add(open(), both.get(0), both.get(1));
+    byte[] whole = Arrays.copyOf(Files.readAllBytes(file()), 12 + 2 * 18);
+    for (int length = 0; length <= whole.length; length++) {
+      Files.write(file(), Arrays.copyOf(whole, length));
+      assertEquals(both.subList(0, Math.max(0, length - 12) / 18), stored(), "cut to " + length);
+    }
+    whole[12 + 17]++;
+    Files.write(file(), whole);
+    add(open(), transaction(1, "c"));
+    assertEquals(List.of(both.get(1), transaction(1, "c")), stored());
+  }
+
+  /** Neither what is left of older records nor their order in the file shows after a reuse. */
+  @Test
+  void decidedTransactionsMakeRoomWithoutLookups() throws IOException {
+    AcceptedLog log = open();
+    add(log, transaction(1, "stays"));
+    for (int i = 0; i < 37; i++) {
+      add(log, large(i));
+      pool.remove(large(i - 2));
+    }
+    log.sweep();
+    assertEquals(List.of(transaction(1, "stays"), large(35), large(36)), stored());
+    assertTrue(Files.size(file()) <= 4L * AcceptedSegment.BYTES, Files.size(file()) + " bytes");
+    assertEquals(0, lookups);
+    pool.clear();
+    log.close();
+    assertEquals(0, open().unfinished());
+    assertEquals(0, Files.size(file()), "a start returns the space");
+  }
+
+  /** A submitter chooses its payload, which may look like a record. */
+  @Test
+  void aReusedSegmentShowsNoRecordFromAnOldPayload() throws IOException {
+    Transaction next = transaction(1, "x".repeat(200_000));
+    Bytes hidden = transaction(1, "hidden").bytes();
+    ByteBuffer old = ByteBuffer.allocate(1_000_000).position(next.bytes().length());
+    hidden.putInto(old.putInt(hidden.length()).putInt(AcceptedFile.crcOf(hidden)).put((byte) 0));
+    AcceptedLog log = open();
+    add(log, Transaction.of(Bytes.wrap(old.array())), large(1), large(2));
+    pool.clear();
+    add(log, next);
+    assertEquals(AcceptedSegment.BYTES, Files.size(file()));
+    assertEquals(List.of(next), stored());
+  }
+
+  @Test
+  void aFullFileRefusesInsteadOfDroppingAny() throws IOException {
+    AcceptedLog log = open(SMALL);
+    for (int i = 0; i < 8; i++) {
+      add(log, large(i));
+    }
+    assertEquals(SubmitResult.POOL_FULL, log.accept(large(8), this::offer));
+    assertEquals(pool, stored());
+    pool.subList(0, 4).clear();
+    log.sweep();
+    add(log, large(8));
+    assertEquals(pool, stored(), "oldest first, though the first segment is the newest");
+    assertEquals(5, open(SMALL).unfinished());
+  }
+
+  @Test
+  void nothingIsAcceptedWhileTheFileCannotGrow() throws IOException {
+    AcceptedLog log = open();
     Files.delete(file());
     Files.createDirectory(file());
-    add(full, transaction(1, "a"));
+    assertEquals(SubmitResult.POOL_FULL, log.accept(transaction(1, "a"), this::offer));
+    assertEquals(List.of(), pool);
     Files.delete(file());
-    AcceptedLog log = open();
-    assertEquals(0, log.unfinished());
-    log.takeOver(full);
-    log.resume(node::submit);
-    assertEquals(List.of(transaction(1, "a")), node.submitted);
-    add(log, transaction(1, "b"));
-    assertEquals(2, open().unfinished());
+    Files.createFile(file());
+    log.sweep();
+    add(log, transaction(1, "a"));
+    assertEquals(1, open().unfinished());
   }
 
   @Test
-  void aQueryDatabaseThatFailsForAMomentCostsNoTransaction() {
-    AtomicInteger failures = new AtomicInteger();
-    AcceptedLog log =
-        AcceptedLog.open(
-            file(),
-            PoolLimits.defaults(),
-            hash -> {
-              failures.incrementAndGet();
-              throw new QueryException("the database is busy");
-            });
-    for (int i = 0; i < 10; i++) {
-      add(log, large(i));
-    }
-    assertTrue(failures.get() > 0, "nobody asked what is decided");
-    assertEquals(10, open().unfinished());
+  void opensWithoutSpaceForACopy() throws IOException {
+    add(open(), transaction(1, "a"));
+    Files.createDirectory(directory.resolve("accepted.log.new"));
+    add(open(), transaction(1, "b"));
+    assertEquals(List.of(transaction(1, "a"), transaction(1, "b")), stored());
   }
 
+  /** Once their blocks are pruned nobody could tell, and they would be decided twice. */
   @Test
-  void decidedTransactionsLeaveTheFile() throws IOException {
-    AcceptedLog log = open();
-    for (int i = 0; i < 40; i++) {
-      add(log, large(i));
-      decided.add(large(i).hash());
-      assertTrue(Files.size(file()) <= AcceptedLog.LEAST_BYTES + 600_000, "after " + i);
-    }
-  }
-
-  /** Once their blocks are forgotten nobody could tell, and they would be decided twice. */
-  @Test
-  void whatWasDecidedInForgottenBlocksIsNotSubmittedAgain() {
+  void whatWasDecidedInPrunedBlocksIsNotSubmittedAgain() {
     SampleChain chain = new SampleChain();
     try (QueryDatabase database = QueryDatabase.inMemory()) {
       database.bind(SampleChain.GENESIS);
       database.retain(Retention.ofBlocks(100));
       Predicate<Hash> isDecided = hash -> database.reader().transaction(hash).isPresent();
+      add(open(), transaction(1, "never decided"), transaction(1, "in block 1"));
       AcceptedLog log = AcceptedLog.open(file(), PoolLimits.defaults(), isDecided);
+      log.follow(hash -> false);
       database.beforeForgetting(log::letGo);
-      add(log, transaction(1, "never decided"));
       for (int i = 1; i <= 320; i++) {
-        add(log, transaction(1, "in block " + i));
+        log.accept(transaction(1, "in block " + i), this::offer);
         database.add(chain.next(transaction(1, "in block " + i))).toCompletableFuture().join();
       }
       assertEquals(221, database.oldest());
-      assertEquals(1, AcceptedLog.open(file(), PoolLimits.defaults(), isDecided).unfinished());
+      open(PoolLimits.defaults(), isDecided).resume(this::offer);
+      assertEquals(List.of(transaction(1, "never decided")), pool);
     }
   }
 
@@ -205,12 +284,13 @@ class AcceptedLogTest {
     try (QueryDatabase database = QueryDatabase.inMemory()) {
       database.bind(SampleChain.GENESIS);
       Predicate<Hash> isDecided = hash -> database.reader().transaction(hash).isPresent();
+      add(open(), transaction(1, "never decided"), transaction(1, "in block 1"));
       AcceptedLog log = AcceptedLog.open(file(), PoolLimits.defaults(), isDecided);
+      log.follow(hash -> false);
       database.beforeForgetting(log::letGo);
-      add(log, transaction(1, "never decided"));
       BlockTree below = BlockTree.EMPTY;
       for (int i = 1; i <= 5; i++) {
-        add(log, transaction(1, "in block " + i));
+        log.accept(transaction(1, "in block " + i), this::offer);
         DecidedBlock block = chain.next(transaction(1, "in block " + i));
         below = below.append(block.block().leaf().parent());
         database.add(block).toCompletableFuture().join();
@@ -218,18 +298,8 @@ class AcceptedLogTest {
       Block later = chain.next().block();
       database.begin(later, below.append(later.leaf().parent())).toCompletableFuture().join();
       assertEquals(7, database.oldest());
-      assertEquals(1, AcceptedLog.open(file(), PoolLimits.defaults(), isDecided).unfinished());
+      open(PoolLimits.defaults(), isDecided).resume(this::offer);
+      assertEquals(List.of(transaction(1, "never decided")), pool);
     }
-  }
-
-  /** A node that fetches no payloads never hears what was decided. */
-  @Test
-  void theFileHoldsNoMoreThanAPool() throws IOException {
-    AcceptedLog log = open(new PoolLimits(100, 2_000_000, 1_000_000));
-    for (int i = 0; i < 40; i++) {
-      add(log, large(i));
-    }
-    assertTrue(Files.size(file()) <= AcceptedLog.LEAST_BYTES + 600_000);
-    assertEquals(3, open(new PoolLimits(100, 2_000_000, 1_000_000)).unfinished());
   }
 }

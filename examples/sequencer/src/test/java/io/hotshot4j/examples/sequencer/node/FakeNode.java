@@ -18,6 +18,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.examples.sequencer.members.Change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,8 @@ import java.util.concurrent.Flow;
 /** An engine that is as a test says. */
 final class FakeNode implements HotShotNode {
   final List<Transaction> submitted = new ArrayList<>();
+
+  private final CompletableFuture<Termination> termination = new CompletableFuture<>();
 
   /** How many transactions it takes before its pool is full. */
   int room = Integer.MAX_VALUE;
@@ -131,11 +134,12 @@ final class FakeNode implements HotShotNode {
 
   @Override
   public CompletionStage<Termination> termination() {
-    return new CompletableFuture<>();
+    return termination;
   }
 
   @Override
   public void close() {
     state = NodeState.STOPPED;
+    termination.complete(new Termination(state, Optional.empty()));
   }
 }

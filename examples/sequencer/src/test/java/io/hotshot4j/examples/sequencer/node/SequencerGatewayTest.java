@@ -19,11 +19,12 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
 class SequencerGatewayTest {
   private final FakeNode node = new FakeNode();
   private long seconds;
+  private long stored;
   private final SequencerGateway gateway = gateway(new PoolLimits(2, 100, 50));
 
   private SequencerGateway gateway(PoolLimits limits) {
@@ -64,10 +66,10 @@ class SequencerGatewayTest {
   void storedTransactionsAreResubmittedOnlyWhenTheDatabaseHasCaughtUp(@TempDir Path directory) {
     Path file = directory.resolve("accepted.log");
     try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
-      log.add(transaction(1, "a")).toCompletableFuture().join();
+      log.accept(transaction(1, "a"), each -> SubmitResult.ACCEPTED);
     }
     try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
-      gateway.submissions().keepIn(log);
+      gateway.submissions().keepIn(log, height -> height <= stored);
       gateway.state().needs(() -> Optional.of("the query database is behind"));
       assertEquals(
           "the query database is behind; also waiting for the CDN server",
@@ -77,9 +79,54 @@ class SequencerGatewayTest {
       gateway.submissions().offerAgain();
       assertEquals(List.of(), node.submitted);
       gateway.state().needs(Optional::empty);
+      stored = node.decided - 1;
+      gateway.submissions().offerAgain();
+      assertEquals(List.of(), node.submitted, "a ready node's database may lag a little");
+      stored++;
+      node.decide();
       gateway.submissions().offerAgain();
       assertEquals(List.of(transaction(1, "a")), node.submitted);
     }
+  }
+
+  /** A node whose disk was full leaves, and comes back in the same process with another engine. */
+  @Test
+  void theNextEngineGetsWhatTheLastOneDidNotDecide(@TempDir Path directory) {
+    Path file = directory.resolve("accepted.log");
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
+      gateway.submissions().keepIn(log, height -> true);
+      start();
+      gateway.submit(List.of(transaction(1, "decided"), transaction(1, "pending")));
+      node.submitted.remove(0);
+      gateway.state().suspend("the disk is full");
+      node.close();
+      gateway.state().resume("waiting");
+      assertEquals(SubmitResult.ACCEPTED, submit(transaction(1, "early")));
+      assertTrue(gateway.isPending(transaction(1, "pending").hash()));
+      FakeNode next = new FakeNode();
+      gateway.state().connected("connected");
+      gateway.started(next, Timing.defaults());
+      gateway.submissions().offerAgain();
+      assertEquals(List.of(transaction(1, "early"), transaction(1, "pending")), next.submitted);
+    }
+  }
+
+  @Test
+  void aLongBatchHasItsResultsInOrder() {
+    start();
+    node.room = 300;
+    List<Transaction> batch = IntStream.range(0, 600).mapToObj(i -> transaction(i, "a")).toList();
+    List<SubmitResult> results = gateway.submit(batch);
+    assertEquals(batch.subList(0, 300), node.submitted);
+    assertEquals(Collections.nCopies(300, SubmitResult.ACCEPTED), results.subList(0, 300));
+    assertEquals(Collections.nCopies(300, SubmitResult.POOL_FULL), results.subList(300, 600));
+  }
+
+  @Test
+  void theApiLearnsOfABacklog() {
+    assertFalse(gateway.isBacklogged());
+    gateway.state().setBacklogged(true);
+    assertTrue(gateway.isBacklogged());
   }
 
   @Test
@@ -120,13 +167,9 @@ class SequencerGatewayTest {
   @Test
   void bytesAreBoundedToo() {
     SequencerGateway byBytes = gateway(new PoolLimits(100, 100, 60));
-    byBytes.submit(transaction(1, "x".repeat(52)));
-    assertEquals(
-        SubmitResult.POOL_FULL,
-        byBytes.submit(transaction(2, "x".repeat(33))).toCompletableFuture().join());
-    assertEquals(
-        SubmitResult.ACCEPTED,
-        byBytes.submit(transaction(2, "x".repeat(32))).toCompletableFuture().join());
+    submit(byBytes, transaction(1, "x".repeat(52)));
+    assertEquals(SubmitResult.POOL_FULL, submit(byBytes, transaction(2, "x".repeat(33))));
+    assertEquals(SubmitResult.ACCEPTED, submit(byBytes, transaction(2, "x".repeat(32))));
   }
 
   @Test
@@ -233,7 +276,7 @@ class SequencerGatewayTest {
   @Test
   void takesNothingAfterTheEnd() {
     gateway.ended("the node has stopped");
-    assertThrows(CompletionException.class, () -> submit(transaction(1, "a")));
+    assertThrows(IllegalStateException.class, () -> submit(transaction(1, "a")));
     assertFalse(gateway.readiness().ready());
     assertTrue(gateway.readiness().detail().contains("stopped"));
   }
@@ -243,6 +286,6 @@ class SequencerGatewayTest {
   }
 
   private static SubmitResult submit(SequencerGateway gateway, Transaction transaction) {
-    return gateway.submit(transaction).toCompletableFuture().join();
+    return gateway.submit(List.of(transaction)).get(0);
   }
 }

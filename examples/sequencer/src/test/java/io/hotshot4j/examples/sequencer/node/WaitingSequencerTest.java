@@ -66,7 +66,7 @@ class WaitingSequencerTest {
   }
 
   private static SubmitResult submit(Sequencer sequencer, String payload) {
-    return sequencer.gateway().submit(transaction(1, payload)).toCompletableFuture().join();
+    return sequencer.gateway().submit(List.of(transaction(1, payload))).get(0);
   }
 
   @Test

@@ -10,26 +10,30 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.fuzz.Samples;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.javalin.http.Context;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * H-01, H-02, H-04, R-14: bodies and path parameters of the HTTP API. The first byte selects the
- * body of 2025, that of 2023, or a parameter. What is accepted means the same to a lenient parser;
- * what is not is a 4xx with a printable message, never anything else.
+ * body of 2025, that of 2023, a parameter, a batch in JSON or binary, or a binary transaction. What
+ * is accepted means the same to a lenient parser; what is not is a 4xx with a printable message,
+ * never anything else.
  */
 public final class HttpFuzz {
   private static final int LIMIT = 4096;
@@ -52,6 +56,9 @@ public final class HttpFuzz {
         case 0 -> body(SubmitBody.CURRENT, "namespace", body);
         case 1 -> body(SubmitBody.LEGACY, "vm", body);
         case 2 -> parameter(new String(body, StandardCharsets.UTF_8));
+        case 3 -> batch(body);
+        case 4 -> binaryBatch(body);
+        case 5 -> binary(body);
         default -> {}
       }
     } catch (ApiError error) {
@@ -71,14 +78,53 @@ public final class HttpFuzz {
   }
 
   private static void body(SubmitBody form, String legacyName, byte[] body) {
+    Transaction read = form.read(ByteBuffer.wrap(body), LIMIT);
+    require(read.bytes().length() <= LIMIT + Long.BYTES, "a payload beyond the limit");
+    requireSame(read, () -> form.parse(ByteBuffer.wrap(body), LIMIT));
+    requireMeaning(read, tree(body), legacyName);
+  }
+
+  private static void batch(byte[] body) {
+    List<Transaction> read = SubmitBody.CURRENT.batch(ByteBuffer.wrap(body));
+    requireSame(read, () -> SubmitBody.CURRENT.parseBatch(ByteBuffer.wrap(body)));
+    JsonNode tree = tree(body);
+    require(tree.isArray() && tree.size() == read.size() && !read.isEmpty(), "another count");
+    for (int i = 0; i < read.size(); i++) {
+      requireMeaning(read.get(i), tree.get(i), "namespace");
+    }
+  }
+
+  private static void binaryBatch(byte[] body) {
+    ByteBuffer again = ByteBuffer.allocate(body.length);
+    for (Transaction each : BinaryBody.batch(ByteBuffer.wrap(body))) {
+      require(NamespacedTransaction.hasNamespace(each), "a transaction without a namespace");
+      each.bytes().putInto(again.putInt(each.bytes().length()));
+    }
+    require(again.flip().equals(ByteBuffer.wrap(body)), "other bytes");
+  }
+
+  private static void binary(byte[] body) {
+    Transaction read = BinaryBody.single(ByteBuffer.wrap(body));
+    require(NamespacedTransaction.hasNamespace(read), "a transaction without a namespace");
+    require(read.bytes().equals(Bytes.wrap(body)), "other bytes");
+  }
+
+  /** The fast reader accepts nothing that the general one refuses or reads otherwise. */
+  private static void requireSame(Object read, Supplier<Object> general) {
+    try {
+      require(read.equals(general.get()), "the two readers differ");
+    } catch (ApiError e) {
+      throw new AssertionError("only the fast reader accepts it", e);
+    }
+  }
+
+  private static void requireMeaning(Transaction transaction, JsonNode tree, String legacyName) {
     NamespacedTransaction read;
     try {
-      read = NamespacedTransaction.of(form.read(new ByteArrayInputStream(body), LIMIT));
-    } catch (IOException | DecodeException e) {
+      read = NamespacedTransaction.of(transaction);
+    } catch (DecodeException e) {
       throw new AssertionError("neither a transaction nor an error of the API", e);
     }
-    require(read.payload().length() <= LIMIT, "a payload beyond the limit");
-    JsonNode tree = tree(body);
     JsonNode namespace = tree.has("namespace") ? tree.get("namespace") : tree.get(legacyName);
     require(
         namespace != null
@@ -156,6 +202,13 @@ public final class HttpFuzz {
     put(seeds, "body-duplicate", 1, "{\"vm\": 1, \"namespace\": 2, \"payload\": \"\"}");
     put(seeds, "body-deep", 0, "{\"payload\": " + "[".repeat(40) + "]".repeat(40) + "}");
     put(seeds, "body-mark", 0, "\ufeff{\"namespace\": 1, \"payload\": \"\"}");
+    put(
+        seeds,
+        "batch",
+        3,
+        "[{\"namespace\":0,\"payload\":\"YQ\"}, {\"payload\":\"\",\"namespace\":7}]");
+    put(seeds, "batch-binary", 4, "\0\0\0\tnamespc.a\0\0\0\bnamespc.");
+    put(seeds, "binary-espresso", 5, "\0\0\1\0\7\0\0\0\0\0\0\0\2\0\0\0\0\0\0\0hi");
     put(seeds, "height", 2, "4611686018427387903");
     put(seeds, "height-too-large", 2, "9999999999999999999");
     put(seeds, "hash", 2, Samples.hash(7).toString());

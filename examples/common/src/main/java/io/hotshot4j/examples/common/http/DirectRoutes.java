@@ -1,0 +1,84 @@
+package io.hotshot4j.examples.common.http;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * Serves {@code POST} routes that never block, in front of the servlet layer. A small request is
+ * answered on the thread that selected its socket. Large ones, and all requests for other routes,
+ * go to the thread pool. Must be the outermost handler of its server.
+ */
+public final class DirectRoutes extends Handler.Wrapper {
+  /** A client that always has its next request ready must not keep the selector to itself. */
+  private static final int REQUESTS_PER_TURN = 64;
+
+  private static final long MEMORY_BYTES =
+      Math.max(16L << 20, Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8));
+
+  private final Map<String, Consumer<Exchange>> routes = new ConcurrentHashMap<>();
+  private final ClientBudget memory = new ClientBudget(MEMORY_BYTES);
+  private final TrustedProxies proxies;
+  private final boolean onSelector;
+
+  /**
+   * Creates the handler, without routes.
+   *
+   * @param hasTls whether the server speaks TLS, whose handshakes take too long for a selector
+   */
+  public DirectRoutes(TrustedProxies proxies, boolean hasTls) {
+    this.proxies = proxies;
+    this.onSelector = !hasTls;
+  }
+
+  /** Adds a route, with and without a trailing slash. It may throw an {@link ApiError}. */
+  public void post(String path, Consumer<Exchange> route) {
+    routes.put(path, route);
+    routes.put(path + "/", route);
+  }
+
+  @Override
+  public InvocationType getInvocationType() {
+    return onSelector ? InvocationType.NON_BLOCKING : InvocationType.BLOCKING;
+  }
+
+  @Override
+  public boolean handle(Request request, Response response, Callback callback) throws Exception {
+    Consumer<Exchange> route =
+        request.getMethod().equals("POST")
+            ? routes.get(String.valueOf(request.getHttpURI().getPath()))
+            : null;
+    if (route == null) {
+      if (!onSelector) {
+        return super.handle(request, response, callback);
+      }
+      request.getComponents().getExecutor().execute(() -> pass(request, response, callback));
+      return true;
+    }
+    Exchange exchange = new Exchange(request, response, callback, proxies, memory);
+    Runnable start = () -> exchange.attempt(() -> route.accept(exchange));
+    long number = request.getConnectionMetaData().getConnection().getMessagesIn();
+    if (onSelector && (!exchange.isSmall() || number % REQUESTS_PER_TURN == 0)) {
+      request.getComponents().getExecutor().execute(start);
+    } else {
+      start.run();
+    }
+    return true;
+  }
+
+  private void pass(Request request, Response response, Callback callback) {
+    try {
+      if (!super.handle(request, response, callback)) {
+        Response.writeError(request, response, callback, HttpStatus.NOT_FOUND_404);
+      }
+    } catch (Exception | Error e) {
+      // Failure policy: as if the server had called the handler itself.
+      callback.failed(e);
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.hotshot4j.examples.sequencer.http;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.light.NamespacedTransaction;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Reads binary submissions from heap buffers; every fault is an {@link ApiError}. */
+final class BinaryBody {
+  /** A version, a namespace and the length of the payload. */
+  private static final int ESPRESSO_HEAD = 20;
+
+  private BinaryBody() {}
+
+  /** Reads a namespace and a payload. */
+  static Transaction single(ByteBuffer body) {
+    if (body.remaining() < NamespacedTransaction.PREFIX_LENGTH) {
+      throw ApiError.badRequest(
+          "malformed_transaction",
+          "a binary transaction must start with an 8-byte namespace, but the body has %s bytes"
+              .formatted(body.remaining()));
+    }
+    if (isEspressoForm(body)) {
+      throw ApiError.badRequest(
+          "espresso_format",
+          "the body has the binary form of Espresso's clients, which this route would read as"
+              + " another namespace: send it to /espresso/v0/submit/submit. If these bytes are the"
+              + " transaction that you mean, send it as JSON or in a batch");
+    }
+    return next(body, body.remaining());
+  }
+
+  /**
+   * That form begins with a major and a minor version of 2 little-endian bytes each, which are
+   * small and not both 0. So no transaction with a namespace below 2^40 is mistaken for it.
+   */
+  private static boolean isEspressoForm(ByteBuffer body) {
+    if (body.remaining() < ESPRESSO_HEAD) {
+      return false;
+    }
+    int version = body.getInt(body.position());
+    long length = Long.reverseBytes(body.getLong(body.position() + ESPRESSO_HEAD - Long.BYTES));
+    return version != 0
+        && (version & 0x00ff00ff) == 0
+        && length == body.remaining() - ESPRESSO_HEAD;
+  }
+
+  /** Reads transactions, each behind its length. */
+  static List<Transaction> batch(ByteBuffer body) {
+    List<Transaction> batch = new ArrayList<>();
+    while (body.hasRemaining()) {
+      BatchLimits.requireRoom(batch);
+      if (body.remaining() < Integer.BYTES) {
+        throw malformed(batch.size(), "the body ends inside a length");
+      }
+      long length = Integer.toUnsignedLong(body.getInt());
+      if (length < NamespacedTransaction.PREFIX_LENGTH || length > body.remaining()) {
+        throw malformed(
+            batch.size(),
+            "the length is " + length + ", and " + body.remaining() + " bytes follow");
+      }
+      batch.add(next(body, (int) length));
+    }
+    return BatchLimits.requireAny(batch);
+  }
+
+  /** A slice would keep the whole body in memory, while a pool counts only its length. */
+  private static Transaction next(ByteBuffer body, int length) {
+    byte[] all = body.array();
+    int from = body.arrayOffset() + body.position();
+    body.position(body.position() + length);
+    return Transaction.of(
+        Bytes.wrap(length == all.length ? all : Arrays.copyOfRange(all, from, from + length)));
+  }
+
+  private static ApiError malformed(int index, String what) {
+    return BatchLimits.at(
+        index,
+        ApiError.badRequest(
+            "malformed_batch",
+            what
+                + "; expected a 4-byte big-endian length, then that many bytes: an 8-byte"
+                + " namespace and the payload"));
+  }
+}

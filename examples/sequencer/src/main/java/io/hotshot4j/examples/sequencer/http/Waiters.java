@@ -1,0 +1,206 @@
+package io.hotshot4j.examples.sequencer.http;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.examples.common.http.AddressRange;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.ClientBudget;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.TransactionPlace;
+import io.hotshot4j.query.internal.db.ChainReader;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The requests that wait until their transaction can be queried, without a thread. Thread-safe. */
+final class Waiters implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Waiters.class);
+
+  /** More than there are connections, because a client that hangs up is not noticed. */
+  static final int MOST = 2048;
+
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(300);
+  private static final Pattern QUERY = Pattern.compile("timeout=([0-9]{1,9}(?:\\.[0-9]{1,3})?)");
+
+  /**
+   * Where a transaction is.
+   *
+   * @param index its position in the block
+   */
+  record Decided(String hash, long blockHeight, int index) {}
+
+  private final ChainReader chain;
+  private final ClientBudget places;
+
+  /** Looks transactions up, which may take long if the database is on a server. */
+  private final ExecutorService lookups = Executors.newFixedThreadPool(2, named("submit-lookup"));
+
+  /** Completes requests, so that the database's writer does not write to sockets. */
+  private final ScheduledThreadPoolExecutor answers =
+      new ScheduledThreadPoolExecutor(1, named("submit-wait"));
+
+  // Guarded by this.
+  private final ListMultimap<Hash, CompletableFuture<Decided>> waiting =
+      ArrayListMultimap.create(16, 1);
+  private boolean closed;
+
+  /** Allows a number of requests to wait, of which one client may have half. */
+  Waiters(ChainReader chain, int most) {
+    this.chain = chain;
+    this.places = new ClientBudget(most);
+    answers.setRemoveOnCancelPolicy(true);
+    chain.onTransactions(this::stored);
+  }
+
+  private static ThreadFactory named(String name) {
+    return new ThreadFactoryBuilder().setNameFormat(name).setDaemon(true).build();
+  }
+
+  /** Reads the query of a request. */
+  static Duration timeout(@Nullable String query) {
+    if (query == null || query.isEmpty()) {
+      return DEFAULT_TIMEOUT;
+    }
+    Matcher given = QUERY.matcher(query);
+    long millis =
+        given.matches() ? new BigDecimal(given.group(1)).movePointRight(3).longValue() : 0;
+    if (millis == 0 || millis > MAX_TIMEOUT.toMillis()) {
+      throw ApiError.badRequest(
+          "invalid_query",
+          "expected the query timeout=SECONDS, from 0.001 to %s, but got '%s'"
+              .formatted(MAX_TIMEOUT.toSeconds(), ApiError.echo(query)));
+    }
+    return Duration.ofMillis(millis);
+  }
+
+  /**
+   * Submits a transaction unless the database has it, because the pool may no longer remember it.
+   * The future fails with an {@link ApiError}, or with what submitting throws.
+   */
+  synchronized CompletableFuture<Decided> await(
+      AddressRange client,
+      Transaction transaction,
+      Duration timeout,
+      Consumer<Transaction> submit) {
+    Hash hash = transaction.hash();
+    if (closed) {
+      throw stopping(hash);
+    }
+    if (!places.take(client, 1)) {
+      throw ApiError.of(
+          429,
+          "too_many_waiters",
+          "too many requests are waiting, and nothing was submitted; try again later, or use"
+              + " submit/submit");
+    }
+    CompletableFuture<Decided> result = new CompletableFuture<>();
+    // Before the lookup, or a block could be stored between the two.
+    waiting.put(hash, result);
+    Future<?> lookup = lookups.submit(() -> submitIfUnknown(transaction, submit, result));
+    Future<?> timer =
+        answers.schedule(
+            () -> result.completeExceptionally(late(hash, timeout)),
+            timeout.toNanos(),
+            TimeUnit.NANOSECONDS);
+    var unused =
+        result.whenComplete(
+            (decided, failure) -> {
+              lookup.cancel(false);
+              timer.cancel(false);
+              forget(client, hash, result);
+            });
+    return result;
+  }
+
+  private synchronized void forget(AddressRange client, Hash hash, Future<Decided> result) {
+    waiting.remove(hash, result);
+    places.release(client, 1);
+  }
+
+  private void submitIfUnknown(
+      Transaction transaction, Consumer<Transaction> submit, CompletableFuture<Decided> result) {
+    try {
+      Optional<TransactionPlace> place = chain.transaction(transaction.hash());
+      if (place.isPresent()) {
+        result.complete(
+            new Decided(transaction.hash().toString(), place.get().height(), place.get().index()));
+      } else {
+        submit.accept(transaction);
+      }
+    } catch (QueryException e) {
+      LOG.debug("cannot look up transaction {}", transaction.hash(), e);
+      result.completeExceptionally(
+          ApiError.unavailable(
+              "database", "the query database is unavailable, and nothing was submitted"));
+    } catch (RuntimeException e) {
+      // Failure policy: the request reports it.
+      result.completeExceptionally(e);
+    }
+  }
+
+  private synchronized void stored(long height, List<Transaction> payload) {
+    List<Runnable> found = new ArrayList<>();
+    for (int index = 0; index < payload.size() && !waiting.isEmpty(); index++) {
+      Hash hash = payload.get(index).hash();
+      if (waiting.containsKey(hash)) {
+        Decided decided = new Decided(hash.toString(), height, index);
+        waiting.removeAll(hash).forEach(each -> found.add(() -> each.complete(decided)));
+      }
+    }
+    if (!found.isEmpty()) {
+      answers.execute(() -> found.forEach(Runnable::run));
+    }
+  }
+
+  private static ApiError late(Hash hash, Duration timeout) {
+    return ApiError.of(
+        504,
+        "not_decided",
+        ("this node has not seen transaction %s decided within %s s, but it may still be: repeat"
+                + " the request, or ask submit/status")
+            .formatted(
+                hash,
+                BigDecimal.valueOf(timeout.toMillis(), 3).stripTrailingZeros().toPlainString()));
+  }
+
+  private static ApiError stopping(Hash hash) {
+    return ApiError.unavailable(
+        "not_running",
+        "the node is shutting down, and transaction "
+            + hash
+            + " may still be decided: ask another");
+  }
+
+  /** Refuses the requests that still wait. */
+  @Override
+  public void close() {
+    ListMultimap<Hash, CompletableFuture<Decided>> left;
+    synchronized (this) {
+      closed = true;
+      left = ArrayListMultimap.create(waiting);
+      waiting.clear();
+    }
+    left.forEach((hash, result) -> result.completeExceptionally(stopping(hash)));
+    lookups.shutdown();
+    answers.shutdown();
+  }
+}
