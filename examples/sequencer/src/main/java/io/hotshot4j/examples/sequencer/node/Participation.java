@@ -30,6 +30,7 @@ import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.NetworkConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,7 @@ final class Participation implements AutoCloseable {
   private final Identity identity;
   private final Optional<StateDirectory> state;
   private final QueryDatabase database;
+  private final Optional<LogPayloads> payloads;
   private final SequencerGateway gateway;
   private final Outcome outcome;
   private final Links links;
@@ -83,6 +85,7 @@ final class Participation implements AutoCloseable {
       Identity identity,
       Optional<StateDirectory> state,
       QueryDatabase database,
+      Optional<LogPayloads> payloads,
       SequencerGateway gateway,
       Outcome outcome,
       boolean keyInUse) {
@@ -90,9 +93,10 @@ final class Participation implements AutoCloseable {
     this.identity = identity;
     this.state = state;
     this.database = database;
+    this.payloads = payloads;
     this.gateway = gateway;
     this.outcome = outcome;
-    this.retainer = new Retainer(settings, state, database);
+    this.retainer = new Retainer(settings, state, database, payloads);
     try {
       links =
           parts.add(
@@ -178,12 +182,19 @@ final class Participation implements AutoCloseable {
     Members members = gateway.members().orElseThrow();
     parts.add(
         new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
+            .sampling(this::observeQueries)
             .begin(
                 () -> {
                   members.advance();
                   gateway.epochStatus().ifPresent(links::follow);
                 }));
     node.termination().thenAccept(this::terminated);
+  }
+
+  private void observeQueries() {
+    Duration limit =
+        settings.queryServer().isPresent() ? QueryLag.SERVER_LIMIT : QueryLag.EMBEDDED_LIMIT;
+    gateway.state().observeQueries(database.height(), database.trouble().isEmpty(), limit);
   }
 
   private Handovers handovers(Transport transport) {
@@ -234,8 +245,9 @@ final class Participation implements AutoCloseable {
 
   private ConsensusStorage storage() {
     try {
-      ConsensusStorage storage =
+      ConsensusStorage opened =
           state.isPresent() ? FileStorage.open(state.get().consensus()) : MemoryStorage.create();
+      ConsensusStorage storage = payloads.map(log -> log.track(opened)).orElse(opened);
       return settings.retention().isAll()
           ? storage
           : new RetainingStorage(storage, retainer::floor);

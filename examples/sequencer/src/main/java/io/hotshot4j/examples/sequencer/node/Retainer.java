@@ -33,6 +33,7 @@ final class Retainer implements AutoCloseable {
   private final SequencerSettings settings;
   private final Optional<Path> directory;
   private final QueryDatabase database;
+  private final Optional<LogPayloads> payloads;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           new ThreadFactoryBuilder().setNameFormat("sequencer-retain").setDaemon(true).build());
@@ -42,8 +43,14 @@ final class Retainer implements AutoCloseable {
   // On the thread.
   private boolean isFailing;
   private boolean isAhead;
+  private long anchor;
 
-  Retainer(SequencerSettings settings, Optional<StateDirectory> state, QueryDatabase database) {
+  Retainer(
+      SequencerSettings settings,
+      Optional<StateDirectory> state,
+      QueryDatabase database,
+      Optional<LogPayloads> payloads) {
+    this.payloads = payloads;
     this.settings = settings;
     this.directory = state.map(StateDirectory::path);
     this.database = database;
@@ -94,6 +101,7 @@ final class Retainer implements AutoCloseable {
 
   private void run(HotShotNode node, Backfill backfill) {
     try {
+      payloads.ifPresent(this::followStart);
       long needed = backfill.run(node.status().appliedHeight().value());
       if (!settings.retention().isAll()) {
         database.reader().headerAt(database.height()).ifPresent(this::checkTime);
@@ -108,6 +116,15 @@ final class Retainer implements AutoCloseable {
         LOG.warn("cannot apply the retention; trying again: {}", e.toString());
         isFailing = true;
       }
+    }
+  }
+
+  /** A log that was replaced, or restarted from a snapshot, lacks payloads of older blocks. */
+  private void followStart(LogPayloads log) {
+    long now = log.anchor();
+    if (now != anchor) {
+      database.housekeeping().logStartsAt(log.lowest(database.oldest(), now));
+      anchor = now;
     }
   }
 

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Tracks whether the engine is running and ready, and if not, what it waits for. Thread-safe. */
 final class RunState {
   private final LongSupplier nanoClock;
+  private final QueryLag lag = new QueryLag();
   private volatile Supplier<Optional<String>> trouble = Optional::empty;
-  private volatile boolean isBacklogged;
   private @Nullable HotShotNode node;
   private @Nullable Health health;
   private String waitingFor;
@@ -32,11 +33,19 @@ final class RunState {
 
   /** Returns whether queries are so far behind the chain that submitters must slow down. */
   boolean isBacklogged() {
-    return isBacklogged;
+    return lag.isBacklogged();
   }
 
-  void setBacklogged(boolean now) {
-    isBacklogged = now;
+  QueryLag lag() {
+    return lag;
+  }
+
+  /** Samples the query database's lag, if the engine runs. See {@link QueryLag#observe}. */
+  synchronized void observeQueries(long stored, boolean isAvailable, Duration limit) {
+    if (node != null) {
+      long decided = node.status().decidedHeight().value();
+      lag.observe(stored, decided, isAvailable, limit, nanoClock.getAsLong());
+    }
   }
 
   synchronized void waitingFor(String what) {
@@ -86,6 +95,7 @@ final class RunState {
     waitingFor = why;
     node = null;
     health = null;
+    lag.reset();
   }
 
   synchronized void resume(String what) {
@@ -128,11 +138,18 @@ final class RunState {
     if (ended || !connected || node == null || health == null) {
       return Optional.empty();
     }
-    Readiness engine = health.judge(node, nanoClock.getAsLong());
+    Readiness engine = withLag(health.judge(node, nanoClock.getAsLong()));
     return Optional.of(
         engine.ready() || lacking.isEmpty()
             ? engine
             : new Readiness(false, engine.detail() + "; also " + lacking.get()));
+  }
+
+  private Readiness withLag(Readiness engine) {
+    return lag.describe()
+        .map(
+            why -> new Readiness(engine.ready() && !lag.isOutdated(), engine.detail() + "; " + why))
+        .orElse(engine);
   }
 
   /** Returns a progress line if the engine is far behind and one is due. */

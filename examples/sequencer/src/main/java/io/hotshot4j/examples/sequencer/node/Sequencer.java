@@ -27,6 +27,10 @@ public final class Sequencer implements AutoCloseable {
   private final Optional<StateDirectory> state;
   private final Identity identity;
   private final QueryDatabase database;
+
+  /** Present if the database is in the state directory. */
+  private final Optional<LogPayloads> payloads;
+
   private final SequencerGateway gateway;
   private final ApiServer api;
   private final Optional<DiskWatch> disk;
@@ -59,9 +63,13 @@ public final class Sequencer implements AutoCloseable {
               PoolLimits.defaults(),
               settings.retrieval(),
               EthereumKey.ofMember(identity.key()));
+      payloads =
+          state
+              .filter(directory -> settings.queryServer().isEmpty())
+              .map(directory -> parts.add(new LogPayloads(directory.consensus())));
       database =
-          parts.add(
-              settings.queryServer().map(QueryDatabase::onServer).orElseGet(() -> embedded(state)));
+          parts.add(settings.queryServer().map(QueryDatabase::onServer).orElseGet(this::embedded));
+      gateway.state().lag().bindTo(gateway.registry().registry());
       gateway.state().needs(database::trouble);
       database.retain(settings.retention());
       identity.genesis().ifPresent(this::learn);
@@ -72,7 +80,7 @@ public final class Sequencer implements AutoCloseable {
       api.bindTo(gateway.registry().registry());
       disk = state.map(directory -> parts.add(watch(directory, disks)));
       participation =
-          new Participation(settings, identity, state, database, gateway, outcome, false);
+          new Participation(settings, identity, state, database, payloads, gateway, outcome, false);
     } catch (RuntimeException e) {
       // Whatever it was, what is open already must not stay so.
       parts.close();
@@ -146,9 +154,9 @@ public final class Sequencer implements AutoCloseable {
     return "waiting for " + settings.network().describe();
   }
 
-  private static QueryDatabase embedded(Optional<StateDirectory> state) {
+  private QueryDatabase embedded() {
     return state
-        .map(directory -> QueryDatabase.inDirectory(directory.query()))
+        .map(directory -> QueryDatabase.inDirectory(directory.query(), payloads.orElseThrow()))
         .orElseGet(QueryDatabase::inMemory);
   }
 
@@ -255,7 +263,7 @@ public final class Sequencer implements AutoCloseable {
       SequencerSettings now = hasRun ? settings.withoutRejoin() : settings;
       Participation next =
           new Participation(
-              now, Identity.of(now, state), state, database, gateway, outcome, keyInUse);
+              now, Identity.of(now, state), state, database, payloads, gateway, outcome, keyInUse);
       synchronized (this) {
         if (!closed) {
           participation = next;

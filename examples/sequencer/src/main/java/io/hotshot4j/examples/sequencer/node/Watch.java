@@ -40,6 +40,12 @@ final class Watch implements Runnable, AutoCloseable {
     return this;
   }
 
+  /** Runs a quick task five times a second. */
+  Watch sampling(Runnable sample) {
+    thread.scheduleWithFixedDelay(sample, 0, 200, TimeUnit.MILLISECONDS);
+    return this;
+  }
+
   @Override
   public void run() {
     if (state.refusal().isPresent()) {

@@ -19,6 +19,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -125,7 +126,8 @@ class SequencerGatewayTest {
   @Test
   void theApiLearnsOfABacklog() {
     assertFalse(gateway.isBacklogged());
-    gateway.state().setBacklogged(true);
+    gateway.state().lag().observe(0, 1, true, Duration.ZERO, 0);
+    gateway.state().lag().observe(0, 1, true, Duration.ZERO, 1);
     assertTrue(gateway.isBacklogged());
   }
 

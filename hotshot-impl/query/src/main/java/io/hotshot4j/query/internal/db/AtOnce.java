@@ -3,6 +3,7 @@ package io.hotshot4j.query.internal.db;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 /**
  * Changes that are made as a whole or not at all, one after the other whoever makes them.
@@ -16,26 +17,53 @@ record AtOnce(HikariDataSource pool, Dialect dialect) {
     T make(Connection connection) throws SQLException;
   }
 
+  /** Ends a transaction. */
+  interface Commit {
+    void run(Connection connection) throws SQLException;
+  }
+
   /**
    * Makes them.
    *
    * @param what is said of a failure
    */
   <T> T make(String what, Changes<T> changes) {
+    return make(what, changes, dialect::commit);
+  }
+
+  /** The same, with more to do around the commit. */
+  <T> T make(String what, Changes<T> changes, Commit commit) {
     try (Connection connection = pool.getConnection()) {
-      connection.setAutoCommit(false);
-      try {
-        dialect.lock(connection);
-        T result = changes.make(connection);
-        connection.commit();
-        connection.setAutoCommit(true);
-        return result;
-      } catch (SQLException | RuntimeException e) {
-        undo(connection, e);
-        throw e;
-      }
+      return make(connection, changes, commit);
     } catch (SQLException e) {
       throw dialect.failure(what, e);
+    }
+  }
+
+  /** For SQLite: on return, these changes and all earlier ones survive power loss. */
+  <T> T makeSynced(String what, Changes<T> changes) {
+    try (Connection connection = pool.getConnection();
+        Statement pragma = connection.createStatement()) {
+      pragma.executeUpdate("PRAGMA synchronous = FULL");
+      T result = make(connection, changes, dialect::commit);
+      pragma.executeUpdate("PRAGMA synchronous = NORMAL");
+      return result;
+    } catch (SQLException e) {
+      throw dialect.failure(what, e);
+    }
+  }
+
+  private <T> T make(Connection connection, Changes<T> changes, Commit commit) throws SQLException {
+    connection.setAutoCommit(false);
+    try {
+      dialect.lock(connection);
+      T result = changes.make(connection);
+      commit.run(connection);
+      connection.setAutoCommit(true);
+      return result;
+    } catch (SQLException | RuntimeException e) {
+      undo(connection, e);
+      throw e;
     }
   }
 

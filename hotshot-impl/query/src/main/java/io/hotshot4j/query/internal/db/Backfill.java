@@ -166,8 +166,7 @@ public final class Backfill {
     return blocks;
   }
 
-  private static State insert(Connection connection, List<DecidedBlock> blocks)
-      throws SQLException {
+  private State insert(Connection connection, List<DecidedBlock> blocks) throws SQLException {
     State state = State.read(connection);
     if (!state.isOpen() || state.oldest() != blocks.get(0).height().value() + 1) {
       return state;
@@ -180,11 +179,11 @@ public final class Backfill {
     }
     for (DecidedBlock block : blocks) {
       Bytes proof = block.proof().write(new CanonicalWriter(1024)).toBytes();
-      ChainWriter.insert(connection, block.block(), Optional.of(proof));
-      ChainWriter.fill(connection, block.block(), block.payload());
+      database.payloads.insert(connection, block.block(), Optional.of(proof), block.payload());
     }
     long oldest = state.oldest() - blocks.size();
     Pruning.keepOldest(connection, oldest);
+    SecondHashes.rewind(connection, oldest);
     Schema.putSetting(connection, FILLED_FROM, Long.toString(oldest));
     return State.read(connection);
   }

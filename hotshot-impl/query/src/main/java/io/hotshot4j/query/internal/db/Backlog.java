@@ -55,6 +55,9 @@ public final class Backlog implements BlockArchive, AutoCloseable {
   private final Semaphore news = new Semaphore(0);
   private volatile boolean isClosed;
 
+  /** The engine reports the blocks above this height. */
+  private volatile long start;
+
   // Guarded by this.
   private final Lag lag = new Lag();
 
@@ -132,6 +135,7 @@ public final class Backlog implements BlockArchive, AutoCloseable {
     synchronized (this) {
       tree = resumed;
     }
+    start = resumed.size();
     return resumed.size();
   }
 
@@ -177,6 +181,7 @@ public final class Backlog implements BlockArchive, AutoCloseable {
   @Override
   public synchronized CompletionStage<Void> begin(Block at, BlockTree below) {
     snapshot = new Point(at, below);
+    start = below.size();
     tree = below;
     latest = null;
     return noted();
@@ -281,9 +286,12 @@ public final class Backlog implements BlockArchive, AutoCloseable {
     return hasCopied || hasFilled;
   }
 
-  /** Writes the next blocks. If other sequencers were faster, compares the latest one instead. */
+  /**
+   * Writes the next blocks. Those that other sequencers have written first are compared instead,
+   * and still reported to this node's listeners.
+   */
   private boolean copy(long stored, long last) {
-    long first = Math.min(stored + 1, last);
+    long first = Math.min(Math.min(stored, Math.max(checked, start)) + 1, last);
     List<Entry> blocks = read(first, last);
     if (!blocks.isEmpty()) {
       database.write(blocks).toCompletableFuture().join();

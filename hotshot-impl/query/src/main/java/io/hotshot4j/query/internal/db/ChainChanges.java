@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ChainChanges {
   private final String place;
   private final Dialect dialect;
+  private final PayloadStore payloads;
 
   /** A cache: one chain has only one tree of each size. */
   private BlockTree tree = BlockTree.EMPTY;
@@ -31,7 +32,8 @@ final class ChainChanges {
   private volatile @Nullable String otherNetwork;
   private volatile @Nullable String otherBlock;
 
-  ChainChanges(String place, Dialect dialect) {
+  ChainChanges(String place, Dialect dialect, PayloadStore payloads) {
+    this.payloads = payloads;
     this.place = place;
     this.dialect = dialect;
   }
@@ -46,8 +48,7 @@ final class ChainChanges {
     String hash = genesis.hash().toString();
     Optional<String> found = Schema.setting(connection, "genesis");
     if (found.isEmpty()) {
-      ChainWriter.insert(connection, genesis.block(), Optional.empty());
-      ChainWriter.fill(connection, genesis.block(), Payload.EMPTY);
+      payloads.insert(connection, genesis.block(), Optional.empty(), Payload.EMPTY);
       Schema.putSetting(connection, "genesis", hash);
       NamespaceIndex.keepFrom(connection, 1);
     } else if (!found.get().equals(hash)) {
@@ -67,6 +68,7 @@ final class ChainChanges {
       requireSame(connection, there, at.height().value(), at.commitment());
       return there;
     }
+    payloads.clear(connection);
     Pruning.begin(connection, at, below);
     return Extent.read(connection);
   }
@@ -100,15 +102,19 @@ final class ChainChanges {
       BlockTree below = tree.size() == at - 1 ? tree : ChainWriter.treeBelow(connection, at - 1);
       Grown grown = Grown.of(below, block);
       Bytes encoded = entry.proof().write(new CanonicalWriter(1024)).toBytes();
-      ChainWriter.insert(connection, block, Optional.of(encoded));
+      if (payload.isPresent()) {
+        payloads.insert(connection, block, Optional.of(encoded), payload.get());
+      } else {
+        ChainWriter.insertHeader(connection, block, Optional.of(encoded));
+      }
       grown.insert(connection);
       tree = grown.tree();
     } else {
       requireSame(connection, there, at, block.commitment());
       tree = tree.size() == at - 1 ? tree.append(block.leaf().parent()) : tree;
-    }
-    if (payload.isPresent() && at >= there.oldest()) {
-      ChainWriter.fill(connection, block, payload.get());
+      if (payload.isPresent() && at >= there.oldest()) {
+        payloads.fill(connection, block, payload.get());
+      }
     }
     return new Extent(there.oldest(), Math.max(at, there.height()));
   }
@@ -121,7 +127,7 @@ final class ChainChanges {
     }
     Optional<Block> block = ChainWriter.read(connection, at);
     if (block.isPresent()) {
-      ChainWriter.fill(connection, block.get(), payload);
+      payloads.fill(connection, block.get(), payload);
     }
     return there;
   }

@@ -47,6 +47,8 @@ public final class ChainReader implements BlockReader {
   private final Arrivals arrivals;
   private final NamespaceReader namespaces;
   private final LatestReader latest;
+  private final PayloadStore payloads;
+  private final Function<Function<Transaction, Hash>, SecondHashes> secondHashes;
 
   ChainReader(
       Connections database,
@@ -54,7 +56,11 @@ public final class ChainReader implements BlockReader {
       LongSupplier oldest,
       Arrivals arrivals,
       Consumer<Map<Long, NamespaceTable>> completion,
-      BooleanSupplier isIndexed) {
+      BooleanSupplier isIndexed,
+      PayloadStore payloads,
+      Function<Function<Transaction, Hash>, SecondHashes> secondHashes) {
+    this.payloads = payloads;
+    this.secondHashes = secondHashes;
     this.database = database;
     this.dialect = dialect;
     this.oldest = oldest;
@@ -96,7 +102,7 @@ public final class ChainReader implements BlockReader {
 
   /** Returns the look-up by a second hash of transactions. Every call must define the same hash. */
   public SecondHashes bySecondHash(Function<Transaction, Hash> definition) {
-    return new SecondHashes(this, definition);
+    return secondHashes.apply(definition);
   }
 
   /** Reads of what blocks have of a namespace. */
@@ -136,10 +142,7 @@ public final class ChainReader implements BlockReader {
   }
 
   Optional<Bytes> payloadAt(long height) {
-    return first(
-        "SELECT content FROM payloads WHERE height = ?",
-        statement -> statement.setLong(1, height),
-        row -> Bytes.wrap(row.getBytes(1)));
+    return payloads.read(this, height);
   }
 
   /** When a block was proposed; 0 if it is forgotten, which others may have done just now. */
@@ -199,10 +202,7 @@ public final class ChainReader implements BlockReader {
 
   @Override
   public Optional<TransactionPlace> transaction(Hash hash) {
-    return first(
-        "SELECT height, position FROM transactions WHERE hash = ?",
-        statement -> statement.setBytes(1, hash.toByteArray()),
-        row -> new TransactionPlace(row.getLong(1), row.getInt(2)));
+    return payloads.byHash.find(this, hash);
   }
 
   /**
@@ -275,7 +275,7 @@ public final class ChainReader implements BlockReader {
     return first(sql, parameters, ChainReader::number).flatMap(value -> value);
   }
 
-  private <T> Optional<T> first(String sql, Parameters parameters, Row<T> mapping) {
+  <T> Optional<T> first(String sql, Parameters parameters, Row<T> mapping) {
     return all(sql, parameters, mapping).stream().findFirst();
   }
 

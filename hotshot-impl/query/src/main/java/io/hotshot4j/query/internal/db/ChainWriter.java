@@ -4,10 +4,8 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTable;
-import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.query.QueryException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -17,39 +15,42 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Inserts blocks and their payloads; the caller commits. */
+/** Inserts blocks; the caller commits. */
 final class ChainWriter {
   private static final String INSERT_BLOCK =
       "INSERT INTO blocks (height, leaf, payload_commitment, payload_state, view_number,"
           + " timestamp_millis, header, proof) VALUES (?, ?, ?, ?, ?, ?, ?, ?)";
   private static final String INSERT_MISSING = "INSERT INTO missing_payloads (height) VALUES (?)";
-  private static final String DELETE_MISSING = "DELETE FROM missing_payloads WHERE height = ?";
-  private static final String INSERT_PAYLOAD =
-      "INSERT INTO payloads (height, content) VALUES (?, ?)";
   private static final String INSERT_NAMESPACES =
       "INSERT INTO namespaces (height, entries)"
           + " SELECT height, ? FROM blocks WHERE height = ? ON CONFLICT DO NOTHING";
-  private static final String SET_STATE = "UPDATE blocks SET payload_state = ? WHERE height = ?";
   private static final String INSERT_NODE =
       "INSERT INTO tree_nodes (level, position, hash) VALUES (?, ?, ?)";
 
   private ChainWriter() {}
 
   /** Inserts a block whose payload is missing. */
-  static void insert(Connection connection, Block block, Optional<Bytes> encodedProof)
+  static void insertHeader(Connection connection, Block block, Optional<Bytes> encodedProof)
+      throws SQLException {
+    insert(connection, block, encodedProof, PayloadState.MISSING);
+    Pruning.execute(connection, INSERT_MISSING, block.height().value());
+  }
+
+  /** Inserts only the row of a block. */
+  static void insert(
+      Connection connection, Block block, Optional<Bytes> encodedProof, PayloadState state)
       throws SQLException {
     try (PreparedStatement insert = connection.prepareStatement(INSERT_BLOCK)) {
       insert.setLong(1, block.height().value());
       insert.setBytes(2, block.commitment().toByteArray());
       insert.setBytes(3, block.header().payloadCommitment().toByteArray());
-      insert.setInt(4, PayloadState.MISSING.ordinal());
+      insert.setInt(4, state.ordinal());
       insert.setLong(5, block.view().value());
       insert.setLong(6, block.header().timestampMillis());
       insert.setBytes(7, block.write(new CanonicalWriter(512)).toBytes().toByteArray());
       insert.setBytes(8, encodedProof.map(Bytes::toByteArray).orElse(null));
       insert.executeUpdate();
     }
-    execute(connection, INSERT_MISSING, block.height().value());
   }
 
   /** The block at a height, unless it is forgotten or still to come. */
@@ -92,29 +93,15 @@ final class ChainWriter {
     }
   }
 
-  /** Puts the payload of a block in its place, unless one is there; says whether it did. */
-  static boolean fill(Connection connection, Block block, Payload payload) throws SQLException {
-    long height = block.height().value();
-    if (execute(connection, DELETE_MISSING, height) == 0) {
-      return false;
+  /** Whether a block waits for its payload. */
+  static boolean isMissing(Connection connection, long height) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement("SELECT height FROM missing_payloads WHERE height = ?")) {
+      select.setLong(1, height);
+      try (ResultSet rows = select.executeQuery()) {
+        return rows.next();
+      }
     }
-    PayloadState state = PayloadState.of(block.header(), payload);
-    try (PreparedStatement insert = connection.prepareStatement(INSERT_PAYLOAD);
-        PreparedStatement update = connection.prepareStatement(SET_STATE)) {
-      insert.setLong(1, height);
-      insert.setBytes(2, payload.encoded().toByteArray());
-      insert.executeUpdate();
-      update.setInt(1, state.ordinal());
-      update.setLong(2, height);
-      update.executeUpdate();
-    }
-    NamespaceTree namespaces = NamespaceTree.of(payload);
-    if (namespaces.orderError().isEmpty()) {
-      insertNamespaces(connection, height, namespaces.table());
-    }
-    int fresh = TransactionWriter.insert(connection, height, payload.transactions());
-    RunningTotals.add(connection, height, new Totals(fresh, payload.encoded().length()));
-    return true;
   }
 
   /** Keeps the namespaces of a payload, unless they are kept or the block is not any more. */
@@ -163,11 +150,4 @@ final class ChainWriter {
 
   /** The root of a complete subtree. */
   record TreeNode(int level, long index, Hash root) {}
-
-  private static int execute(Connection connection, String sql, long height) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      statement.setLong(1, height);
-      return statement.executeUpdate();
-    }
-  }
 }

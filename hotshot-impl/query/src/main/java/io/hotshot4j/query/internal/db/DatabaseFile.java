@@ -40,9 +40,7 @@ final class DatabaseFile {
 
   /** In memory: gone when closed, and everybody takes turns on the one connection. */
   static HikariDataSource inMemory() {
-    SQLiteDataSource source = new SQLiteDataSource(new SQLiteConfig());
-    source.setUrl("jdbc:sqlite::memory:");
-    HikariDataSource pool = pool(source, 1);
+    HikariDataSource pool = pool(source(new SQLiteConfig(), "jdbc:sqlite::memory:"), 1);
     try (Connection connection = pool.getConnection()) {
       Schema.create(connection, new SqliteDialect(Optional.empty()));
       return pool;
@@ -81,10 +79,10 @@ final class DatabaseFile {
     }
     try (Connection connection = source(directory).getConnection()) {
       Compaction.prepare(connection);
-      String version = Schema.create(connection, new SqliteDialect(Optional.empty()));
-      return version.equals(Schema.VERSION)
+      String version = Schema.createInFile(connection);
+      return version.equals(Schema.FILE_VERSION)
           ? Optional.empty()
-          : Optional.of("its schema version is " + version + ", expected " + Schema.VERSION);
+          : Optional.of("its schema version is " + version + ", expected " + Schema.FILE_VERSION);
     } catch (SQLException e) {
       if (isDamage(e)) {
         return Optional.of(String.valueOf(e.getMessage()));
@@ -96,11 +94,16 @@ final class DatabaseFile {
   /** Has the next start make the database anew if a failure says that it is damaged. */
   static void noteDamage(Path directory, SQLException failure) {
     if (isDamage(failure)) {
-      try {
-        Files.writeString(directory.resolve(DAMAGED), failure + System.lineSeparator());
-      } catch (IOException e) {
-        failure.addSuppressed(e);
-      }
+      noteDamaged(directory, failure);
+    }
+  }
+
+  /** Has the next start rebuild the database. */
+  static void noteDamaged(Path directory, Exception failure) {
+    try {
+      Files.writeString(directory.resolve(DAMAGED), failure + System.lineSeparator());
+    } catch (IOException e) {
+      failure.addSuppressed(e);
     }
   }
 
@@ -119,7 +122,7 @@ final class DatabaseFile {
     }
     try (Connection connection = source(directory).getConnection()) {
       Compaction.prepare(connection);
-      Schema.create(connection, new SqliteDialect(Optional.empty()));
+      Schema.createInFile(connection);
     }
     Files.deleteIfExists(directory.resolve(DAMAGED));
   }
@@ -132,9 +135,21 @@ final class DatabaseFile {
     config.setTransactionMode(SQLiteConfig.TransactionMode.IMMEDIATE);
     config.setBusyTimeout(10_000);
     config.setJournalSizeLimit(16 << 20);
-    SQLiteDataSource source = new SQLiteDataSource(config);
     // As a URI, since any character may stand in a path.
-    source.setUrl("jdbc:sqlite:" + directory.resolve(FILES.get(0)).toUri());
+    return source(config, "jdbc:sqlite:" + directory.resolve(FILES.get(0)).toUri());
+  }
+
+  private static SQLiteDataSource source(SQLiteConfig config, String url) {
+    // Otherwise the driver runs a query after each insert.
+    config.setGetGeneratedKeys(false);
+    SQLiteDataSource source =
+        new SQLiteDataSource(config) {
+          @Override
+          public Connection getConnection() throws SQLException {
+            return StatementCache.around(super.getConnection());
+          }
+        };
+    source.setUrl(url);
     return source;
   }
 

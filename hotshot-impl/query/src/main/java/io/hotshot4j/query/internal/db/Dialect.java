@@ -16,6 +16,11 @@ interface Dialect {
   /** To be called first in a transaction: until it ends nobody else writes. */
   void lock(Connection connection) throws SQLException;
 
+  /** Commits a transaction. */
+  default void commit(Connection connection) throws SQLException {
+    connection.commit();
+  }
+
   /**
    * Has the rows of a query come as they are read, and not all at once into memory. Before it is
    * executed; its connection goes back to the pool afterwards.

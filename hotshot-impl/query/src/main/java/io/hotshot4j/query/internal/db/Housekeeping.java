@@ -25,6 +25,9 @@ public final class Housekeeping {
   private volatile Retention retention = Retention.ALL;
   private volatile Forgetting forgetting = (until, latest) -> true;
 
+  /** The blocks below this height are pruned whatever the retention is. */
+  private volatile long lostUntil;
+
   /** The timestamps that the last search for the cutoff used, by height; guarded by this. */
   private Map<Long, Long> timestamps = Map.of();
 
@@ -70,6 +73,19 @@ public final class Housekeeping {
     return millis == null ? database.reader().timestampMillis(height) : millis;
   }
 
+  /**
+   * Prunes the blocks that have lost their payloads for good, because the {@link PayloadLog} was
+   * replaced by one that starts at this height.
+   */
+  public void logStartsAt(long lowest) {
+    PayloadStore.lastInLog(database.reader(), Math.min(lowest, database.height()))
+        .ifPresent(
+            last -> {
+              lostUntil = last + 1;
+              database.run(this::pruneInSteps);
+            });
+  }
+
   /** Prunes all that is due, in steps between other writes. On the writer. */
   void pruneInSteps() {
     if (pruneStep()) {
@@ -87,12 +103,12 @@ public final class Housekeeping {
    * their time left.
    */
   private boolean pruneStep() {
-    if (retention.isAll()) {
+    long oldest = database.oldest();
+    if (retention.isAll() && lostUntil <= oldest) {
       return false;
     }
-    long oldest = database.oldest();
     long height = database.height();
-    long from = cutoff(oldest, height);
+    long from = Math.max(lostUntil, cutoff(oldest, height));
     if (!forgetting.allows(from + (height - from) / 2, height) || from <= oldest) {
       return false;
     }
@@ -101,7 +117,11 @@ public final class Housekeeping {
         "cannot prune the query database",
         connection -> {
           long first = Extent.read(connection).oldest();
-          return first < until ? Pruning.forget(connection, first, until) : first;
+          if (first >= until) {
+            return first;
+          }
+          database.payloads.forget(connection, first, until);
+          return Pruning.forget(connection, first, until);
         });
     return until < from;
   }

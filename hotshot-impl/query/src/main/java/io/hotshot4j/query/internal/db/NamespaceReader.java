@@ -145,11 +145,7 @@ public final class NamespaceReader {
             .payloadAt(height)
             .orElseThrow(
                 () -> new QueryException("the payload of block " + height + " is missing"));
-    try {
-      return Payload.decode(encoded, Integer.MAX_VALUE);
-    } catch (DecodeException e) {
-      throw new QueryException("the payload of block " + height + " is damaged", e);
-    }
+    return PayloadStore.decode(height, encoded);
   }
 
   static NamespaceTable decode(Bytes entries) {

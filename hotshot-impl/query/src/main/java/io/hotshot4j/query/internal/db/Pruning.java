@@ -1,17 +1,11 @@
 package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.internal.db.ChainWriter.TreeNode;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +27,6 @@ final class Pruning {
 
   /** Forgets the blocks from the oldest one that is kept up to another, exclusive. */
   static long forget(Connection connection, long oldest, long until) throws SQLException {
-    forgetTransactions(connection, oldest, until);
     NamespaceIndex.forget(connection, oldest, until);
     for (String table : BY_HEIGHT) {
       execute(
@@ -52,38 +45,6 @@ final class Pruning {
     return until;
   }
 
-  private static void forgetTransactions(Connection connection, long from, long until)
-      throws SQLException {
-    try (PreparedStatement select =
-            connection.prepareStatement(
-                "SELECT height, content FROM payloads WHERE height >= ? AND height < ?");
-        PreparedStatement delete =
-            connection.prepareStatement("DELETE FROM transactions WHERE hash = ? AND height = ?")) {
-      select.setLong(1, from);
-      select.setLong(2, until);
-      // Each may have some MiB.
-      select.setFetchSize(1);
-      try (ResultSet rows = select.executeQuery()) {
-        while (rows.next()) {
-          for (Transaction transaction : payload(rows).transactions()) {
-            delete.setBytes(1, transaction.hash().toByteArray());
-            delete.setLong(2, rows.getLong(1));
-            delete.addBatch();
-          }
-          delete.executeBatch();
-        }
-      }
-    }
-  }
-
-  private static Payload payload(ResultSet row) throws SQLException {
-    try {
-      return Payload.decode(Bytes.wrap(row.getBytes(2)), Integer.MAX_VALUE);
-    } catch (DecodeException e) {
-      throw new QueryException("the payload of block " + row.getLong(1) + " is damaged", e);
-    }
-  }
-
   /**
    * Begins anew with a block whose payload and proof are not there, so the next one is the oldest
    * that is kept.
@@ -92,12 +53,11 @@ final class Pruning {
     for (String table : BY_HEIGHT) {
       execute(connection, "DELETE FROM " + table + " WHERE height > ?", 0);
     }
-    for (String table : List.of("transactions", "tree_nodes", "totals", "namespace_blocks")) {
+    for (String table : List.of("tree_nodes", "totals", "namespace_blocks")) {
       execute(connection, "DELETE FROM " + table);
     }
     long height = at.height().value();
-    ChainWriter.insert(connection, at, Optional.empty());
-    execute(connection, "DELETE FROM missing_payloads WHERE height = ?", height);
+    ChainWriter.insert(connection, at, Optional.empty(), PayloadState.MISSING);
     insertNodes(connection, peaks(below));
     Backfill.begin(connection, height);
     keepOldest(connection, height + 1);
@@ -137,13 +97,13 @@ final class Pruning {
     Schema.putSetting(connection, OLDEST, Long.toString(oldest));
   }
 
-  private static void execute(Connection connection, String sql, long... parameters)
-      throws SQLException {
+  /** Runs a statement, and returns the number of rows that it changed. */
+  static int execute(Connection connection, String sql, long... parameters) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < parameters.length; i++) {
         statement.setLong(i + 1, parameters[i]);
       }
-      statement.executeUpdate();
+      return statement.executeUpdate();
     }
   }
 }

@@ -6,7 +6,9 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.query.QueryException;
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   private final String place;
   final HikariDataSource pool;
+  final PayloadStore payloads;
   private final AtOnce atOnce;
   private final ChainChanges chain;
   private final Optional<FormerDatabase> former;
@@ -58,34 +62,36 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private volatile @Nullable EpochHistory epochs;
   private volatile boolean hasOpened;
 
-  /** With what checks a server and creates its tables; empty for an embedded database. */
-  private QueryDatabase(
-      String place,
-      HikariDataSource pool,
-      Dialect dialect,
-      Optional<FormerDatabase> former,
-      Optional<Runnable> server) {
-    this.place = place;
-    this.pool = pool;
-    this.atOnce = new AtOnce(pool, dialect);
-    this.chain = new ChainChanges(place, dialect);
+  /** Guarded by this. */
+  private @Nullable SecondHashes secondHashes;
+
+  private QueryDatabase(Backend backend) {
+    Dialect dialect = backend.atOnce().dialect();
+    this.place = backend.place();
+    this.atOnce = backend.atOnce();
+    this.pool = atOnce.pool();
+    this.payloads = backend.payloads();
+    this.chain = new ChainChanges(place, dialect, payloads);
     this.housekeeping = new Housekeeping(this, dialect);
-    this.former = former;
-    this.writer = new WriterThread(place, server.isPresent(), () -> prepare(server));
+    this.former = backend.former();
+    this.writer =
+        new WriterThread(place, backend.server().isPresent(), () -> prepare(backend.server()));
     this.reader =
         new ChainReader(
-            this::toRead, dialect, () -> oldest, arrivals, this::complete, this::isIndexed);
+            this::toRead,
+            dialect,
+            () -> oldest,
+            arrivals,
+            this::complete,
+            this::isIndexed,
+            payloads,
+            this::secondHashes);
     this.indexer = new NamespaceIndexer(reader.namespaces(), () -> oldest, this::index);
   }
 
   /** In memory, gone when closed. */
   public static QueryDatabase inMemory() {
-    return on(
-        "memory",
-        DatabaseFile.inMemory(),
-        new SqliteDialect(Optional.empty()),
-        Optional.empty(),
-        Optional.empty());
+    return on(Backend.inMemory());
   }
 
   /**
@@ -94,23 +100,24 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
    * @throws QueryException if the directory cannot be used
    */
   public static QueryDatabase inDirectory(Path directory) {
+    return inDirectory(directory, Optional.empty(), FileIndex.Tuning.defaults());
+  }
+
+  /** The same, but large payloads are read from a log instead of being stored again. */
+  public static QueryDatabase inDirectory(Path directory, PayloadLog log) {
+    return inDirectory(directory, Optional.of(log), FileIndex.Tuning.defaults());
+  }
+
+  static QueryDatabase inDirectory(
+      Path directory, Optional<PayloadLog> log, FileIndex.Tuning tuning) {
     try {
-      return open(directory);
+      return on(Backend.inDirectory(directory, log, tuning));
     } catch (QueryException e) {
       if (DatabaseFile.isNotedAsDamaged(directory)) {
-        return open(directory);
+        return on(Backend.inDirectory(directory, log, tuning));
       }
       throw e;
     }
-  }
-
-  private static QueryDatabase open(Path directory) {
-    return on(
-        directory.toString(),
-        DatabaseFile.inDirectory(directory),
-        new SqliteDialect(Optional.of(directory)),
-        Optional.of(new FormerDatabase(directory)),
-        Optional.empty());
   }
 
   /**
@@ -119,25 +126,13 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
    * @throws QueryException if the server refuses the address, the role or the tables
    */
   public static QueryDatabase onServer(DatabaseAddress address) {
-    Dialect dialect = new PostgresDialect(address.toString());
-    QueryDatabase database =
-        on(
-            address.toString(),
-            DatabaseServer.pool(address),
-            dialect,
-            Optional.empty(),
-            Optional.of(() -> DatabaseServer.prepare(address, dialect)));
+    QueryDatabase database = on(Backend.onServer(address));
     database.writer.probe(database::refresh);
     return database;
   }
 
-  private static QueryDatabase on(
-      String place,
-      HikariDataSource pool,
-      Dialect dialect,
-      Optional<FormerDatabase> former,
-      Optional<Runnable> server) {
-    QueryDatabase database = new QueryDatabase(place, pool, dialect, former, server);
+  private static QueryDatabase on(Backend backend) {
+    QueryDatabase database = new QueryDatabase(backend);
     try {
       database.writer.open();
       return database;
@@ -259,6 +254,14 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   /** Reads of the chain. */
   public ChainReader reader() {
     return reader;
+  }
+
+  private synchronized SecondHashes secondHashes(Function<Transaction, Hash> definition) {
+    if (secondHashes == null) {
+      payloads.defineSecondHash(definition);
+      secondHashes = SecondHashes.start(this, definition);
+    }
+    return secondHashes;
   }
 
   private boolean isIndexed() {
@@ -442,7 +445,11 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
 
   /** Makes a change after all earlier ones, and repeats it while the server is unavailable. */
   CompletableFuture<Void> run(Runnable change) {
-    return writer.insist(change);
+    return writer.insist(
+        () -> {
+          change.run();
+          payloads.maintain();
+        });
   }
 
   private static String writing(long at) {
@@ -450,13 +457,21 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   }
 
   private <T> T atOnce(String what, AtOnce.Changes<T> changes) {
-    return atOnce.make(what, changes);
+    try {
+      return atOnce.make(what, changes, open -> payloads.commit(open, atOnce.dialect()::commit));
+    } finally {
+      payloads.rollBack();
+    }
   }
 
   @Override
   public void close() {
     indexer.close();
+    synchronized (this) {
+      Optional.ofNullable(secondHashes).ifPresent(SecondHashes::close);
+    }
     writer.close();
+    payloads.close();
     pool.close();
   }
 }

@@ -74,6 +74,23 @@ final class Schema {
 
   static final String VERSION = "" + STEPS.get(STEPS.size() - 1).version();
 
+  /**
+   * An SQLite file has its transactions in a {@link FileIndex} instead. An earlier release rebuilds
+   * a file of this version; on a server it would refuse it, so the version stays 4 there.
+   */
+  private static final Step IN_FILES =
+      new Step(
+          5,
+          Stream.of("transactions_journal", "second_journal")
+              .map(
+                  name ->
+                      "CREATE TABLE IF NOT EXISTS "
+                          + name
+                          + " (id INTEGER PRIMARY KEY, entries BLOB NOT NULL)")
+              .toList());
+
+  static final String FILE_VERSION = "" + IN_FILES.version();
+
   /** Finds the table that a statement of a step defines, alters or indexes. */
   private static final Pattern TABLE = Pattern.compile(" (?:TABLE(?: IF NOT EXISTS)?|ON) (\\w+)");
 
@@ -85,6 +102,12 @@ final class Schema {
    */
   static String create(Connection connection, Dialect dialect) throws SQLException {
     return create(connection, dialect, STEPS);
+  }
+
+  /** The same for an SQLite file. */
+  static String createInFile(Connection connection) throws SQLException {
+    List<Step> steps = Stream.concat(STEPS.stream(), Stream.of(IN_FILES)).toList();
+    return create(connection, new SqliteDialect(Optional.empty()), steps);
   }
 
   static String create(Connection connection, Dialect dialect, List<Step> steps)

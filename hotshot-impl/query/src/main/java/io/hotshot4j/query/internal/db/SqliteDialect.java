@@ -30,6 +30,12 @@ final class SqliteDialect implements Dialect {
   @Override
   public void lock(Connection connection) {}
 
+  /** The driver's {@code commit} begins another transaction, and may fail after committing. */
+  @Override
+  public void commit(Connection connection) throws SQLException {
+    connection.setAutoCommit(true);
+  }
+
   /** Rows always come so. */
   @Override
   public void stream(PreparedStatement select) {}

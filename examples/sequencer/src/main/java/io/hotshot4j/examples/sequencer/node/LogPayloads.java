@@ -1,0 +1,152 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.ForwardingStorage;
+import io.hotshot4j.api.storage.RecoveredState;
+import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.internal.db.PayloadLog;
+import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.storage.StorageView;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads payloads for the query database from the consensus log: through the engine's storage while
+ * that is open, and otherwise through a read-only view, so that a node that waits for the network
+ * or for disk space still answers. Thread-safe.
+ */
+final class LogPayloads implements PayloadLog, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LogPayloads.class);
+
+  private final Path directory;
+  private volatile @Nullable ConsensusStorage running;
+  private volatile long anchor;
+
+  // Guarded by this.
+  private @Nullable StorageView view;
+  private boolean mayOpenView = true;
+
+  /** With the directory of the engine's storage, which need not exist yet. */
+  LogPayloads(Path directory) {
+    this.directory = directory;
+  }
+
+  /** Returns the storage to give to the engine. */
+  ConsensusStorage track(ConsensusStorage storage) {
+    return new ForwardingStorage(storage) {
+      @Override
+      public RecoveredState recover() throws IOException {
+        RecoveredState state = super.recover();
+        anchor = state.lastDecided().map(BlockHeight::value).orElse(0L);
+        running = storage;
+        dropView(false);
+        return state;
+      }
+
+      @Override
+      public CompletionStage<Void> beginAnew(WriteBatch batch) {
+        return super.beginAnew(batch)
+            .thenRun(() -> anchor = batch.decided().get(0).height().value());
+      }
+
+      @Override
+      public void close() {
+        if (storage.equals(running)) {
+          dropView(true);
+          running = null;
+        }
+        super.close();
+      }
+    };
+  }
+
+  /** Returns the last height of the log when it was last opened or restarted from a snapshot. */
+  long anchor() {
+    return anchor;
+  }
+
+  /** Returns the lowest height from which the log has the blocks up to another height. */
+  long lowest(long from, long until) {
+    long low = from;
+    long high = until;
+    // The first attempt usually succeeds.
+    for (long at = low; low < high; at = (low + high) >>> 1) {
+      if (has(at)) {
+        high = at;
+      } else {
+        low = at + 1;
+      }
+    }
+    return low;
+  }
+
+  /** Only a running storage proves a block absent. A damaged one says nothing about the others. */
+  private boolean has(long height) {
+    ConsensusStorage storage = running;
+    try {
+      return storage == null || storage.decided(new BlockHeight(height)).isPresent();
+    } catch (UncheckedIOException e) {
+      return true;
+    }
+  }
+
+  @Override
+  public Optional<Bytes> payload(long height, Hash leaf) {
+    try {
+      Optional<StoredBlock> stored = decided(new BlockHeight(height));
+      if (stored.isEmpty()) {
+        return Optional.empty();
+      }
+      StoredRecords.Kept kept = StoredRecords.block(stored.get().block());
+      return kept.block().commitment().equals(leaf) ? kept.payload() : Optional.empty();
+    } catch (UncheckedIOException | DecodeException e) {
+      throw new QueryException(
+          "cannot read block " + height + " from the consensus log: " + e.getMessage(), e);
+    }
+  }
+
+  private Optional<StoredBlock> decided(BlockHeight height) {
+    ConsensusStorage storage = running;
+    return storage == null ? withoutEngine(height) : storage.decided(height);
+  }
+
+  private synchronized Optional<StoredBlock> withoutEngine(BlockHeight height) {
+    ConsensusStorage storage = running;
+    if (storage != null) {
+      return storage.decided(height);
+    }
+    if (mayOpenView) {
+      // Once: opening takes long, and a log that is missing or damaged stays so.
+      mayOpenView = false;
+      try {
+        view = StorageView.openInUse(directory);
+      } catch (IOException e) {
+        LOG.info("cannot serve large payloads until the node has started: {}", e.getMessage());
+      }
+    }
+    return view == null ? Optional.empty() : view.decided(height);
+  }
+
+  private synchronized void dropView(boolean mayOpenAgain) {
+    Optional.ofNullable(view).ifPresent(StorageView::close);
+    view = null;
+    mayOpenView = mayOpenAgain;
+  }
+
+  @Override
+  public void close() {
+    dropView(false);
+  }
+}

@@ -1,0 +1,98 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/**
+ * Measures how far the query database is behind the decided chain, from samples of both heights.
+ * Backpressure starts before the node becomes unready, so that overload alone does not take all
+ * nodes out of a load balancer. Thread-safe.
+ */
+final class QueryLag {
+  /** The lag at which submissions are refused, with the embedded database. */
+  static final Duration EMBEDDED_LIMIT = Duration.ofSeconds(2);
+
+  /** Longer than it takes to find a server unavailable, which refuses no submissions. */
+  static final Duration SERVER_LIMIT = Duration.ofSeconds(10);
+
+  /** So much further behind, the node is not ready. */
+  private static final Duration GRACE = Duration.ofSeconds(3);
+
+  private static final int MOST_SAMPLES = 1_024;
+
+  /** The chain had reached a height by this time. */
+  private record Sample(long height, long nanos) {}
+
+  // Guarded by this.
+  private final Deque<Sample> unstored = new ArrayDeque<>();
+  private long blocks;
+  private Duration time = Duration.ZERO;
+
+  private volatile boolean isBacklogged;
+  private volatile boolean isOutdated;
+
+  /**
+   * Takes a sample.
+   *
+   * @param isAvailable whether the database works; the time during which it does not is no lag
+   */
+  synchronized void observe(
+      long stored, long decided, boolean isAvailable, Duration limit, long nanos) {
+    while (!unstored.isEmpty() && (!isAvailable || unstored.getFirst().height() <= stored)) {
+      unstored.removeFirst();
+    }
+    if (decided > (unstored.isEmpty() ? stored : unstored.getLast().height())) {
+      long since = unstored.size() < MOST_SAMPLES ? nanos : unstored.removeLast().nanos();
+      unstored.addLast(new Sample(decided, since));
+    }
+    blocks = Math.max(0, decided - stored);
+    time = Duration.ofNanos(unstored.isEmpty() ? 0 : nanos - unstored.getFirst().nanos());
+    isBacklogged = time.compareTo(limit) > 0;
+    isOutdated = time.compareTo(limit.plus(GRACE)) > 0;
+  }
+
+  /** Forgets the samples, because the engine has stopped. */
+  void reset() {
+    observe(0, 0, false, Duration.ZERO, 0);
+  }
+
+  boolean isBacklogged() {
+    return isBacklogged;
+  }
+
+  /** Whether answers are too old for the node to be ready. */
+  boolean isOutdated() {
+    return isOutdated;
+  }
+
+  /** Describes the lag while submissions are refused because of it. */
+  synchronized Optional<String> describe() {
+    return isBacklogged
+        ? Optional.of(
+            "queries are %s blocks and %s s behind the chain, so submissions get status 429"
+                .formatted(blocks, time.toSeconds()))
+        : Optional.empty();
+  }
+
+  void bindTo(MeterRegistry registry) {
+    Gauge.builder("hotshot.query.lag.blocks", this::blocks)
+        .description("Number of decided blocks that queries cannot see yet.")
+        .register(registry);
+    Gauge.builder("hotshot.query.lag", this::seconds)
+        .baseUnit("seconds")
+        .description("Time since the oldest block that queries cannot see yet was decided.")
+        .register(registry);
+  }
+
+  private synchronized long blocks() {
+    return blocks;
+  }
+
+  private synchronized double seconds() {
+    return time.toMillis() / 1e3;
+  }
+}

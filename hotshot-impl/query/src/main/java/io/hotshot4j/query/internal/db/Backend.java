@@ -1,0 +1,53 @@
+package io.hotshot4j.query.internal.db;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.hotshot4j.query.QueryException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The open parts of one kind of query database.
+ *
+ * @param place what messages call it
+ * @param former the files of release 1 that it may have to replace
+ * @param server checks a server and creates its tables; empty for an embedded database
+ */
+record Backend(
+    String place,
+    AtOnce atOnce,
+    PayloadStore payloads,
+    Optional<FormerDatabase> former,
+    Optional<Runnable> server) {
+
+  static Backend inMemory() {
+    AtOnce atOnce = new AtOnce(DatabaseFile.inMemory(), new SqliteDialect(Optional.empty()));
+    return new Backend(
+        "memory", atOnce, PayloadStore.inTables(), Optional.empty(), Optional.empty());
+  }
+
+  static Backend inDirectory(Path directory, Optional<PayloadLog> log, FileIndex.Tuning tuning) {
+    HikariDataSource pool = DatabaseFile.inDirectory(directory);
+    AtOnce atOnce = new AtOnce(pool, new SqliteDialect(Optional.of(directory)));
+    try {
+      return new Backend(
+          directory.toString(),
+          atOnce,
+          PayloadStore.inFiles(directory, atOnce, log, tuning),
+          Optional.of(new FormerDatabase(directory)),
+          Optional.empty());
+    } catch (QueryException e) {
+      pool.close();
+      throw e;
+    }
+  }
+
+  static Backend onServer(DatabaseAddress address) {
+    Dialect dialect = new PostgresDialect(address.toString());
+    return new Backend(
+        address.toString(),
+        new AtOnce(DatabaseServer.pool(address), dialect),
+        PayloadStore.inTables(),
+        Optional.empty(),
+        Optional.of(() -> DatabaseServer.prepare(address, dialect)));
+  }
+}

@@ -1,0 +1,236 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.TransactionPlace;
+import io.hotshot4j.query.internal.index.DamagedIndexException;
+import io.hotshot4j.query.internal.index.HashIndex;
+import io.hotshot4j.query.internal.index.Manifest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A {@link HashIndex} beside an SQLite database, which stores its manifest and its journal. */
+final class FileIndex implements TransactionIndex, HashIndex.Owner {
+  private static final Logger LOG = LoggerFactory.getLogger(FileIndex.class);
+  private static final String WRITING = "cannot write the query database's index";
+  private static final String READING = "cannot read the query database's index";
+  private static final int ROWS_AT_ONCE = 16_384;
+
+  /** See {@link HashIndex#HashIndex}. */
+  record Tuning(int tableEntries, Executor background) {
+    /** A table takes 4 MiB, or 8 MiB if its last block was large. */
+    static Tuning defaults() {
+      return new Tuning(
+          120_000,
+          task -> {
+            Thread thread = new Thread(task, "query-index");
+            thread.setDaemon(true);
+            thread.start();
+          });
+    }
+  }
+
+  private final Path directory;
+  private final String manifest;
+  private final String journal;
+  private final String append;
+  private final AtOnce database;
+  private final HashIndex index;
+  private HashIndex.@Nullable Batch batch;
+
+  /** Opens the index of this name, or creates it. */
+  FileIndex(Path directory, String name, AtOnce database, Tuning tuning) {
+    this.directory = directory;
+    this.manifest = name + "_index";
+    this.journal = name + "_journal";
+    this.append = "INSERT INTO " + journal + " (id, entries) VALUES (?, ?)";
+    this.database = database;
+    this.index = database.make(READING, connection -> open(connection, name, tuning));
+  }
+
+  private HashIndex open(Connection connection, String name, Tuning tuning) throws SQLException {
+    Optional<String> stored = Schema.setting(connection, manifest);
+    try {
+      Manifest found = stored.isPresent() ? Manifest.decode(stored.get()) : Manifest.create();
+      if (stored.isEmpty()) {
+        Schema.putSetting(connection, manifest, found.encode());
+      }
+      HashIndex opened =
+          new HashIndex(directory, name, found, tuning.tableEntries(), tuning.background());
+      try (PreparedStatement select =
+              connection.prepareStatement("SELECT id, entries FROM " + journal + " ORDER BY id");
+          ResultSet rows = select.executeQuery()) {
+        while (rows.next()) {
+          opened.replay(rows.getLong(1), rows.getBytes(2));
+        }
+        return opened;
+      } catch (IOException | SQLException e) {
+        opened.close();
+        throw e;
+      }
+    } catch (IOException e) {
+      throw failure(READING, e);
+    }
+  }
+
+  /**
+   * Moves the rows that schema 4 had for transactions into this index. Each step is a transaction,
+   * so the next start continues after a crash.
+   */
+  void migrate() {
+    long total = 0;
+    for (int moved = ROWS_AT_ONCE; moved == ROWS_AT_ONCE; total += moved) {
+      moved =
+          database.make(
+              WRITING, this::moveRows, open -> commit(open, () -> database.dialect().commit(open)));
+      if (moved > 0 && total % (64 * ROWS_AT_ONCE) == 0) {
+        LOG.info("converting the transaction index in {}: {} done", directory, total + moved);
+      }
+      maintain();
+    }
+  }
+
+  private int moveRows(Connection connection) throws SQLException {
+    int count = 0;
+    byte[] last = new byte[0];
+    try (PreparedStatement select =
+            connection.prepareStatement(
+                "SELECT hash, height, position FROM transactions ORDER BY hash LIMIT "
+                    + ROWS_AT_ONCE);
+        ResultSet rows = select.executeQuery()) {
+      for (; rows.next(); count++) {
+        last = rows.getBytes(1);
+        batch().put(Hash.of(last), new TransactionPlace(rows.getLong(2), rows.getInt(3)));
+      }
+    }
+    try (PreparedStatement delete =
+        connection.prepareStatement("DELETE FROM transactions WHERE hash <= ?")) {
+      delete.setBytes(1, last);
+      delete.executeUpdate();
+    }
+    return count;
+  }
+
+  private HashIndex.Batch batch() {
+    HashIndex.Batch open = batch == null ? index.batch() : batch;
+    batch = open;
+    return open;
+  }
+
+  @Override
+  public Optional<TransactionPlace> find(ChainReader chain, Hash hash) {
+    try {
+      return index.find(hash);
+    } catch (IOException e) {
+      throw failure(READING, e);
+    }
+  }
+
+  @Override
+  public int add(Connection connection, long height, List<Hash> hashes, List<Long> displaced) {
+    try {
+      return batch().add(height, hashes, displaced);
+    } catch (IOException e) {
+      throw failure(READING, e);
+    }
+  }
+
+  @Override
+  public void forget(
+      Connection connection, long from, long until, Function<Transaction, Hash> hash) {
+    batch().forget(until);
+  }
+
+  @Override
+  public void clear(Connection connection) throws SQLException {
+    batch().clear();
+    Pruning.execute(connection, "DELETE FROM " + journal);
+  }
+
+  @Override
+  public void commit(Connection connection, HashIndex.Commit<SQLException> commit)
+      throws SQLException {
+    HashIndex.Batch changes = batch;
+    batch = null;
+    if (changes == null) {
+      commit.run();
+      return;
+    }
+    Optional<byte[]> record = changes.record();
+    if (record.isPresent()) {
+      try (PreparedStatement insert = connection.prepareStatement(append)) {
+        insert.setLong(1, changes.recordNumber());
+        insert.setBytes(2, record.get());
+        insert.executeUpdate();
+      }
+    }
+    Optional<Manifest> changed = changes.manifest();
+    if (changed.isPresent()) {
+      Schema.putSetting(connection, manifest, changed.get().encode());
+    }
+    changes.commit(commit);
+  }
+
+  @Override
+  public void rollBack() {
+    batch = null;
+  }
+
+  @Override
+  public void maintain() {
+    try {
+      index.maintain(this);
+    } catch (IOException e) {
+      throw failure(WRITING, e);
+    }
+  }
+
+  @Override
+  public void save(Manifest next, long journalEnd, boolean isSynced) {
+    AtOnce.Changes<Manifest> changes =
+        connection -> {
+          Schema.putSetting(connection, manifest, next.encode());
+          Pruning.execute(connection, "DELETE FROM " + journal + " WHERE id <= ?", journalEnd);
+          return next;
+        };
+    if (isSynced) {
+      database.makeSynced(WRITING, changes);
+    } else {
+      database.make(WRITING, changes);
+    }
+  }
+
+  @Override
+  public void postponed(IOException cause) {
+    noteDamage(cause);
+    LOG.warn("cannot write an index file in {}; trying again: {}", directory, cause.toString());
+  }
+
+  private QueryException failure(String what, IOException cause) {
+    noteDamage(cause);
+    return new QueryException(what + ": " + cause.getMessage(), cause);
+  }
+
+  private void noteDamage(IOException cause) {
+    if (cause instanceof DamagedIndexException) {
+      DatabaseFile.noteDamaged(directory, cause);
+    }
+  }
+
+  @Override
+  public void close() {
+    index.close();
+  }
+}

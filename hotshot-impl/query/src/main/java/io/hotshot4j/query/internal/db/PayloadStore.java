@@ -1,0 +1,212 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.query.QueryException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores payloads and indexes their transactions. Any thread reads. The writer makes the changes,
+ * and ends each transaction with {@link #commit} or {@link #rollBack}.
+ *
+ * <p>If there is a {@link PayloadLog}, a large payload that comes with its block is not copied: the
+ * block is {@link PayloadState#HELD} and has no row in {@code payloads}. A payload that comes later
+ * is always copied, since the log might lose it and never get it again.
+ */
+final class PayloadStore {
+  /** Up to this size a copy takes one page, and is quicker to read than the log. */
+  static final int MOST_COPIED_BYTES = 4096;
+
+  private static final String SELECT =
+      "SELECT payloads.content, blocks.leaf, blocks.payload_state FROM blocks"
+          + " LEFT JOIN payloads ON payloads.height = blocks.height WHERE blocks.height = ?";
+  private static final String LAST_IN_LOG =
+      "SELECT height FROM blocks WHERE height < ? AND payload_state = ? AND NOT EXISTS"
+          + " (SELECT 1 FROM payloads WHERE payloads.height = blocks.height)"
+          + " ORDER BY height DESC LIMIT 1";
+
+  final TransactionIndex byHash;
+  final TransactionIndex bySecondHash;
+  private final Optional<PayloadLog> log;
+  private volatile @Nullable Function<Transaction, Hash> secondHash;
+
+  private PayloadStore(
+      TransactionIndex byHash, TransactionIndex bySecondHash, Optional<PayloadLog> log) {
+    this.byHash = byHash;
+    this.bySecondHash = bySecondHash;
+    this.log = log;
+  }
+
+  /** Keeps everything in the database's tables. */
+  static PayloadStore inTables() {
+    return new PayloadStore(new TableIndex(""), new TableIndex("2"), Optional.empty());
+  }
+
+  /** Keeps the indexes in files beside an SQLite database. */
+  static PayloadStore inFiles(
+      Path directory, AtOnce database, Optional<PayloadLog> log, FileIndex.Tuning tuning) {
+    FileIndex byHash = new FileIndex(directory, "transactions", database, tuning);
+    try {
+      byHash.migrate();
+      return new PayloadStore(byHash, new FileIndex(directory, "second", database, tuning), log);
+    } catch (RuntimeException e) {
+      byHash.close();
+      throw e;
+    }
+  }
+
+  void defineSecondHash(Function<Transaction, Hash> definition) {
+    secondHash = definition;
+  }
+
+  /** Inserts a block together with its payload. */
+  void insert(Connection connection, Block block, Optional<Bytes> proof, Payload payload)
+      throws SQLException {
+    ChainWriter.insert(connection, block, proof, PayloadState.of(block.header(), payload));
+    boolean isCopied = log.isEmpty() || payload.encoded().length() <= MOST_COPIED_BYTES;
+    store(connection, block.height().value(), payload, isCopied);
+  }
+
+  /** Stores the payload of a block that is there, unless it has one. */
+  void fill(Connection connection, Block block, Payload payload) throws SQLException {
+    long height = block.height().value();
+    if (Pruning.execute(connection, "DELETE FROM missing_payloads WHERE height = ?", height) > 0) {
+      Pruning.execute(
+          connection,
+          "UPDATE blocks SET payload_state = ? WHERE height = ?",
+          PayloadState.of(block.header(), payload).ordinal(),
+          height);
+      store(connection, height, payload, true);
+      SecondHashes.rewind(connection, height);
+    }
+  }
+
+  private void store(Connection connection, long height, Payload payload, boolean isCopied)
+      throws SQLException {
+    if (isCopied) {
+      try (PreparedStatement insert =
+          connection.prepareStatement("INSERT INTO payloads (height, content) VALUES (?, ?)")) {
+        insert.setLong(1, height);
+        insert.setBytes(2, payload.encoded().toByteArray());
+        insert.executeUpdate();
+      }
+    }
+    NamespaceTree namespaces = NamespaceTree.of(payload);
+    if (namespaces.orderError().isEmpty()) {
+      ChainWriter.insertNamespaces(connection, height, namespaces.table());
+    }
+    if (!payload.transactions().isEmpty()) {
+      List<Long> displaced = new ArrayList<>();
+      int fresh = byHash.add(connection, height, hashes(payload, Transaction::hash), displaced);
+      for (long former : displaced) {
+        RunningTotals.add(connection, former, new Totals(-1, 0));
+      }
+      RunningTotals.add(connection, height, new Totals(fresh, payload.encoded().length()));
+    }
+  }
+
+  static List<Hash> hashes(Payload payload, Function<Transaction, Hash> hash) {
+    List<Hash> hashes = new ArrayList<>(payload.transactions().size());
+    for (Transaction transaction : payload.transactions()) {
+      hashes.add(hash.apply(transaction));
+    }
+    return hashes;
+  }
+
+  /** Removes the oldest blocks from the indexes, before their rows are deleted. */
+  void forget(Connection connection, long from, long until) throws SQLException {
+    byHash.forget(connection, from, until, Transaction::hash);
+    Function<Transaction, Hash> second = secondHash;
+    if (second != null && SecondHashes.next(connection).isPresent()) {
+      bySecondHash.forget(connection, from, until, second);
+    }
+  }
+
+  /** Empties the indexes. */
+  void clear(Connection connection) throws SQLException {
+    byHash.clear(connection);
+    bySecondHash.clear(connection);
+  }
+
+  void commit(Connection connection, AtOnce.Commit commit) throws SQLException {
+    byHash.commit(connection, () -> bySecondHash.commit(connection, () -> commit.run(connection)));
+  }
+
+  void rollBack() {
+    byHash.rollBack();
+    bySecondHash.rollBack();
+  }
+
+  /** Does what is due between transactions. */
+  void maintain() {
+    byHash.maintain();
+    bySecondHash.maintain();
+  }
+
+  void close() {
+    byHash.close();
+    bySecondHash.close();
+  }
+
+  private record Row(Optional<Bytes> content, Hash leaf, boolean isHeld) {}
+
+  /** Returns the encoded payload of a block, unless the block or its payload is not stored. */
+  Optional<Bytes> read(ChainReader chain, long height) {
+    return chain
+        .first(
+            SELECT,
+            statement -> statement.setLong(1, height),
+            row ->
+                new Row(
+                    ChainReader.bytes(row, 1),
+                    Hash.of(row.getBytes(2)),
+                    row.getInt(3) == PayloadState.HELD.ordinal()))
+        .flatMap(
+            row ->
+                row.content().isEmpty() && row.isHeld()
+                    ? Optional.of(fromLog(height, row.leaf()))
+                    : row.content());
+  }
+
+  /** After power loss or a restore the log may be behind, until the engine has the block again. */
+  private Bytes fromLog(long height, Hash leaf) {
+    return log.flatMap(blocks -> blocks.payload(height, leaf))
+        .orElseThrow(
+            () -> {
+              String why = "the payload of block " + height + " is not in the consensus log";
+              return new QueryException(why, new SQLException(why), log.isPresent());
+            });
+  }
+
+  /** Returns the highest block below a height whose payload only the log has. */
+  static Optional<Long> lastInLog(ChainReader chain, long until) {
+    return chain.first(
+        LAST_IN_LOG,
+        statement -> {
+          statement.setLong(1, until);
+          statement.setInt(2, PayloadState.HELD.ordinal());
+        },
+        row -> row.getLong(1));
+  }
+
+  static Payload decode(long height, Bytes encoded) {
+    try {
+      return Payload.decode(encoded, Integer.MAX_VALUE);
+    } catch (DecodeException e) {
+      throw new QueryException("the payload of block " + height + " is damaged", e);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package io.hotshot4j.query.internal.db;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.query.TransactionPlace;
+import io.hotshot4j.query.internal.index.HashIndex;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Maps hashes of transactions to the lowest block that has them. Any thread may call {@link #find}.
+ * The writer calls the rest, and a change takes effect with its connection's transaction.
+ */
+interface TransactionIndex {
+  Optional<TransactionPlace> find(ChainReader chain, Hash hash);
+
+  /**
+   * Adds the hashes of a block, and returns how many of them have their place there now.
+   *
+   * @param displaced receives the former height of each hash that moves down
+   */
+  int add(Connection connection, long height, List<Hash> hashes, List<Long> displaced)
+      throws SQLException;
+
+  /** Removes the oldest blocks, whose payloads are still stored, up to a height, exclusive. */
+  void forget(Connection connection, long from, long until, Function<Transaction, Hash> hash)
+      throws SQLException;
+
+  /** Removes all blocks. */
+  void clear(Connection connection) throws SQLException;
+
+  /** Ends the transaction, by running {@code commit}. */
+  default void commit(Connection connection, HashIndex.Commit<SQLException> commit)
+      throws SQLException {
+    commit.run();
+  }
+
+  /** Discards the changes that were not committed. */
+  default void rollBack() {}
+
+  /** Does what is due between transactions. */
+  default void maintain() {}
+
+  default void close() {}
+}

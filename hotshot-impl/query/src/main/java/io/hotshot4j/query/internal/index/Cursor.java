@@ -1,0 +1,57 @@
+package io.hotshot4j.query.internal.index;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads entries in ascending order of their fingerprints, each fingerprint once. Not thread-safe.
+ */
+abstract class Cursor {
+  /** The length of an encoded entry: both halves of the fingerprint, then the place. */
+  static final int ENTRY_BYTES = 3 * Long.BYTES;
+
+  long high;
+  long low;
+  long place;
+
+  /** Moves to the next entry. Returns false if there is none. */
+  abstract boolean next() throws IOException;
+
+  static boolean isBefore(long high, long low, long otherHigh, long otherLow) {
+    return high < otherHigh || high == otherHigh && low < otherLow;
+  }
+
+  /** Merges cursors, oldest first. Of entries with the same fingerprint, the newest one remains. */
+  static Cursor merge(List<Cursor> sources) throws IOException {
+    List<Cursor> open = new ArrayList<>();
+    for (Cursor source : sources) {
+      if (source.next()) {
+        open.add(source);
+      }
+    }
+    return new Cursor() {
+      @Override
+      boolean next() throws IOException {
+        if (open.isEmpty()) {
+          return false;
+        }
+        Cursor least = open.get(open.size() - 1);
+        for (int i = open.size() - 2; i >= 0; i--) {
+          Cursor each = open.get(i);
+          least = isBefore(each.high, each.low, least.high, least.low) ? each : least;
+        }
+        high = least.high;
+        low = least.low;
+        place = least.place;
+        for (int i = open.size() - 1; i >= 0; i--) {
+          Cursor each = open.get(i);
+          if (each.high == high && each.low == low && !each.next()) {
+            open.remove(i);
+          }
+        }
+        return true;
+      }
+    };
+  }
+}

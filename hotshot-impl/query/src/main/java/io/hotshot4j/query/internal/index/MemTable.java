@@ -1,0 +1,114 @@
+package io.hotshot4j.query.internal.index;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/** A hash table of entries in two primitive arrays. Not thread-safe. */
+final class MemTable {
+  private static final int WORDS = 3;
+
+  /** In the order of insertion. */
+  private long[] entries = new long[WORDS * 8];
+
+  /** An entry's number plus one, at or after the slot that its leading bits select. */
+  private int[] slots = new int[16];
+
+  private int size;
+
+  int size() {
+    return size;
+  }
+
+  /** Returns the place of a fingerprint, or {@link Places#NONE}. */
+  long get(long high, long low) {
+    int number = slots[slot(high, low)];
+    return number == 0 ? Places.NONE : entries[WORDS * number - 1];
+  }
+
+  void put(long high, long low, long place) {
+    reserve(1);
+    int slot = slot(high, low);
+    if (slots[slot] == 0) {
+      entries[WORDS * size] = high;
+      entries[WORDS * size + 1] = low;
+      slots[slot] = ++size;
+    }
+    entries[WORDS * slots[slot] - 1] = place;
+  }
+
+  void putAll(MemTable newer) {
+    reserve(newer.size);
+    for (int at = 0; at < WORDS * newer.size; at += WORDS) {
+      put(newer.entries[at], newer.entries[at + 1], newer.entries[at + 2]);
+    }
+  }
+
+  /** Adds the whole entries of an {@linkplain #encode encoding}. */
+  void putAll(ByteBuffer encoded) {
+    while (encoded.remaining() >= Cursor.ENTRY_BYTES) {
+      put(encoded.getLong(), encoded.getLong(), encoded.getLong());
+    }
+  }
+
+  /** Returns the entries, followed by some spare bytes. */
+  ByteBuffer encode(int spare) {
+    ByteBuffer encoded = ByteBuffer.allocate(size * Cursor.ENTRY_BYTES + spare);
+    encoded.asLongBuffer().put(entries, 0, WORDS * size);
+    return encoded;
+  }
+
+  /** Makes room for more entries at once. */
+  void reserve(int more) {
+    if (size + more > slots.length / 2) {
+      slots = new int[Integer.highestOneBit(size + more - 1) * 4];
+      entries = Arrays.copyOf(entries, WORDS * (slots.length / 2));
+      for (int i = 0; i < size; i++) {
+        slots[slot(entries[WORDS * i], entries[WORDS * i + 1])] = i + 1;
+      }
+    }
+  }
+
+  private int slot(long high, long low) {
+    int slot = (int) (high >>> (Long.SIZE - 1 - Integer.numberOfTrailingZeros(slots.length)));
+    for (int number = slots[slot]; number != 0; number = slots[slot]) {
+      if (entries[WORDS * number - 3] == high && entries[WORDS * number - 2] == low) {
+        break;
+      }
+      slot = (slot + 1) & (slots.length - 1);
+    }
+    return slot;
+  }
+
+  /** The slots are almost in order, so an insertion sort takes linear time. */
+  Cursor sorted() {
+    long[] sorted = new long[WORDS * size];
+    int end = 0;
+    for (int number : slots) {
+      if (number != 0) {
+        int from = WORDS * (number - 1);
+        int at = end;
+        while (at > 0
+            && Cursor.isBefore(entries[from], entries[from + 1], sorted[at - 3], sorted[at - 2])) {
+          at -= WORDS;
+        }
+        System.arraycopy(sorted, at, sorted, at + WORDS, end - at);
+        System.arraycopy(entries, from, sorted, at, WORDS);
+        end += WORDS;
+      }
+    }
+    return new Cursor() {
+      private int at;
+
+      @Override
+      boolean next() {
+        if (at == sorted.length) {
+          return false;
+        }
+        high = sorted[at++];
+        low = sorted[at++];
+        place = sorted[at++];
+        return true;
+      }
+    };
+  }
+}

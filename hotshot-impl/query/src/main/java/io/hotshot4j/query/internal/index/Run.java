@@ -1,0 +1,214 @@
+package io.hotshot4j.query.internal.index;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.LongBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+
+/**
+ * An immutable file of sorted entries, divided into buckets by their leading bits. Thread-safe.
+ *
+ * <p>The file is little-endian. It has a header line, one line for each bucket, a closing line, and
+ * then the entries. A line is 64 bytes, like a cache line. A bucket's line has the number of its
+ * first entry and a checksum in one word, and a Bloom filter of seven words. Only the lines are
+ * mapped into memory, so an absent fingerprint usually costs one memory access.
+ */
+final class Run {
+  static final long MAGIC = 0x316e75726a347368L;
+  static final int LINE_BYTES = 64;
+  static final int FILTER_WORDS = 7;
+
+  /** On average; the filter then passes about 0.3% of absent fingerprints. */
+  static final int BUCKET_ENTRIES = 32;
+
+  /** Chance never fills a bucket this far. */
+  static final int MOST_BUCKET_ENTRIES = 512;
+
+  /** Keeps the lines within one mapping, and a merge within a minute. */
+  static final long MOST_ENTRIES = 1 << 28;
+
+  private static final int LINE_WORDS = LINE_BYTES / Long.BYTES;
+  private static final int BUCKETS_AT_ONCE = 64;
+
+  private final Path path;
+  private final long id;
+  private final int buckets;
+  private final long size;
+  private final long highest;
+  private final LongBuffer lines;
+
+  /** Not a channel, which the interrupt of one reader would close for all. Guarded by itself. */
+  private final RandomAccessFile file;
+
+  private Run(Path path, long id, ByteBuffer header, LongBuffer lines) throws IOException {
+    this.path = path;
+    this.id = id;
+    this.buckets = (int) header.getLong(8);
+    this.size = header.getLong(16);
+    this.highest = header.getLong(24);
+    this.lines = lines;
+    this.file = new RandomAccessFile(path.toFile(), "rw");
+  }
+
+  static Run open(Path path, long id) throws IOException {
+    if (Files.notExists(path)) {
+      throw new DamagedIndexException(path.toString());
+    }
+    try (FileChannel channel = FileChannel.open(path)) {
+      ByteBuffer header = buffer(LINE_BYTES);
+      channel.read(header, 0);
+      int buckets = (int) header.getLong(8);
+      if (!header.rewind().equals(header(buckets, header.getLong(16), header.getLong(24)))
+          || channel.size() != entriesAt(buckets) + header.getLong(16) * Cursor.ENTRY_BYTES) {
+        throw new DamagedIndexException(path.toString());
+      }
+      ByteBuffer lines =
+          channel.map(FileChannel.MapMode.READ_ONLY, LINE_BYTES, (buckets + 1L) * LINE_BYTES);
+      return new Run(path, id, header, lines.order(ByteOrder.LITTLE_ENDIAN).asLongBuffer());
+    }
+  }
+
+  static ByteBuffer header(int buckets, long size, long highest) {
+    ByteBuffer header = buffer(LINE_BYTES);
+    header.putLong(MAGIC).putLong(buckets).putLong(size).putLong(highest);
+    CRC32C crc = new CRC32C();
+    crc.update(header.array(), 0, header.position());
+    return header.putLong(crc.getValue()).rewind();
+  }
+
+  static ByteBuffer buffer(int bytes) {
+    return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  static long entriesAt(int buckets) {
+    return (buckets + 2L) * LINE_BYTES;
+  }
+
+  static int bucket(long high, int buckets) {
+    return (int) Math.multiplyHigh(high, 2L * buckets);
+  }
+
+  /** The bit that a fingerprint sets in a word of its bucket's filter. */
+  static long filterBit(long low, int word) {
+    return 1L << (low >>> (6 * word));
+  }
+
+  /** Covers a bucket's entries and its filter. */
+  static int checksum(byte[] entries, int from, int length, ByteBuffer filter) {
+    CRC32C crc = new CRC32C();
+    crc.update(entries, from, length);
+    crc.update(filter.array(), 0, FILTER_WORDS * Long.BYTES);
+    return (int) crc.getValue();
+  }
+
+  long id() {
+    return id;
+  }
+
+  long size() {
+    return size;
+  }
+
+  /** The highest height of any entry. */
+  long highest() {
+    return highest;
+  }
+
+  /** Returns the place of a fingerprint, or {@link Places#NONE}. */
+  long get(long high, long low) throws IOException {
+    int bucket = bucket(high, buckets);
+    // Without branches, so that the processor fetches the lines of several runs at once.
+    long unset = 0;
+    for (int word = 0; word < FILTER_WORDS; word++) {
+      unset |= filterBit(low, word) & ~lines.get(bucket * LINE_WORDS + 1 + word);
+    }
+    return unset == 0 ? search(bucket, high, low) : Places.NONE;
+  }
+
+  private long search(int bucket, long high, long low) throws IOException {
+    ByteBuffer entries = read(bucket, bucket + 1);
+    for (int at = 0; at < entries.limit(); at += Cursor.ENTRY_BYTES) {
+      if (entries.getLong(at) == high && entries.getLong(at + Long.BYTES) == low) {
+        return entries.getLong(at + 2 * Long.BYTES);
+      }
+    }
+    return Places.NONE;
+  }
+
+  Cursor cursor() {
+    return new Cursor() {
+      private int bucket;
+      private ByteBuffer entries = buffer(0);
+
+      @Override
+      boolean next() throws IOException {
+        while (!entries.hasRemaining()) {
+          if (bucket == buckets) {
+            return false;
+          }
+          int until = Math.min(buckets, bucket + BUCKETS_AT_ONCE);
+          entries = read(bucket, until);
+          bucket = until;
+        }
+        high = entries.getLong();
+        low = entries.getLong();
+        place = entries.getLong();
+        return true;
+      }
+    };
+  }
+
+  /** Reads and checks the entries of consecutive buckets. */
+  private ByteBuffer read(int from, int until) throws IOException {
+    for (int bucket = from; bucket < until; bucket++) {
+      long count = start(bucket + 1) - start(bucket);
+      if (count < 0 || count > MOST_BUCKET_ENTRIES || start(bucket + 1) > size) {
+        throw new DamagedIndexException(path.toString());
+      }
+    }
+    ByteBuffer entries = buffer(bytes(from, until));
+    synchronized (file) {
+      file.seek(entriesAt(buckets) + start(from) * Cursor.ENTRY_BYTES);
+      file.readFully(entries.array());
+    }
+    ByteBuffer filter = buffer(FILTER_WORDS * Long.BYTES);
+    for (int bucket = from; bucket < until; bucket++) {
+      for (int word = 0; word < FILTER_WORDS; word++) {
+        filter.putLong(word * Long.BYTES, lines.get(bucket * LINE_WORDS + 1 + word));
+      }
+      if (checksum(entries.array(), bytes(from, bucket), bytes(bucket, bucket + 1), filter)
+          != (int) lines.get(bucket * LINE_WORDS)) {
+        throw new DamagedIndexException(path.toString());
+      }
+    }
+    return entries;
+  }
+
+  private long start(int bucket) {
+    return lines.get(bucket * LINE_WORDS) >>> Integer.SIZE;
+  }
+
+  private int bytes(int from, int until) {
+    return (int) (start(until) - start(from)) * Cursor.ENTRY_BYTES;
+  }
+
+  /**
+   * Deletes the file; nothing may read it any more. It is truncated, because its mapping would keep
+   * its space in use until some garbage collection.
+   */
+  void delete() throws IOException {
+    try (file) {
+      Files.deleteIfExists(path);
+      file.setLength(0);
+    }
+  }
+
+  void close() throws IOException {
+    file.close();
+  }
+}

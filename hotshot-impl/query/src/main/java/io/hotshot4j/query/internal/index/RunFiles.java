@@ -1,0 +1,163 @@
+package io.hotshot4j.query.internal.index;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens, writes and deletes the files of one index. One thread calls it. */
+final class RunFiles {
+  private static final Logger LOG = LoggerFactory.getLogger(RunFiles.class);
+
+  /** A run is merged with all newer ones once they have this many times its entries. */
+  private static final int RATIO = 3;
+
+  private final Path directory;
+  private final String name;
+  private final Executor background;
+  private CompletableFuture<Void> deletions = CompletableFuture.completedFuture(null);
+
+  RunFiles(Path directory, String name, Executor background) {
+    this.directory = directory;
+    this.name = name;
+    this.background = background;
+  }
+
+  /** Opens these runs, and deletes the others, which a crash has left behind. */
+  List<Run> open(List<Long> ids) throws IOException {
+    List<Path> listed = ids.stream().map(this::path).toList();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, name + "-*.run")) {
+      for (Path file : files) {
+        if (!listed.contains(file)) {
+          Files.delete(file);
+        }
+      }
+    }
+    List<Run> runs = new ArrayList<>();
+    try {
+      for (long id : ids) {
+        runs.add(Run.open(path(id), id));
+      }
+      return runs;
+    } catch (IOException e) {
+      close(runs);
+      throw e;
+    }
+  }
+
+  private Path path(long id) {
+    return directory.resolve(name + "-" + id + ".run");
+  }
+
+  /** Returns the newest runs if they are due to be merged and there is ample space, or none. */
+  List<Run> toMerge(List<Run> runs) {
+    int first = runs.size();
+    long newer = 0;
+    for (int i = runs.size() - 1; i >= 0; i--) {
+      long size = runs.get(i).size();
+      if (size + newer > Run.MOST_ENTRIES) {
+        break;
+      }
+      if (i < runs.size() - 1
+          && RATIO * size <= newer
+          && directory.toFile().getUsableSpace() > 2 * (size + newer) * Cursor.ENTRY_BYTES) {
+        first = i;
+      }
+      newer += size;
+    }
+    return List.copyOf(runs.subList(first, runs.size()));
+  }
+
+  Job flush(long id, MemTable table) {
+    return new Job(id, List.of(), table::sorted, table.size(), 0);
+  }
+
+  /** Merges runs, without the entries below a height. */
+  Job merge(long id, List<Run> runs, long floor) {
+    return new Job(
+        id,
+        runs,
+        () -> Cursor.merge(runs.stream().map(Run::cursor).toList()),
+        runs.stream().mapToLong(Run::size).sum(),
+        floor);
+  }
+
+  private interface Source {
+    Cursor open() throws IOException;
+  }
+
+  /** Writes one run in the background. */
+  final class Job {
+    /** The runs that it replaces. */
+    final List<Run> inputs;
+
+    private final CompletableFuture<Run> result = new CompletableFuture<>();
+    private volatile boolean isAbandoned;
+
+    private Job(long id, List<Run> inputs, Source source, long most, long floor) {
+      this.inputs = inputs;
+      background.execute(
+          () -> {
+            try {
+              RunWriter.write(path(id), source.open(), most, floor, () -> isAbandoned);
+              result.complete(Run.open(path(id), id));
+            } catch (IOException | RuntimeException | Error e) {
+              result.completeExceptionally(e);
+            }
+          });
+    }
+
+    boolean isDone() {
+      return result.isDone();
+    }
+
+    /** Waits for the run. */
+    Run join() throws IOException {
+      try {
+        return result.join();
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+      }
+    }
+
+    /** Ends the job and deletes its result. */
+    void abandon() {
+      isAbandoned = true;
+      delete(result.thenApply(List::of).exceptionally(failure -> List.of()).join());
+    }
+  }
+
+  /** Deletes runs in the background, since that takes long for a large file. */
+  void delete(List<Run> runs) {
+    for (Run run : runs) {
+      deletions = deletions.thenRunAsync(() -> delete(run), background);
+    }
+  }
+
+  private void delete(Run run) {
+    try {
+      run.delete();
+    } catch (IOException e) {
+      LOG.debug("the next start deletes {}: {}", path(run.id()), e.toString());
+    }
+  }
+
+  /** Closes runs, and waits for the deletions. */
+  void close(List<Run> runs) {
+    for (Run run : runs) {
+      try {
+        run.close();
+      } catch (IOException e) {
+        LOG.debug("cannot close {}: {}", path(run.id()), e.toString());
+      }
+    }
+    deletions.join();
+  }
+}

@@ -1,0 +1,133 @@
+package io.hotshot4j.query.internal.index;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.function.BooleanSupplier;
+
+/** Writes the file of a {@link Run} in one pass and in constant memory. Not thread-safe. */
+final class RunWriter {
+  private static final int BUFFER_BYTES = 256 << 10;
+
+  /** Syncing in steps keeps a large merge from delaying the syncs of the consensus log. */
+  private static final long SYNC_EVERY = 8 << 20;
+
+  private final FileChannel channel;
+  private final int buckets;
+  private final ByteBuffer lines = Run.buffer(BUFFER_BYTES / 8);
+  private final ByteBuffer entries = Run.buffer(BUFFER_BYTES);
+  private final ByteBuffer filterBytes = Run.buffer(Run.FILTER_WORDS * Long.BYTES);
+  private final long[] filter = new long[Run.FILTER_WORDS];
+  private long linesAt = Run.LINE_BYTES;
+  private long entriesAt;
+  private long unsynced;
+  private int bucket;
+  private long bucketStart;
+  private long size;
+
+  private RunWriter(FileChannel channel, long most) {
+    this.channel = channel;
+    this.buckets = (int) (most / Run.BUCKET_ENTRIES + 1);
+    this.entriesAt = Run.entriesAt(buckets);
+  }
+
+  /**
+   * Writes a file that survives power loss, or leaves none.
+   *
+   * @param most an upper limit for the number of entries
+   * @param floor entries below this height are left out
+   * @param isAbandoned makes the call fail soon
+   */
+  static void write(Path path, Cursor source, long most, long floor, BooleanSupplier isAbandoned)
+      throws IOException {
+    try (FileChannel channel =
+        FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+      new RunWriter(channel, most).copy(source, floor, isAbandoned);
+      syncDirectory(path.toAbsolutePath().resolveSibling("."));
+    } catch (IOException | RuntimeException e) {
+      Files.deleteIfExists(path);
+      throw e;
+    }
+  }
+
+  private static void syncDirectory(Path directory) throws IOException {
+    try (FileChannel channel = FileChannel.open(directory)) {
+      channel.force(true);
+    } catch (AccessDeniedException e) {
+      // Windows cannot open a directory. A file that gets lost there counts as damage.
+    }
+  }
+
+  private void copy(Cursor source, long floor, BooleanSupplier isAbandoned) throws IOException {
+    long highest = 0;
+    while (source.next()) {
+      if (isAbandoned.getAsBoolean()) {
+        throw new InterruptedIOException("the file is no longer needed");
+      }
+      long height = Places.height(source.place);
+      if (height >= floor) {
+        add(source.high, source.low, source.place);
+        highest = Math.max(highest, height);
+      }
+    }
+    while (bucket <= buckets) {
+      endBucket();
+    }
+    drain();
+    write(Run.header(buckets, size, highest), 0);
+    channel.force(true);
+  }
+
+  private void add(long high, long low, long place) throws IOException {
+    for (int target = Run.bucket(high, buckets); bucket < target; ) {
+      endBucket();
+    }
+    for (int word = 0; word < filter.length; word++) {
+      filter[word] |= Run.filterBit(low, word);
+    }
+    entries.putLong(high).putLong(low).putLong(place);
+    size++;
+  }
+
+  private void endBucket() throws IOException {
+    for (int word = 0; word < filter.length; word++) {
+      filterBytes.putLong(word * Long.BYTES, filter[word]);
+    }
+    int length = (int) (size - bucketStart) * Cursor.ENTRY_BYTES;
+    int checksum = Run.checksum(entries.array(), entries.position() - length, length, filterBytes);
+    lines.putLong(bucketStart << Integer.SIZE | Integer.toUnsignedLong(checksum));
+    lines.put(filterBytes.array());
+    Arrays.fill(filter, 0);
+    bucketStart = size;
+    bucket++;
+    if (!lines.hasRemaining()
+        || entries.remaining() < Run.MOST_BUCKET_ENTRIES * Cursor.ENTRY_BYTES) {
+      drain();
+    }
+  }
+
+  private void drain() throws IOException {
+    unsynced += entries.position();
+    linesAt += write(lines.flip(), linesAt);
+    entriesAt += write(entries.flip(), entriesAt);
+    if (unsynced >= SYNC_EVERY) {
+      channel.force(false);
+      unsynced = 0;
+    }
+  }
+
+  private int write(ByteBuffer bytes, long position) throws IOException {
+    int length = bytes.remaining();
+    while (bytes.hasRemaining()) {
+      channel.write(bytes, position + bytes.position());
+    }
+    bytes.clear();
+    return length;
+  }
+}
