@@ -6,6 +6,7 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import java.nio.file.Path;
@@ -123,9 +124,22 @@ final class Submissions {
 
   private synchronized void accept(List<Transaction> all, int until, List<SubmitResult> results) {
     Optional<AcceptedLog> log = accepted;
+    Transaction refused = null;
     for (int i = results.size(); i < until; i++) {
-      results.add(log.isPresent() ? log.get().accept(all.get(i), pool) : offer(all.get(i)));
+      Transaction next = all.get(i);
+      if (refused != null && isAlike(next, refused)) {
+        results.add(SubmitResult.POOL_FULL);
+      } else {
+        results.add(log.isPresent() ? log.get().accept(next, pool) : offer(next));
+        refused = results.get(i) == SubmitResult.POOL_FULL ? next : refused;
+      }
     }
+  }
+
+  /** Consensus needs the pool's lock too, so a flood does not take it for each transaction. */
+  private static boolean isAlike(Transaction next, Transaction refused) {
+    return next.bytes().length() <= refused.bytes().length() // So it is not too large either.
+        && NamespacedTransaction.namespaceOf(next) == NamespacedTransaction.namespaceOf(refused);
   }
 
   private SubmitResult offer(Transaction transaction) {

@@ -290,10 +290,10 @@ class SubmitRoutesTest {
 
   @Test
   void smallRequestsAreNotHandedToAnotherThreadExceptToTakeTurns() throws Exception {
-    List<Boolean> onSelector = Collections.synchronizedList(new ArrayList<>());
+    List<Boolean> inline = Collections.synchronizedList(new ArrayList<>());
     api.node.pool =
         each -> {
-          onSelector.add(
+          inline.add(
               Arrays.stream(new Throwable().getStackTrace())
                   .anyMatch(frame -> frame.getMethodName().equals("onFillable")));
           return SubmitResult.ACCEPTED;
@@ -304,7 +304,7 @@ class SubmitRoutesTest {
         assertEquals(200, client.status());
       }
     }
-    assertEquals(2, Collections.frequency(onSelector, false), "handed to the pool");
+    assertEquals(2, Collections.frequency(inline, false), "handed to the pool");
   }
 
   private Semaphore arrivals() {

@@ -35,6 +35,7 @@ final class FakeNode implements HotShotNode {
   /** How many transactions it takes before its pool is full. */
   int room = Integer.MAX_VALUE;
 
+  int offers;
   NodeState state = NodeState.RUNNING;
   long view = 9;
   long highQcView = 8;
@@ -78,6 +79,7 @@ final class FakeNode implements HotShotNode {
 
   @Override
   public CompletionStage<SubmitResult> submit(Transaction transaction) {
+    offers++;
     if (submitted.size() >= room) {
       return CompletableFuture.completedStage(SubmitResult.POOL_FULL);
     }

@@ -124,6 +124,17 @@ class SequencerGatewayTest {
   }
 
   @Test
+  void aFullPoolIsAskedAgainOnlyAboutAnotherNamespaceOrALongerTransaction() {
+    start();
+    node.room = 0;
+    List<Transaction> batch =
+        List.of(
+            transaction(1, "a"), transaction(1, "b"), transaction(1, "cc"), transaction(2, "d"));
+    assertEquals(Collections.nCopies(4, SubmitResult.POOL_FULL), gateway.submit(batch));
+    assertEquals(3, node.offers);
+  }
+
+  @Test
   void theApiLearnsOfABacklog() {
     assertFalse(gateway.isBacklogged());
     gateway.state().lag().observe(0, 1, true, Duration.ZERO, 0);
