@@ -82,6 +82,13 @@ class ClientTest {
     assertEquals(payloads.size(), api.node.submitted.size());
   }
 
+  /** Only the batch route takes these bytes, so this also shows that the client's batches work. */
+  @Test
+  void aTransactionMayLookLikeEspressosBinaryForm() {
+    Hash hash = client.submit(0x0000010007000000L, Bytes.ofHex("00000000" + "0100000000000000ff"));
+    assertEquals(api.node.submitted.get(0).hash(), hash);
+  }
+
   @Test
   void whatNoNodeTakesNamesTheNodeAndTheCause() {
     api.node.result = SubmitResult.POOL_FULL;
