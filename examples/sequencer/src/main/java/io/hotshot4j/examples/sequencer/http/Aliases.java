@@ -12,7 +12,8 @@ import org.eclipse.jetty.util.Callback;
 /**
  * Serves {@code /v1/node/...} and {@code /node/...} as {@code /v0/node/...}, and so on for each
  * module: clients of later versions of the original ask there, and of these routes there is one
- * version here.
+ * version here. Under {@link EspressoRoutes#PREFIX} it does the same, and serves our own route
+ * where Espresso's needs no other format.
  */
 final class Aliases extends Handler.Wrapper {
   /** What the API is divided into. */
@@ -30,14 +31,48 @@ final class Aliases extends Handler.Wrapper {
   private static final Pattern ALIAS =
       Pattern.compile("(?:/v1)?(/(?:" + String.join("|", MODULES) + ")(?:/.*)?)");
 
+  /** The Rust client asks for {@code /healthcheck} at the root, whatever its base URL. */
+  private static final Pattern ESPRESSO =
+      Pattern.compile("(?:" + EspressoRoutes.PREFIX + "(?:/v[01])?|(?=/healthcheck$))(/.*)");
+
+  private static final Pattern SAME_AT_ROOT = Pattern.compile("/(?:healthz|readyz|version)/?");
+
+  private static final Pattern SAME =
+      Pattern.compile(
+          String.join(
+              "|",
+              "/[^/]+/healthcheck/?",
+              "/(?:availability|node)/limits/?",
+              "/status/(?:metrics|success-rate|time-since-last-decide)/?",
+              "/node/(?:transactions|payloads)/.*",
+              "/block-state/.*"));
+
+  /** The path under which the route for a request is registered. */
+  private static String resolve(String path) {
+    Matcher alias = ALIAS.matcher(path);
+    if (alias.matches()) {
+      return "/v0" + alias.group(1);
+    }
+    Matcher espresso = ESPRESSO.matcher(path);
+    if (!espresso.matches()) {
+      return path;
+    }
+    String route = espresso.group(1);
+    if (SAME_AT_ROOT.matcher(route).matches()) {
+      return route;
+    }
+    return (SAME.matcher(route).matches() ? "" : EspressoRoutes.PREFIX) + "/v0" + route;
+  }
+
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     HttpURI asked = request.getHttpURI();
-    Matcher alias = ALIAS.matcher(String.valueOf(asked.getPath()));
-    if (!alias.matches()) {
+    String path = String.valueOf(asked.getPath());
+    String resolved = resolve(path);
+    if (resolved.equals(path)) {
       return super.handle(request, response, callback);
     }
-    HttpURI meant = HttpURI.build(asked).path("/v0" + alias.group(1)).asImmutable();
+    HttpURI meant = HttpURI.build(asked).path(resolved).asImmutable();
     return super.handle(Request.serveAs(request, meant), response, callback);
   }
 }

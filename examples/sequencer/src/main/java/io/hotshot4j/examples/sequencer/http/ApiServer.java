@@ -79,6 +79,7 @@ public final class ApiServer implements AutoCloseable {
               // Answers are compressed for who takes that.
               config.routes.before(context -> context.header("Vary", "Accept-Encoding"));
               config.routes.before(settings.pageOrigins()::answer);
+              EspressoRoutes.addTo(submission);
               submission.register(config);
               Throttle large = new Throttle(LARGE_ANSWERS);
               Lasting lasting = new Lasting(node);
@@ -94,6 +95,7 @@ public final class ApiServer implements AutoCloseable {
               new Following(chain, node).register(config.routes, BASE);
               new NodeRoutes(decided, node, Clock.systemUTC()).register(config.routes, BASE);
               new EpochRoutes(decided, node, large).register(config.routes, BASE);
+              new EspressoRoutes(decided, answers, node, large).register(config.routes, streams);
               new Operations(node, settings.version()).register(config.routes, BASE);
               page.register(config.routes);
               QueryErrors.register(config.routes, closing::get);
@@ -152,14 +154,15 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * What it answers: method, space and path, as its description has them, which leaves out HEAD and
-   * the page for people.
+   * What it answers: method, space and path, as its description has them, which leaves out HEAD,
+   * the page for people and Espresso's routes.
    */
   List<String> routes() {
     return server.unsafe.internalRouter.allHttpHandlers().stream()
         .map(handler -> handler.endpoint)
         .filter(route -> route.method.isHttpMethod() && !route.method.equals(HandlerType.HEAD))
         .filter(route -> !route.path.equals("/") && !route.path.startsWith("/live/"))
+        .filter(route -> !route.path.startsWith(EspressoRoutes.PREFIX + "/"))
         .map(route -> route.method + " " + route.path)
         .toList();
   }

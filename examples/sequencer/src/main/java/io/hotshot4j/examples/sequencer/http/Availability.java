@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.common.http.Throttle;
 import io.javalin.config.RoutesConfig;
@@ -11,8 +10,8 @@ import java.util.function.LongFunction;
 
 /** What was decided: leaves, headers, blocks and payloads. */
 final class Availability {
-  private static final int SMALL_RANGE = 500;
-  private static final int LARGE_RANGE = 100;
+  static final int SMALL_RANGE = 500;
+  static final int LARGE_RANGE = 100;
 
   private final Chain chain;
   private final BlockAnswers answers;
@@ -106,7 +105,7 @@ final class Availability {
   }
 
   private Shapes.Header header(long height) {
-    return answers.header(chain.reader().headerAt(height).orElseThrow(() -> chain.unknown(height)));
+    return answers.header(chain.header(height));
   }
 
   private void block(Context context, long height) throws IOException {
@@ -138,18 +137,8 @@ final class Availability {
   }
 
   private void checkRange(Context context, int limit) {
-    long from = Parameters.height(context, "from");
-    long until = Parameters.height(context, "until");
-    if (from > until || until - from > limit) {
-      throw ApiError.badRequest(
-          "invalid_range",
-          "the range from %s until %s (exclusive) must contain 0 to %s heights"
-              .formatted(from, until, limit));
-    }
-    if (from < until) {
-      header(until - 1);
-      chain.requireKept(from, until);
-    }
+    chain.requireRange(
+        Parameters.height(context, "from"), Parameters.height(context, "until"), limit);
   }
 
   private static long height(Context context) {

@@ -36,12 +36,16 @@ final class BlockAnswers {
 
   /** A block without what its transactions say; its payload is not read. */
   Shapes.BlockSummary summary(ArchivedBlock block) {
-    chain.requirePayloads(block.height(), block.height() + 1);
-    NamespaceReader reader = chain.reader().namespaces();
-    return Shapes.BlockSummary.of(
-        block.block(),
-        reader.read(block.height(), block.height() + 1).get(0).table(),
-        chain.epochs());
+    return Shapes.BlockSummary.of(block.block(), indexed(block).table(), chain.epochs());
+  }
+
+  /** A block with its namespaces; refused while its payload is missing. */
+  NamespaceReader.Indexed indexed(ArchivedBlock block) {
+    long height = block.height();
+    chain.requirePayloads(height, height + 1);
+    return chain.reader().namespaces().read(height, height + 1).stream()
+        .findFirst()
+        .orElseThrow(() -> chain.unknown(height));
   }
 
   Bytes blockBytes(ArchivedBlock block) {
@@ -67,12 +71,11 @@ final class BlockAnswers {
 
   /** From what is kept beside the block: its payload is read only if it has some. */
   OfNamespace namespace(ArchivedBlock block, long namespace) {
-    NamespaceReader reader = chain.reader().namespaces();
-    NamespaceReader.Indexed indexed = reader.read(block.height(), block.height() + 1).get(0);
+    NamespaceReader.Indexed indexed = indexed(block);
     return new OfNamespace(
         block,
         indexed.table().map(table -> table.prove(namespace)),
-        reader.transactions(indexed, namespace));
+        chain.reader().namespaces().transactions(indexed, namespace));
   }
 
   ProofShapes.NamespaceAnswer json(OfNamespace found) {

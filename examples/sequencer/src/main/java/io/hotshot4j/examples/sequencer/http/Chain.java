@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
@@ -52,6 +53,35 @@ final class Chain {
       return Optional.empty();
     }
     return block;
+  }
+
+  /** Leaf and header at a height. */
+  Block header(long height) {
+    return reader.headerAt(height).orElseThrow(() -> unknown(height));
+  }
+
+  /** Refuses a range, the last height excluded, that is too long or not all there. */
+  void requireRange(long from, long until, int limit) {
+    if (from > until || until - from > limit) {
+      throw ApiError.badRequest(
+          "invalid_range",
+          "the range from %s until %s (exclusive) must contain 0 to %s heights"
+              .formatted(from, until, limit));
+    }
+    if (from < until) {
+      header(until - 1);
+      requireKept(from, until);
+    }
+  }
+
+  /** Refuses an index beyond the transactions of a block. */
+  static void requireIndex(long height, int index, int count) {
+    if (index >= count) {
+      throw ApiError.notFound(
+          "no_such_transaction",
+          "block %s has %s transactions, so index %s will never exist"
+              .formatted(height, count, index));
+    }
   }
 
   /** The payload of a block that is not missing. */
@@ -124,14 +154,30 @@ final class Chain {
 
   /** Height of the block whose leaf has the hash of the path. */
   long heightOfBlock(Context context) {
-    Hash hash = Parameters.hash(context);
-    return reader.heightOfBlock(hash).orElseThrow(() -> unknownHash("block", hash));
+    return heightOfBlock(context, Parameters.hash(context));
+  }
+
+  /** The same for a hash that the path has in another notation. */
+  long heightOfBlock(Context context, Hash hash) {
+    return reader.heightOfBlock(hash).orElseThrow(() -> unknownHash("block", context));
   }
 
   /** Height of the first block whose payload has the hash of the path. */
   long heightOfPayload(Context context) {
-    Hash hash = Parameters.hash(context);
-    return reader.heightOfPayload(hash).orElseThrow(() -> unknownHash("payload", hash));
+    return heightOfPayload(context, Parameters.hash(context));
+  }
+
+  /** The same for a hash that the path has in another notation. */
+  long heightOfPayload(Context context, Hash hash) {
+    return reader.heightOfPayload(hash).orElseThrow(() -> unknownHash("payload", context));
+  }
+
+  /** The error for a transaction hash that is not in the chain. */
+  ApiError unknownTransaction(String hash) {
+    return ApiError.notFound(
+        "unknown_transaction",
+        "transaction %s not found up to height %s; it may be decided later"
+            .formatted(hash, reader.height()));
   }
 
   ApiError unknown(long height) {
@@ -152,10 +198,10 @@ final class Chain {
             .formatted(height, reader.height()));
   }
 
-  private ApiError unknownHash(String what, Hash hash) {
+  private ApiError unknownHash(String what, Context context) {
     return ApiError.notFound(
         "unknown_hash",
         "no %s up to height %s has hash %s; it may be decided later"
-            .formatted(what, reader.height(), hash));
+            .formatted(what, reader.height(), context.pathParam("hash")));
   }
 }

@@ -41,30 +41,49 @@ final class HeaderWindow {
   record Window(
       List<Shapes.Header> window, Shapes.@Nullable Header prev, Shapes.@Nullable Header next) {}
 
-  private void window(Context context, long first) throws IOException {
+  /**
+   * The heights of a window.
+   *
+   * @param first the height at which it starts
+   * @param end the first height after it, which may not be decided yet
+   * @param latest the height of the latest block
+   */
+  record Span(long first, long end, long latest) {
+    /** The first height that one answer leaves out. */
+    long limit() {
+      return Math.min(end, first + MOST);
+    }
+  }
+
+  /** From a height until the end that the path has. */
+  Span span(Context context, long first) {
     long end = Parameters.height(context, "end");
     long latest = chain.reader().height();
     if (first > latest + 1) {
       throw chain.unknown(first);
     }
     chain.requireKept(first, first + 1);
-    long until = Math.min(firstFrom(end), first + MOST);
+    return new Span(first, Math.max(first, firstFrom(end)), latest);
+  }
+
+  private void window(Context context, long first) throws IOException {
+    Span span = span(context, first);
     Json.write(
         context,
         new Window(
-            LongStream.range(first, until).mapToObj(this::header).toList(),
+            LongStream.range(first, span.limit()).mapToObj(this::header).toList(),
             first == 0
                 ? null
                 : chain.reader().headerAt(first - 1).map(answers::header).orElse(null),
-            Math.max(first, until) > latest ? null : header(Math.max(first, until))));
+            span.limit() > span.latest() ? null : header(span.limit())));
   }
 
   private Shapes.Header header(long height) {
-    return answers.header(chain.reader().headerAt(height).orElseThrow(() -> chain.unknown(height)));
+    return answers.header(chain.header(height));
   }
 
-  /** The same, refused if blocks of that time may be forgotten. */
-  private long firstKept(long second) {
+  /** Like {@link #firstFrom}, but refused if blocks of that time may have been pruned. */
+  long firstKept(long second) {
     long first = firstFrom(second);
     if (first > 1 && first == chain.reader().oldest()) {
       chain.requireKept(first - 1, first);

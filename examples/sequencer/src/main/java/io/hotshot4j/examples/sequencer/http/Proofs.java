@@ -72,25 +72,14 @@ final class Proofs {
         chain
             .reader()
             .transaction(hash)
-            .orElseThrow(
-                () ->
-                    ApiError.notFound(
-                        "unknown_transaction",
-                        "transaction %s not found up to height %s; it may be decided later"
-                            .formatted(hash, chain.reader().height())));
+            .orElseThrow(() -> chain.unknownTransaction(hash.toString()));
     transaction(context, place.height(), place.index());
   }
 
   private void transaction(Context context, long height, int index) throws IOException {
     ArchivedBlock block = chain.block(height);
     NamespaceTree tree = chain.provable(block);
-    int count = tree.payload().transactions().size();
-    if (index >= count) {
-      throw ApiError.notFound(
-          "no_such_transaction",
-          "block %s has %s transactions, so index %s will never exist"
-              .formatted(height, count, index));
-    }
+    Chain.requireIndex(height, index, tree.payload().transactions().size());
     Transaction transaction = tree.payload().transactions().get(index);
     TransactionProof proof = tree.proveTransaction(index);
     if (Binary.isWanted(context)) {

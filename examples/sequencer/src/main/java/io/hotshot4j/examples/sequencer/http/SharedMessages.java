@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +17,9 @@ import java.util.Set;
  * <p>Threads: one.
  */
 final class SharedMessages {
+  /** A height without messages takes memory too. */
+  private static final int LEAST_BYTES = 128;
+
   private final long mostBytes;
   private final long mostUnused;
 
@@ -43,19 +47,25 @@ final class SharedMessages {
 
   private record Key(String feed, boolean isBinary, long height) {}
 
-  /** A message and how many readers are being sent it. */
+  /** The messages of one height, and how many readers are being sent them. */
   static final class Message {
     private final Key key;
-    private final Bytes content;
+    private final List<Bytes> content;
+    private final long length;
     private int readers;
 
-    private Message(Key key, Bytes content) {
+    private Message(Key key, List<Bytes> content) {
       this.key = key;
       this.content = content;
+      this.length = Math.max(LEAST_BYTES, content.stream().mapToLong(Bytes::length).sum());
     }
 
-    Bytes content() {
+    List<Bytes> content() {
       return content;
+    }
+
+    long length() {
+      return length;
     }
   }
 
@@ -66,17 +76,17 @@ final class SharedMessages {
     if (message == null) {
       message = unused.remove(key);
       if (message != null) {
-        unusedBytes -= message.content.length();
+        unusedBytes -= message.length;
       } else if (absent.contains(key) || isFull()) {
         return Optional.empty();
       } else {
-        Optional<Bytes> made = feed.messages().apply(height);
+        Optional<List<Bytes>> made = feed.messages().apply(height);
         if (made.isEmpty()) {
           absent.add(key);
           return Optional.empty();
         }
         message = new Message(key, made.get());
-        bytes += message.content.length();
+        bytes += message.length;
       }
       used.put(key, message);
     }
@@ -95,7 +105,7 @@ final class SharedMessages {
     if (--message.readers == 0) {
       used.remove(message.key);
       unused.put(message.key, message);
-      unusedBytes += message.content.length();
+      unusedBytes += message.length;
       shrinkUnused(mostUnused);
     }
   }
@@ -103,7 +113,7 @@ final class SharedMessages {
   private void shrinkUnused(long most) {
     Iterator<Message> eldest = unused.values().iterator();
     while (unusedBytes > most) {
-      int length = eldest.next().content.length();
+      long length = eldest.next().length;
       eldest.remove();
       unusedBytes -= length;
       bytes -= length;

@@ -1,8 +1,11 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.query.QueryException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -172,7 +175,7 @@ final class StreamHub {
         return;
       }
       batch.add(message.get());
-      bytes += message.get().content().length();
+      bytes += message.get().length();
     }
   }
 
@@ -181,14 +184,49 @@ final class StreamHub {
     reader.sending = batch;
     reader.sinceNanos = turns.nanoTime();
     reader.heardBefore = -1;
-    for (int i = 0; i < batch.size(); i++) {
-      boolean isLast = i == batch.size() - 1;
+    sendSome(reader, new Unsent(batch));
+  }
+
+  /** Iterates over the messages of some heights without copying them. */
+  private static final class Unsent {
+    private final Iterator<SharedMessages.Message> heights;
+    private Iterator<Bytes> messages = Collections.emptyIterator();
+
+    Unsent(List<SharedMessages.Message> batch) {
+      heights = batch.iterator();
+    }
+
+    boolean hasNext() {
+      while (!messages.hasNext() && heights.hasNext()) {
+        messages = heights.next().content().iterator();
+      }
+      return messages.hasNext();
+    }
+  }
+
+  /** One height may have thousands of messages, which must not all wait in the connection. */
+  private void sendSome(StreamReader reader, Unsent unsent) {
+    if (!unsent.hasNext()) {
+      turns.run(() -> taken(reader));
+    }
+    for (int sent = 1; sent <= TURN_MESSAGES && unsent.hasNext(); sent++) {
+      Bytes message = unsent.messages.next();
+      boolean isLast = sent == TURN_MESSAGES || !unsent.hasNext();
       Callback done =
           isLast
               ? Callback.from(
-                  () -> turns.run(() -> taken(reader)), failure -> turns.run(() -> forget(reader)))
+                  () -> turns.run(() -> resume(reader, unsent)),
+                  failure -> turns.run(() -> forget(reader)))
               : Callback.NOOP;
-      reader.line.send(batch.get(i).content(), reader.feed.isBinary(), isLast, done);
+      reader.line.send(message, reader.feed.isBinary(), isLast, done);
+    }
+  }
+
+  private void resume(StreamReader reader, Unsent unsent) {
+    if (unsent.hasNext() && !reader.isGone) {
+      sendSome(reader, unsent);
+    } else {
+      taken(reader);
     }
   }
 
@@ -219,7 +257,7 @@ final class StreamHub {
     for (StreamReader reader : List.copyOf(readers)) {
       long nanos = turns.nanoTime() - reader.sinceNanos;
       if (!reader.isBusy()) {
-        if (nanos >= QUIET) {
+        if (nanos >= QUIET && reader.line.takesPings()) {
           requireLife(reader);
         }
         serve(reader);

@@ -13,6 +13,11 @@ interface StreamLine {
    */
   void send(Bytes message, boolean isBinary, boolean isLast, Callback done);
 
+  /** False if the line finds out by itself, without pings, that the reader has gone. */
+  default boolean takesPings() {
+    return true;
+  }
+
   /** Asks for a sign of life, which adds to what was {@link #heard}. */
   void ping();
 

@@ -36,6 +36,6 @@ final class StreamReader {
   }
 
   long sendingBytes() {
-    return sending.stream().mapToLong(message -> message.content().length()).sum();
+    return sending.stream().mapToLong(SharedMessages.Message::length).sum();
   }
 }

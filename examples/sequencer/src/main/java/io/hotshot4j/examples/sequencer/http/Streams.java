@@ -13,6 +13,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.websocket.WsConnectContext;
 import io.javalin.websocket.WsContext;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +98,7 @@ final class Streams implements AutoCloseable {
     return isBinary ? answers.bytes(found) : json(answers.json(found));
   }
 
-  private static Bytes json(Object answer) {
+  static Bytes json(Object answer) {
     return Bytes.wrap(Json.bytes(answer));
   }
 
@@ -112,7 +113,10 @@ final class Streams implements AutoCloseable {
       return new StreamFeed(
           name,
           isBinary,
-          height -> chain.arrived(height, withPayload).map(block -> content.of(block, isBinary)));
+          height ->
+              chain
+                  .arrived(height, withPayload)
+                  .map(block -> List.of(content.of(block, isBinary))));
     };
   }
 
@@ -126,6 +130,16 @@ final class Streams implements AutoCloseable {
   }
 
   private void route(RoutesConfig routes, String path, Function<WsContext, StreamFeed> feed) {
+    route(routes, path, true, feed);
+  }
+
+  /**
+   * Adds a stream that starts at the path's {@code height}.
+   *
+   * @param pings whether its clients accept pings
+   */
+  void route(
+      RoutesConfig routes, String path, boolean pings, Function<WsContext, StreamFeed> feed) {
     routes.get(
         path,
         context -> {
@@ -135,14 +149,17 @@ final class Streams implements AutoCloseable {
     routes.ws(
         path,
         socket -> {
-          socket.onConnect(context -> open(context, feed));
+          socket.onConnect(context -> open(context, pings, feed));
           socket.onClose(this::left);
           socket.onError(this::left);
         });
   }
 
-  private void open(WsConnectContext context, Function<WsContext, StreamFeed> feed) {
-    StreamLine line = new WebSocketLine(context.session);
+  private void open(WsConnectContext context, boolean pings, Function<WsContext, StreamFeed> feed) {
+    WebSocketLine line = new WebSocketLine(context.session);
+    if (!pings) {
+      line.useKeepalive();
+    }
     try {
       if (ForeignPages.isForeign(context::header) && !pages.allow(context.header("Origin"))) {
         throw ApiError.of(403, "foreign_page", "this origin is not allowed to read streams");

@@ -1,8 +1,15 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Bytes;
+import java.io.IOException;
+import java.net.SocketOption;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.NetworkChannel;
 import java.time.Duration;
+import java.util.Map;
+import jdk.net.ExtendedSocketOptions;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.IdleTimeout;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.websocket.api.Session;
@@ -25,7 +32,15 @@ final class WebSocketLine implements StreamLine {
   /** How long the other side may keep an ended stream open. */
   private static final Duration FAREWELL = Duration.ofSeconds(10);
 
+  /** With these, TCP finds a lost peer as soon as pings would. */
+  private static final Map<SocketOption<Integer>, Integer> KEEPALIVE =
+      Map.of(
+          ExtendedSocketOptions.TCP_KEEPIDLE, 20,
+          ExtendedSocketOptions.TCP_KEEPINTERVAL, 5,
+          ExtendedSocketOptions.TCP_KEEPCOUNT, 4);
+
   private final WebSocketCoreSession session;
+  private boolean takesPings = true;
 
   WebSocketLine(Session session) {
     this.session = (WebSocketCoreSession) ((WebSocketSession) session).getCoreSession();
@@ -40,6 +55,31 @@ final class WebSocketLine implements StreamLine {
   public void send(Bytes message, boolean isBinary, boolean isLast, Callback done) {
     byte code = isBinary ? OpCode.BINARY : OpCode.TEXT;
     session.sendFrame(new Frame(code, message.asReadOnlyBuffer()), done, !isLast);
+  }
+
+  /** Replaces pings with TCP keepalive, if the platform has it. Call it before the line is used. */
+  void useKeepalive() {
+    EndPoint end = session.getConnection().getEndPoint();
+    while (end instanceof EndPoint.Wrapper tls) {
+      end = tls.unwrap();
+    }
+    if (end.getTransport() instanceof NetworkChannel socket
+        && socket.supportedOptions().containsAll(KEEPALIVE.keySet())) {
+      try {
+        socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+        for (Map.Entry<SocketOption<Integer>, Integer> option : KEEPALIVE.entrySet()) {
+          socket.setOption(option.getKey(), option.getValue());
+        }
+        takesPings = false;
+      } catch (IOException closed) {
+        cutOff();
+      }
+    }
+  }
+
+  @Override
+  public boolean takesPings() {
+    return takesPings;
   }
 
   @Override

@@ -67,6 +67,21 @@ class MissingPayloadApiTest {
     assertTrue(message.contains("may be decided later"), message);
   }
 
+  /** An empty answer would make a rollup skip the block. */
+  @Test
+  void espressosRoutesNeverCallAMissingPayloadEmpty() throws Exception {
+    String base = "/espresso/availability";
+    try (StreamClient stream = new StreamClient(api, base + "/stream/transactions/2/namespace/7")) {
+      for (String path :
+          List.of("/block/2/namespace/7", "/block/0/3/namespace/7", "/header/2", "/payload/2")) {
+        api.error(404, "missing_payload", api.send(api.request(base + path)));
+      }
+      stream.admitted();
+      fill(block.payload());
+      assertEquals(2, stream.json().path("block_height").intValue());
+    }
+  }
+
   @Test
   void whatNeedsNoPayloadIsAnswered() throws Exception {
     assertEquals("2", api.get("/v0/status/block-height").toString());
@@ -112,6 +127,11 @@ class MissingPayloadApiTest {
       assertTrue(message.contains("block 2"), message);
     }
     assertEquals("[]", api.get("/v0/node/sync-status").path("missing_payloads").toString());
+    assertEquals(
+        "[{\"proof\":null,\"transactions\":[]}]",
+        api.get("/espresso/availability/block/2/3/namespace/7").toString());
+    assertEquals(
+        "AAAAAA==", api.get("/espresso/availability/header/2").at("/ns_table/bytes").asText());
   }
 
   private void fill(Payload payload) {

@@ -85,6 +85,24 @@ class OriginalRoutesTest {
     JsonNode byHash = api.get(WINDOW + "from/hash/" + hash + "/" + (SECOND + 9));
     assertEquals(List.of(1_499, 1_500), heights(byHash.path("window")));
     api.error(404, "unknown_height", api.send(api.request(WINDOW + "from/1502/" + SECOND)));
+    espressosNextMeansComplete();
+  }
+
+  private void espressosNextMeansComplete() throws Exception {
+    String window = "/espresso" + WINDOW;
+    JsonNode cut = api.get(window + SECOND + "/" + (SECOND + 1));
+    assertEquals(500, cut.path("window").size());
+    assertEquals(0, cut.at("/prev/height").intValue());
+    assertTrue(cut.path("next").isNull());
+    assertTrue(api.get(window + "from/377/" + (SECOND + 1)).path("next").isNull());
+    JsonNode whole = api.get(window + "from/378/" + (SECOND + 1));
+    assertEquals(877, whole.at("/window/499/height").intValue());
+    assertEquals(878, whole.at("/next/height").intValue());
+    String hash = api.get("/espresso/availability/block/1499").path("hash").textValue();
+    JsonNode open = api.get(window + "from/hash/" + hash + "/" + (SECOND + 9));
+    assertEquals(List.of(1_499, 1_500), heights(open.path("window")));
+    assertTrue(open.path("next").isNull());
+    assertTrue(api.get(window + "from/0/1").path("prev").isNull());
   }
 
   @Test
@@ -95,6 +113,8 @@ class OriginalRoutesTest {
     }
     long oldest = api.database.oldest();
     api.error(404, "pruned", api.send(api.request(WINDOW + SECOND + "/" + (SECOND + 1))));
+    api.error(
+        404, "pruned", api.send(api.request("/espresso/availability/block/0/66/namespace/1")));
     JsonNode window = api.get(WINDOW + "from/" + oldest + "/" + (SECOND + 1));
     assertEquals(66 - oldest, window.path("window").size());
   }

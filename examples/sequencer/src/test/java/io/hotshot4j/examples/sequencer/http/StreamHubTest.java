@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -40,7 +41,7 @@ class StreamHubTest {
         true,
         height -> {
           made.merge(height, 1, Integer::sum);
-          return Optional.of(Bytes.wrap(new byte[length]));
+          return Optional.of(List.of(Bytes.wrap(new byte[length])));
         });
   }
 
@@ -86,6 +87,7 @@ class StreamHubTest {
     private long heard;
     private final boolean reads;
     private boolean answers = true;
+    private boolean takesPings = true;
 
     private Line(boolean reads) {
       this.reads = reads;
@@ -104,6 +106,11 @@ class StreamHubTest {
       while (!sent.isEmpty()) {
         sent.remove().succeeded();
       }
+    }
+
+    @Override
+    public boolean takesPings() {
+      return takesPings;
     }
 
     @Override
@@ -160,7 +167,7 @@ class StreamHubTest {
             true,
             height -> {
               turns.now += height == 1 ? 30 * SECOND : 0;
-              return Optional.of(Bytes.wrap(new byte[1]));
+              return Optional.of(List.of(Bytes.wrap(new byte[1])));
             });
     Line line = open(frozenOnce, true);
     decide(1);
@@ -168,6 +175,34 @@ class StreamHubTest {
     decide(2);
     assertEquals(3, line.messages);
     assertEquals(2 * SECOND, turns.now - thawed);
+  }
+
+  @Test
+  void manyMessagesOfOneHeightGoOutInPartsAndEmptyHeightsTakeBoundedMemory() {
+    StreamFeed sparse =
+        new StreamFeed(
+            "sparse",
+            false,
+            height ->
+                Optional.of(Collections.nCopies(height == 2_000 ? 100 : 0, Bytes.ofUtf8("1"))));
+    Line line = open(sparse, false);
+    decide(1_999);
+    assertTrue(messages.bytes() > 0 && messages.bytes() <= MESSAGE, "bytes " + messages.bytes());
+    decide(2_001);
+    for (int sent : new int[] {32, 64, 96, 100, 100}) {
+      assertEquals(sent, line.messages);
+      line.takeAll();
+      turns.runAll();
+    }
+  }
+
+  @Test
+  void aLineWithKeepaliveGetsNoPings() {
+    Line line = open(feed, true);
+    line.takesPings = false;
+    pass(60);
+    assertEquals(0, line.pings);
+    assertEquals(List.of(), line.ends);
   }
 
   @Test

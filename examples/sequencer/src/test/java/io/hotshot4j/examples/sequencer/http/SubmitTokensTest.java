@@ -44,7 +44,9 @@ class SubmitTokensTest {
   @Test
   void onlyWhoHasATokenSubmitsAndEverybodyReads() throws Exception {
     try (ApiFixture api = start()) {
-      for (String route : List.of("/v0/submit/submit", "/api/submit", "/submit/submit")) {
+      for (String route :
+          List.of(
+              "/v0/submit/submit", "/api/submit", "/submit/submit", "/espresso/v1/submit/submit")) {
         HttpResponse<byte[]> without = submit(api, route, Optional.empty());
         assertTrue(api.error(401, "unauthorized", without).contains("'Authorization: Bearer"));
         assertEquals("Bearer realm=\"submit\"", challenge(without));

@@ -1,0 +1,248 @@
+package io.hotshot4j.examples.sequencer.http;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.Json;
+import io.hotshot4j.examples.common.http.Throttle;
+import io.hotshot4j.examples.sequencer.http.EspressoShapes.CommonAnswer;
+import io.hotshot4j.examples.sequencer.http.EspressoShapes.ExplorerAnswer;
+import io.hotshot4j.examples.sequencer.http.EspressoShapes.NamespaceAnswer;
+import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.query.ArchivedBlock;
+import io.hotshot4j.query.TransactionPlace;
+import io.hotshot4j.query.internal.db.SecondHashes;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import io.javalin.websocket.WsContext;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * The routes whose format or meaning differs for Espresso's clients. {@link Aliases} serves those
+ * that are the same as ours.
+ */
+final class EspressoRoutes {
+  static final String PREFIX = "/espresso";
+
+  private static final String BASE = PREFIX + "/v0";
+  private static final String AVAILABILITY = BASE + "/availability";
+  private static final int MAX_PAYLOAD =
+      Submission.MAX_TRANSACTION - NamespacedTransaction.PREFIX_LENGTH;
+
+  private final Chain chain;
+  private final BlockAnswers own;
+  private final EspressoAnswers answers;
+  private final Lasting lasting;
+  private final Throttle large;
+  private final SecondHashes hashes;
+
+  /**
+   * With what they are about.
+   *
+   * @param large bounds answers for which a whole payload is read
+   */
+  EspressoRoutes(Chain chain, BlockAnswers own, NodeGateway node, Throttle large) {
+    this.chain = chain;
+    this.own = own;
+    this.answers = new EspressoAnswers(chain, own, node);
+    this.lasting = new Lasting(node);
+    this.large = large;
+    this.hashes = chain.reader().bySecondHash(EspressoEncoding::hash);
+  }
+
+  /** Adds {@code submit/submit} under the prefix. */
+  static void addTo(Submission submission) {
+    submission.add(PREFIX, EspressoRoutes::readSubmission, EspressoRoutes::answerSubmission);
+  }
+
+  private static Transaction readSubmission(ByteBuffer body, boolean isBinary) {
+    return isBinary
+        ? EspressoEncoding.readSubmission(Bytes.wrap(body), MAX_PAYLOAD)
+        : SubmitBody.CURRENT.read(body, MAX_PAYLOAD);
+  }
+
+  private static Submission.Answer answerSubmission(Transaction transaction, boolean wantsBinary) {
+    return wantsBinary
+        ? new Submission.Answer(
+            "application/octet-stream",
+            Bytes.wrap(EspressoEncoding.submissionAnswer(EspressoEncoding.hash(transaction))))
+        : new Submission.Answer(
+            "application/json", Streams.json(EspressoShapes.hashOf(transaction)));
+  }
+
+  /** Answers are JSON whatever the request accepts: the Rust client goes by their content type. */
+  void register(RoutesConfig routes, Streams streams) {
+    routes.get(
+        BASE + "/healthcheck",
+        c -> Json.write(c, Map.of("status", "available", "modules", Map.of())));
+    for (String module : List.of("/status", "/node")) {
+      routes.get(BASE + module + "/block-height", c -> Json.write(c, answers.blockCount()));
+    }
+    blocks(routes, "/header", "/hash", "/payload-hash", Availability.SMALL_RANGE, answers::header);
+    blocks(routes, "/block", "/hash", "/payload-hash", Availability.LARGE_RANGE, answers::block);
+    blocks(routes, "/payload", "/block-hash", "/hash", Availability.LARGE_RANGE, answers::payload);
+    namespaces(routes);
+    transactions(routes);
+    windows(routes);
+    streams(routes, streams);
+  }
+
+  /** One kind of object by block hash, by payload hash, by range and by height. */
+  private void blocks(
+      RoutesConfig routes,
+      String kind,
+      String byBlock,
+      String byPayload,
+      int limit,
+      Function<ArchivedBlock, ?> answer) {
+    String path = AVAILABILITY + kind;
+    routes.get(path + byBlock + "/{hash}", unchanging(one(this::heightOfBlock, answer)));
+    routes.get(
+        path + byPayload + "/{hash}",
+        large.around(one(c -> chain.heightOfPayload(c, hash(c, TaggedBase64.HASH)), answer)));
+    routes.get(path + "/{from}/{until}", unchanging(c -> range(c, limit, answer)));
+    routes.get(path + "/{height}", unchanging(one(EspressoRoutes::height, answer)));
+  }
+
+  private void namespaces(RoutesConfig routes) {
+    routes.get(
+        AVAILABILITY + "/block/{height}/namespace/{namespace}",
+        unchanging(
+            c -> {
+              long namespace = Parameters.namespace(c);
+              ArchivedBlock block = chain.block(height(c));
+              Json.write(c, NamespaceAnswer.of(own.namespace(block, namespace)));
+            }));
+    routes.get(
+        AVAILABILITY + "/block/{from}/{until}/namespace/{namespace}",
+        unchanging(
+            c -> {
+              long namespace = Parameters.namespace(c);
+              range(
+                  c,
+                  Availability.LARGE_RANGE,
+                  block -> NamespaceAnswer.withoutProof(own.namespace(block, namespace)));
+            }));
+    routes.get(
+        AVAILABILITY + "/vid/common/{height}",
+        lasting.around(c -> Json.write(c, CommonAnswer.of(chain.header(height(c))))));
+  }
+
+  private void transactions(RoutesConfig routes) {
+    for (String proof : List.of("", "/proof", "/noproof")) {
+      routes.get(AVAILABILITY + "/transaction/hash/{hash}" + proof, byHash(answers::transaction));
+      routes.get(
+          AVAILABILITY + "/transaction/{height}/{index}" + proof,
+          unchanging(
+              c -> {
+                int index = Parameters.index(c, "index");
+                Json.write(c, answers.transaction(chain.block(height(c)), index));
+              }));
+    }
+    routes.get(
+        BASE + "/explorer/transaction/hash/{hash}",
+        byHash(
+            (block, index) -> ExplorerAnswer.of(block.block(), answers.transaction(block, index))));
+  }
+
+  /** The look-up may wait for the index, so it is outside the throttle. */
+  private Handler byHash(BiFunction<ArchivedBlock, Integer, ?> answer) {
+    return context -> {
+      TransactionPlace place = place(context);
+      large.around(one(c -> place.height(), at -> answer.apply(at, place.index()))).handle(context);
+    };
+  }
+
+  /** Espresso's nodes answer 404 for anything they do not have yet, and its clients retry. */
+  private TransactionPlace place(Context context) {
+    SecondHashes.Answer answer = hashes.find(hash(context, TaggedBase64.TX));
+    if (answer instanceof SecondHashes.Found found) {
+      return found.place();
+    }
+    if (answer instanceof SecondHashes.Indexing indexing) {
+      context.header("Retry-After", "1");
+      throw ApiError.notFound(
+          "indexing",
+          "the index of TX~ hashes has reached height %s of %s; try again later"
+              .formatted(indexing.next(), chain.reader().height()));
+    }
+    throw chain.unknownTransaction(context.pathParam("hash"));
+  }
+
+  private void windows(RoutesConfig routes) {
+    HeaderWindow windows = new HeaderWindow(chain, own);
+    Function<ToLongFunction<Context>, Handler> from =
+        first ->
+            large.around(c -> Json.write(c, answers.window(windows.span(c, first.applyAsLong(c)))));
+    String path = BASE + "/node/header/window";
+    routes.get(path + "/from/hash/{hash}/{end}", from.apply(this::heightOfBlock));
+    routes.get(path + "/from/{height}/{end}", from.apply(EspressoRoutes::height));
+    routes.get(
+        path + "/{start}/{end}", from.apply(c -> windows.firstKept(Parameters.height(c, "start"))));
+  }
+
+  private void streams(RoutesConfig routes, Streams streams) {
+    Map<String, Function<WsContext, StreamFeed>> feeds = new LinkedHashMap<>();
+    feeds.put("headers/{height}", c -> feed("headers", at -> Stream.of(answers.header(at))));
+    feeds.put("blocks/{height}", c -> feed("blocks", at -> Stream.of(answers.block(at))));
+    feeds.put("payloads/{height}", c -> feed("payloads", at -> Stream.of(answers.payload(at))));
+    feeds.put("transactions/{height}", c -> feed("transactions", answers::each));
+    feeds.put(
+        "transactions/{height}/namespace/{namespace}",
+        c -> {
+          long namespace = Parameters.namespace(c.pathParam("namespace"));
+          return feed("namespace " + namespace, at -> answers.each(at, namespace));
+        });
+    // The Rust client reports a ping as an error, and the Go SDK answers one only while it reads.
+    feeds.forEach(
+        (path, feed) -> streams.route(routes, AVAILABILITY + "/stream/" + path, false, feed));
+  }
+
+  private StreamFeed feed(String name, Function<ArchivedBlock, Stream<?>> messages) {
+    return new StreamFeed(
+        PREFIX + " " + name,
+        false,
+        height ->
+            chain.arrived(height, true).map(at -> messages.apply(at).map(Streams::json).toList()));
+  }
+
+  private Handler unchanging(Handler handler) {
+    return lasting.around(large.around(handler));
+  }
+
+  private Handler one(ToLongFunction<Context> height, Function<ArchivedBlock, ?> answer) {
+    return context -> Json.write(context, answer.apply(chain.block(height.applyAsLong(context))));
+  }
+
+  /** Clients count heights by position, so the array is complete or the request fails. */
+  private void range(Context context, int limit, Function<ArchivedBlock, ?> answer)
+      throws IOException {
+    long from = Parameters.height(context, "from");
+    long until = Parameters.height(context, "until");
+    chain.requireRange(from, until, limit);
+    chain.requirePayloads(from, until);
+    Json.writeRange(context, from, until, height -> answer.apply(chain.block(height)));
+  }
+
+  private long heightOfBlock(Context context) {
+    return chain.heightOfBlock(context, hash(context, TaggedBase64.BLOCK));
+  }
+
+  private static Hash hash(Context context, TaggedBase64 tag) {
+    return tag.parse(context.pathParam("hash"));
+  }
+
+  private static long height(Context context) {
+    return Parameters.height(context, "height");
+  }
+}
