@@ -26,10 +26,7 @@ final class Binary {
     } else if (!others.startsWith("Accept, ")) {
       context.header("Vary", "Accept, " + others);
     }
-    Preferences accept = new Preferences(context, "Accept");
-    double binary = accept.weight(TYPE, "application/*", "*/*");
-    double json = accept.weight("application/json", "application/*", "*/*");
-    return binary > json || (binary == json && accept.weight(TYPE) > 0);
+    return new Preferences(context, "Accept").prefersBinary();
   }
 
   /** Answers bytes; sent at once, not after the handler, so that a throttle covers them. */
