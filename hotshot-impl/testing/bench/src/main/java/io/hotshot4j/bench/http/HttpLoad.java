@@ -194,7 +194,8 @@ public final class HttpLoad implements AutoCloseable {
     private void onResponse(Response response) {
       isBusy = false;
       int status = response.status();
-      if (status != 200 && status != 429 && status < 500) {
+      boolean isUnknown = status == 408 || status >= 500;
+      if (status != 200 && status != 429 && !isUnknown) {
         throw new IllegalStateException(address + " answered " + status + ": " + response.body());
       }
       long taken = status == 200 ? 1 : 0;
@@ -202,7 +203,7 @@ public final class HttpLoad implements AutoCloseable {
         taken = response.body().chars().filter(each -> each <= DUPLICATE).count();
       }
       long left = template.count - taken;
-      isInDoubt = left > 0 && (isInDoubt || status >= 500);
+      isInDoubt = left > 0 && (isInDoubt || isUnknown);
       if (!isInDoubt) {
         accepted.addAndGet(taken);
         refused.addAndGet(left);
