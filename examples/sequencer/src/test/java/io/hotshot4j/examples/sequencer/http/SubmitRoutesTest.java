@@ -178,7 +178,7 @@ class SubmitRoutesTest {
         assertEquals(100, silent.get(i).status());
         silent.get(i).send("[");
       }
-      assertEquals(200, api.post(BATCH, "[" + ONE + " ".repeat(1 << 20) + "]").statusCode());
+      assertEquals(200, api.post(BATCH, "[" + ONE + " ".repeat(5 << 20) + "]").statusCode());
     } finally {
       for (RawClient each : silent) {
         each.close();
