@@ -157,6 +157,8 @@ final class DatabaseFile {
     HikariConfig config = new HikariConfig();
     config.setDataSource(source);
     config.setPoolName("query");
+    // A checkpoint makes its block wait for the disk. At 12 MiB fewer than 1 in 200 small ones do.
+    config.setConnectionInitSql("PRAGMA wal_autocheckpoint = 3000");
     config.setMaximumPoolSize(connections);
     config.setMinimumIdle(1);
     if (connections == 1) {

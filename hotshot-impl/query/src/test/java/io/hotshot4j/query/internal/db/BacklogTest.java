@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +84,20 @@ class BacklogTest {
     work();
     log.requireAllIn(database);
     assertEquals(Optional.empty(), backlog.trouble());
+  }
+
+  /** Submitters wait for these reports. */
+  @Test
+  void reportsTheTransactionsOfBlocksThatAnotherSequencerWroteFirst() {
+    for (int i = 0; i < 5; i++) {
+      database.add(log.decide()).toCompletableFuture().join();
+    }
+    List<Long> reported = new CopyOnWriteArrayList<>();
+    database.reader().onTransactions((height, transactions) -> reported.add(height));
+    log.blocks.forEach(backlog::add);
+    log.decide(1, backlog);
+    work();
+    assertEquals(List.of(1L, 2L, 3L, 4L, 5L, 6L), reported);
   }
 
   @Test
