@@ -65,8 +65,11 @@ public final class HashIndex implements AutoCloseable {
   private RunFiles.@Nullable Job flush;
   private RunFiles.@Nullable Job merge;
 
-  /** After a failure, nothing is written until the active table is full. */
+  /** After a failure, nothing is written until new entries find the active table full. */
   private boolean isPostponed;
+
+  /** Whether entries were added since the last {@link #maintain}. */
+  private boolean hasGrown = true;
 
   /**
    * Opens an index. The owner must then {@linkplain #replay replay} the journal.
@@ -78,7 +81,7 @@ public final class HashIndex implements AutoCloseable {
   public HashIndex(
       Path directory, String name, Manifest manifest, int tableEntries, Executor background)
       throws IOException {
-    this.files = new RunFiles(directory, name, background);
+    this.files = new RunFiles(directory, name, manifest.key(), background);
     this.key = manifest.key();
     this.serial = manifest.serial();
     this.floor = manifest.floor();
@@ -222,6 +225,7 @@ public final class HashIndex implements AutoCloseable {
           frozen = new MemTable();
         }
         active.putAll(added);
+        hasGrown |= added.size() > 0;
         floor = newFloor;
         journalEnd++;
       } finally {
@@ -237,10 +241,12 @@ public final class HashIndex implements AutoCloseable {
 
   /**
    * Takes over the results of background work and starts more; to be called between transactions.
-   * Waits or fails only if the disk does not keep up, so that memory use is limited.
+   * Waits or fails only if the disk does not keep up with new entries, so that memory use is
+   * limited and a full disk can still be pruned.
    */
   public void maintain(Owner owner) throws IOException {
-    boolean isFull = active.size() >= tableEntries;
+    boolean isFull = hasGrown && active.size() >= tableEntries;
+    hasGrown = false;
     isPostponed &= !isFull;
     boolean hasChanged = endMerge(owner);
     if (frozen.size() > 0 && (isFull || flush != null && flush.isDone())) {
@@ -274,6 +280,7 @@ public final class HashIndex implements AutoCloseable {
       run = job.join();
     } catch (IOException e) {
       if (isUrgent) {
+        isPostponed = true;
         throw e;
       }
       postpone(owner, e);

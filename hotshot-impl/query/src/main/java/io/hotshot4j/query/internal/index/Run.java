@@ -1,5 +1,6 @@
 package io.hotshot4j.query.internal.index;
 
+import io.hotshot4j.api.types.Bytes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -17,6 +18,9 @@ import java.util.zip.CRC32C;
  * then the entries. A line is 64 bytes, like a cache line. A bucket's line has the number of its
  * first entry and a checksum in one word, and a Bloom filter of seven words. Only the lines are
  * mapped into memory, so an absent fingerprint usually costs one memory access.
+ *
+ * <p>A look-up that a filter rejects verifies nothing. So the header has a checksum of the index's
+ * key and of all lines, which is verified when the file is opened.
  */
 final class Run {
   static final long MAGIC = 0x316e75726a347368L;
@@ -34,6 +38,7 @@ final class Run {
 
   private static final int LINE_WORDS = LINE_BYTES / Long.BYTES;
   private static final int BUCKETS_AT_ONCE = 64;
+  private static final int VERIFIED_AT_ONCE = 64 << 10;
 
   private final Path path;
   private final long id;
@@ -55,7 +60,7 @@ final class Run {
     this.file = new RandomAccessFile(path.toFile(), "rw");
   }
 
-  static Run open(Path path, long id) throws IOException {
+  static Run open(Path path, long id, Bytes key) throws IOException {
     if (Files.notExists(path)) {
       throw new DamagedIndexException(path.toString());
     }
@@ -63,8 +68,11 @@ final class Run {
       ByteBuffer header = buffer(LINE_BYTES);
       channel.read(header, 0);
       int buckets = (int) header.getLong(8);
-      if (!header.rewind().equals(header(buckets, header.getLong(16), header.getLong(24)))
-          || channel.size() != entriesAt(buckets) + header.getLong(16) * Cursor.ENTRY_BYTES) {
+      long size = header.getLong(16);
+      long ofLines = header.getLong(32);
+      if (!header.rewind().equals(header(buckets, size, header.getLong(24), ofLines))
+          || channel.size() != entriesAt(buckets) + size * Cursor.ENTRY_BYTES
+          || readLinesChecksum(channel, buckets, key) != ofLines) {
         throw new DamagedIndexException(path.toString());
       }
       ByteBuffer lines =
@@ -73,9 +81,31 @@ final class Run {
     }
   }
 
-  static ByteBuffer header(int buckets, long size, long highest) {
+  /** Not through the mapping, where an unreadable sector would crash the process. */
+  private static long readLinesChecksum(FileChannel channel, int buckets, Bytes key)
+      throws IOException {
+    CRC32C crc = linesChecksum(key);
+    ByteBuffer part = buffer(VERIFIED_AT_ONCE);
+    long end = entriesAt(buckets);
+    for (long at = LINE_BYTES; at < end; at += part.limit()) {
+      if (channel.read(part.clear().limit((int) Math.min(part.capacity(), end - at)), at) < 0) {
+        break;
+      }
+      crc.update(part.flip());
+    }
+    return crc.getValue();
+  }
+
+  /** Starts the checksum of the lines. */
+  static CRC32C linesChecksum(Bytes key) {
+    CRC32C crc = new CRC32C();
+    crc.update(key.toByteArray());
+    return crc;
+  }
+
+  static ByteBuffer header(int buckets, long size, long highest, long ofLines) {
     ByteBuffer header = buffer(LINE_BYTES);
-    header.putLong(MAGIC).putLong(buckets).putLong(size).putLong(highest);
+    header.putLong(MAGIC).putLong(buckets).putLong(size).putLong(highest).putLong(ofLines);
     CRC32C crc = new CRC32C();
     crc.update(header.array(), 0, header.position());
     return header.putLong(crc.getValue()).rewind();

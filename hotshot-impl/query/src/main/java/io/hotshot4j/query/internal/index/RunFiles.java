@@ -1,5 +1,6 @@
 package io.hotshot4j.query.internal.index;
 
+import io.hotshot4j.api.types.Bytes;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -21,12 +22,14 @@ final class RunFiles {
 
   private final Path directory;
   private final String name;
+  private final Bytes key;
   private final Executor background;
   private CompletableFuture<Void> deletions = CompletableFuture.completedFuture(null);
 
-  RunFiles(Path directory, String name, Executor background) {
+  RunFiles(Path directory, String name, Bytes key, Executor background) {
     this.directory = directory;
     this.name = name;
+    this.key = key;
     this.background = background;
   }
 
@@ -43,7 +46,7 @@ final class RunFiles {
     List<Run> runs = new ArrayList<>();
     try {
       for (long id : ids) {
-        runs.add(Run.open(path(id), id));
+        runs.add(Run.open(path(id), id, key));
       }
       return runs;
     } catch (IOException e) {
@@ -106,8 +109,8 @@ final class RunFiles {
       background.execute(
           () -> {
             try {
-              RunWriter.write(path(id), source.open(), most, floor, () -> isAbandoned);
-              result.complete(Run.open(path(id), id));
+              RunWriter.write(path(id), key, source.open(), most, floor, () -> isAbandoned);
+              result.complete(Run.open(path(id), id, key));
             } catch (IOException | RuntimeException | Error e) {
               result.completeExceptionally(e);
             }

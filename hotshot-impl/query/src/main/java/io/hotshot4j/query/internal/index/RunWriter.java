@@ -1,5 +1,6 @@
 package io.hotshot4j.query.internal.index;
 
+import io.hotshot4j.api.types.Bytes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
+import java.util.zip.CRC32C;
 
 /** Writes the file of a {@link Run} in one pass and in constant memory. Not thread-safe. */
 final class RunWriter {
@@ -20,6 +22,7 @@ final class RunWriter {
 
   private final FileChannel channel;
   private final int buckets;
+  private final CRC32C ofLines;
   private final ByteBuffer lines = Run.buffer(BUFFER_BYTES / 8);
   private final ByteBuffer entries = Run.buffer(BUFFER_BYTES);
   private final ByteBuffer filterBytes = Run.buffer(Run.FILTER_WORDS * Long.BYTES);
@@ -31,8 +34,9 @@ final class RunWriter {
   private long bucketStart;
   private long size;
 
-  private RunWriter(FileChannel channel, long most) {
+  private RunWriter(FileChannel channel, Bytes key, long most) {
     this.channel = channel;
+    this.ofLines = Run.linesChecksum(key);
     this.buckets = (int) (most / Run.BUCKET_ENTRIES + 1);
     this.entriesAt = Run.entriesAt(buckets);
   }
@@ -44,11 +48,12 @@ final class RunWriter {
    * @param floor entries below this height are left out
    * @param isAbandoned makes the call fail soon
    */
-  static void write(Path path, Cursor source, long most, long floor, BooleanSupplier isAbandoned)
+  static void write(
+      Path path, Bytes key, Cursor source, long most, long floor, BooleanSupplier isAbandoned)
       throws IOException {
     try (FileChannel channel =
         FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      new RunWriter(channel, most).copy(source, floor, isAbandoned);
+      new RunWriter(channel, key, most).copy(source, floor, isAbandoned);
       syncDirectory(path.toAbsolutePath().resolveSibling("."));
     } catch (IOException | RuntimeException e) {
       Files.deleteIfExists(path);
@@ -80,7 +85,7 @@ final class RunWriter {
       endBucket();
     }
     drain();
-    write(Run.header(buckets, size, highest), 0);
+    write(Run.header(buckets, size, highest, ofLines.getValue()), 0);
     channel.force(true);
   }
 
@@ -114,6 +119,7 @@ final class RunWriter {
 
   private void drain() throws IOException {
     unsynced += entries.position();
+    ofLines.update(lines.array(), 0, lines.position());
     linesAt += write(lines.flip(), linesAt);
     entriesAt += write(entries.flip(), entriesAt);
     if (unsynced >= SYNC_EVERY) {

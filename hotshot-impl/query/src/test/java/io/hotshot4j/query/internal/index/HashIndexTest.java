@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -199,7 +200,7 @@ class HashIndexTest implements HashIndex.Owner {
     for (int i = 0; i < prints.length; i += 2) {
       table.put(prints[i], prints[i + 1], i);
     }
-    Run run = new RunFiles(directory, "test", Runnable::run).flush(1, table).join();
+    Run run = new RunFiles(directory, "test", Bytes.EMPTY, Runnable::run).flush(1, table).join();
     for (int i = 0; i < prints.length; i += 2) {
       assertEquals(i, run.get(prints[i], prints[i + 1]));
       assertEquals(Places.NONE, run.get(prints[i + 1], prints[i]));
@@ -224,6 +225,46 @@ class HashIndexTest implements HashIndex.Owner {
     }
     Files.delete(file);
     assertThrows(DamagedIndexException.class, this::reopen);
+  }
+
+  /** A look-up that the filter rejects reads no checksum. */
+  @Test
+  void aDamagedFilterOrAnotherKeyDoesNotHideEntries() throws IOException {
+    try (HashIndex index = open(Runnable::run)) {
+      append(index, 1, HASHES.subList(0, 40));
+      index.maintain(this);
+    }
+    Path file = files().get(0);
+    byte[] content = Files.readAllBytes(file);
+    byte[] zeroed = content.clone();
+    Arrays.fill(zeroed, Run.LINE_BYTES + Long.BYTES, 2 * Run.LINE_BYTES, (byte) 0);
+    Files.write(file, zeroed);
+    assertThrows(DamagedIndexException.class, () -> open(Runnable::run).close());
+
+    Files.write(file, content);
+    reopen();
+    Manifest own = Manifest.decode(last().manifest());
+    save(new Manifest(Bytes.ofUtf8("not the same key"), own.serial(), 0, own.runs()), 0, true);
+    assertThrows(DamagedIndexException.class, () -> open(Runnable::run).close());
+  }
+
+  /** Pruning is what frees a full disk. */
+  @Test
+  void pruningWorksWhileNoRunCanBeWritten() throws IOException {
+    try (HashIndex index = open(Runnable::run)) {
+      append(index, 1, HASHES.subList(0, 40));
+      index.maintain(this);
+      Files.delete(files().get(0));
+      Files.delete(directory);
+      append(index, 2, HASHES.subList(40, 80));
+      assertThrows(IOException.class, () -> append(index, 3, HASHES.subList(80, 120)));
+      HashIndex.Batch batch = index.batch();
+      batch.forget(2);
+      commit(batch, false, last().model());
+      index.maintain(this);
+      assertEquals(List.of(), Manifest.decode(last().manifest()).runs());
+      assertThrows(IOException.class, () -> append(index, 4, HASHES.subList(120, 121)));
+    }
   }
 
   private void reopen() throws IOException {
