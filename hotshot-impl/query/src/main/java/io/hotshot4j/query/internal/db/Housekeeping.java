@@ -10,6 +10,8 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Applies the retention to a query database: prunes old blocks and returns their space to the file
@@ -17,6 +19,7 @@ import java.util.function.Supplier;
  * long. Thread-safe.
  */
 public final class Housekeeping {
+  private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
   private static final int PRUNED_AT_ONCE = 64;
 
   private final QueryDatabase database;
@@ -25,7 +28,7 @@ public final class Housekeeping {
   private volatile Retention retention = Retention.ALL;
   private volatile Forgetting forgetting = (until, latest) -> true;
 
-  /** The blocks below this height are pruned whatever the retention is. */
+  /** The blocks below this height are pruned whatever the retention is, except the latest one. */
   private volatile long lostUntil;
 
   /** The timestamps that the last search for the cutoff used, by height; guarded by this. */
@@ -78,9 +81,13 @@ public final class Housekeeping {
    * replaced by one that starts at this height.
    */
   public void logStartsAt(long lowest) {
-    PayloadStore.lastInLog(database.reader(), Math.min(lowest, database.height()))
+    PayloadStore.lastInLog(database.reader(), lowest)
         .ifPresent(
             last -> {
+              LOG.info(
+                  "pruning the query database up to block {}: the consensus log starts at block {}",
+                  last,
+                  lowest);
               lostUntil = last + 1;
               database.run(this::pruneInSteps);
             });
@@ -108,7 +115,7 @@ public final class Housekeeping {
       return false;
     }
     long height = database.height();
-    long from = Math.max(lostUntil, cutoff(oldest, height));
+    long from = Math.max(Math.min(lostUntil, height), cutoff(oldest, height));
     if (!forgetting.allows(from + (height - from) / 2, height) || from <= oldest) {
       return false;
     }

@@ -223,6 +223,21 @@ class FileIndexTest {
     }
   }
 
+  /** The latest block cannot be pruned until there is another. */
+  @Test
+  void aLogThatStartsAfterTheLatestBlockPrunesThatToo() {
+    try (QueryDatabase database = open("live")) {
+      apply(it -> it.add(decide(ALL)), database);
+      apply(it -> it.add(decide(ALL)), database);
+      database.housekeeping().logStartsAt(3);
+      database.housekeeping().prune();
+      assertEquals(2, database.oldest());
+      apply(it -> it.add(decide(ALL)), database);
+      database.housekeeping().prune();
+      assertEquals(3, database.oldest());
+    }
+  }
+
   private static void execute(QueryDatabase database, String sql) throws SQLException {
     try (Connection connection = database.pool.getConnection();
         Statement statement = connection.createStatement()) {
