@@ -21,7 +21,8 @@ public final class QueryStore implements AutoCloseable {
   /**
    * Opens the database in a directory, creating both if necessary.
    *
-   * @throws QueryException if the directory cannot be used or holds another network's chain
+   * @throws QueryException if the directory cannot be used, is already open, or holds another
+   *     network's chain
    */
   public static QueryStore open(Path directory, Genesis genesis) {
     QueryDatabase database = QueryDatabase.inDirectory(directory);

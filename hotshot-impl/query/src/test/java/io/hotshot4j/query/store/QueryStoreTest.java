@@ -45,6 +45,21 @@ class QueryStoreTest {
     }
   }
 
+  /** A second one would not see the first one's index, and would delete its new files. */
+  @Test
+  void aDirectoryIsOpenOnlyOnce() {
+    QueryStore closed = QueryStore.open(directory, GENESIS);
+    closed.close();
+    try (QueryStore store = QueryStore.open(directory, GENESIS)) {
+      closed.close();
+      QueryException failure =
+          assertThrows(
+              QueryException.class, () -> QueryStore.open(directory.resolve("."), GENESIS).close());
+      assertTrue(failure.toString().contains("already open"), failure::toString);
+      assertEquals(0, store.reader().height());
+    }
+  }
+
   @Test
   void rejectsTheDatabaseOfAnotherNetwork() {
     QueryStore.open(directory, GENESIS).close();

@@ -1,7 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.hotshot4j.query.QueryException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -35,7 +34,7 @@ record Backend(
           PayloadStore.inFiles(directory, atOnce, log, tuning),
           Optional.of(new FormerDatabase(directory)),
           Optional.empty());
-    } catch (QueryException e) {
+    } catch (RuntimeException e) {
       pool.close();
       throw e;
     }

@@ -40,7 +40,7 @@ final class DatabaseFile {
 
   /** In memory: gone when closed, and everybody takes turns on the one connection. */
   static HikariDataSource inMemory() {
-    HikariDataSource pool = pool(source(new SQLiteConfig(), "jdbc:sqlite::memory:"), 1);
+    HikariDataSource pool = pool(source(new SQLiteConfig(), "jdbc:sqlite::memory:"), 1, () -> {});
     try (Connection connection = pool.getConnection()) {
       Schema.create(connection, new SqliteDialect(Optional.empty()));
       return pool;
@@ -51,7 +51,7 @@ final class DatabaseFile {
   }
 
   /**
-   * In the files of a directory, made if missing.
+   * In the files of a directory, made if missing. It is locked until the pool is closed.
    *
    * @throws QueryException if it cannot be used
    */
@@ -60,15 +60,25 @@ final class DatabaseFile {
       if (!Files.isDirectory(directory)) {
         Files.createDirectories(directory);
       }
-      Optional<String> defect = defect(directory);
-      if (defect.isPresent()) {
-        LOG.warn("rebuilding the query database in {} from the chain: {}", directory, defect.get());
-        renew(directory);
+      DirectoryLock lock = DirectoryLock.take(directory);
+      try {
+        repair(directory);
+        return pool(source(directory), CONNECTIONS, lock::close);
+      } catch (IOException | SQLException | RuntimeException e) {
+        lock.close();
+        throw e;
       }
-      return pool(source(directory), CONNECTIONS);
     } catch (IOException | SQLException e) {
       throw new QueryException(
           "cannot open the query database in " + directory + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static void repair(Path directory) throws IOException, SQLException {
+    Optional<String> defect = defect(directory);
+    if (defect.isPresent()) {
+      LOG.warn("rebuilding the query database in {} from the chain: {}", directory, defect.get());
+      renew(directory);
     }
   }
 
@@ -153,7 +163,7 @@ final class DatabaseFile {
     return source;
   }
 
-  private static HikariDataSource pool(SQLiteDataSource source, int connections) {
+  private static HikariDataSource pool(SQLiteDataSource source, int connections, Runnable onClose) {
     HikariConfig config = new HikariConfig();
     config.setDataSource(source);
     config.setPoolName("query");
@@ -166,6 +176,12 @@ final class DatabaseFile {
       config.setMaxLifetime(0);
       config.setIdleTimeout(0);
     }
-    return new HikariDataSource(config);
+    return new HikariDataSource(config) {
+      @Override
+      public void close() {
+        super.close();
+        onClose.run();
+      }
+    };
   }
 }
