@@ -21,7 +21,9 @@ public final class DirectRoutes extends Handler.Wrapper {
   private static final long MEMORY_BYTES =
       Math.max(16L << 20, Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8));
 
-  private final Map<String, Consumer<Exchange>> routes = new ConcurrentHashMap<>();
+  private record Route(Consumer<Exchange> handler, boolean isQuick) {}
+
+  private final Map<String, Route> routes = new ConcurrentHashMap<>();
   private final ClientBudget memory = new ClientBudget(MEMORY_BYTES);
   private final TrustedProxies proxies;
   private final boolean onSelector;
@@ -36,8 +38,13 @@ public final class DirectRoutes extends Handler.Wrapper {
     this.onSelector = !hasTls;
   }
 
-  /** Adds a route, with and without a trailing slash. It may throw an {@link ApiError}. */
-  public void post(String path, Consumer<Exchange> route) {
+  /**
+   * Adds a route, with and without a trailing slash. It may throw an {@link ApiError}.
+   *
+   * @param isQuick whether a small request is so little work that the selector may do it
+   */
+  public void post(String path, boolean isQuick, Consumer<Exchange> handler) {
+    Route route = new Route(handler, isQuick);
     routes.put(path, route);
     routes.put(path + "/", route);
   }
@@ -49,7 +56,7 @@ public final class DirectRoutes extends Handler.Wrapper {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
-    Consumer<Exchange> route =
+    Route route =
         request.getMethod().equals("POST")
             ? routes.get(String.valueOf(request.getHttpURI().getPath()))
             : null;
@@ -60,10 +67,10 @@ public final class DirectRoutes extends Handler.Wrapper {
       request.getComponents().getExecutor().execute(() -> pass(request, response, callback));
       return true;
     }
-    Exchange exchange = new Exchange(request, response, callback, proxies, memory);
-    Runnable start = () -> exchange.attempt(() -> route.accept(exchange));
+    Exchange exchange = new Exchange(request, response, callback, proxies, memory, route.isQuick());
+    Runnable start = () -> exchange.attempt(() -> route.handler().accept(exchange));
     long number = request.getConnectionMetaData().getConnection().getMessagesIn();
-    if (onSelector && (!exchange.isSmall() || number % REQUESTS_PER_TURN == 0)) {
+    if (onSelector && (!exchange.isQuick() || number % REQUESTS_PER_TURN == 0)) {
       request.getComponents().getExecutor().execute(start);
     } else {
       start.run();

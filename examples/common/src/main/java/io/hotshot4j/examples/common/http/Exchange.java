@@ -35,6 +35,7 @@ public final class Exchange {
   private final TrustedProxies proxies;
   private final ClientBudget memory;
   private final Upload upload;
+  private final boolean isQuick;
   private @Nullable AddressRange client;
   private long reserved;
 
@@ -43,12 +44,14 @@ public final class Exchange {
       Response response,
       Callback callback,
       TrustedProxies proxies,
-      ClientBudget memory) {
+      ClientBudget memory,
+      boolean isRouteQuick) {
     this.request = request;
     this.response = response;
     this.callback = callback;
     this.proxies = proxies;
     this.memory = memory;
+    this.isQuick = isRouteQuick && request.getLength() >= 0 && request.getLength() <= SMALL_BYTES;
     this.upload = new Upload(request, this);
   }
 
@@ -75,8 +78,9 @@ public final class Exchange {
     return client;
   }
 
-  boolean isSmall() {
-    return request.getLength() >= 0 && request.getLength() <= SMALL_BYTES;
+  /** Whether the selector may do the work. */
+  boolean isQuick() {
+    return isQuick;
   }
 
   /** Reads the whole body into a heap buffer, and {@linkplain #attempt attempts} the next step. */
@@ -89,7 +93,7 @@ public final class Exchange {
    *
    * @throws ApiError with the status 429 if there is not enough
    */
-  public void reserve(long bytes) {
+  public synchronized void reserve(long bytes) {
     long more = charge(reserved + bytes) - charge(reserved);
     if (more > 0 && !memory.take(client(), more)) {
       throw NO_MEMORY;
@@ -101,7 +105,8 @@ public final class Exchange {
     return Math.max(0, bytes - SMALL_BYTES);
   }
 
-  void release() {
+  /** Returns the reserved memory, if the response has not done so yet. Thread-safe. */
+  public synchronized void release() {
     if (charge(reserved) > 0) {
       memory.release(client(), charge(reserved));
     }
@@ -137,8 +142,11 @@ public final class Exchange {
     HttpFields.Mutable headers = response.getHeaders();
     headers.add(NO_STORE);
     headers.put(HttpHeader.CONTENT_TYPE, contentType);
-    response.write(
-        true, body, charge(reserved) == 0 ? callback : Callback.from(this::release, callback));
+    response.write(true, body, isCharged() ? Callback.from(this::release, callback) : callback);
+  }
+
+  private synchronized boolean isCharged() {
+    return charge(reserved) > 0;
   }
 
   /** Sends an {@link ApiError}. Any other failure is logged, and the client gets the status 500. */

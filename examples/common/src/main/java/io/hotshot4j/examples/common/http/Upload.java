@@ -62,7 +62,7 @@ final class Upload implements Invocable.Task {
 
   @Override
   public InvocationType getInvocationType() {
-    return exchange.isSmall() ? InvocationType.NON_BLOCKING : InvocationType.BLOCKING;
+    return exchange.isQuick() ? InvocationType.NON_BLOCKING : InvocationType.BLOCKING;
   }
 
   @Override

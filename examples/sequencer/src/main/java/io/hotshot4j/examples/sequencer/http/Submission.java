@@ -78,24 +78,27 @@ final class Submission {
     this.tokens = guards.tokens();
     this.direct = new DirectRoutes(proxies, guards.tls().isPresent());
     this.waiters = new Waiters(chain, Waiters.MOST);
-    post("", "submit", request -> single(request, SubmitBody.CURRENT, MAX_JSON));
-    post("", "batch", this::batch);
-    post("", "wait", this::submitAndWait);
+    post("", "submit", true, request -> single(request, SubmitBody.CURRENT, MAX_JSON));
+    post("", "batch", false, this::batch);
+    post("", "wait", true, this::submitAndWait);
     paths.add("/api/submit");
     direct.post(
-        "/api/submit", exchange -> single(admit(exchange), SubmitBody.LEGACY, MAX_LEGACY_JSON));
+        "/api/submit",
+        true,
+        exchange -> single(admit(exchange), SubmitBody.LEGACY, MAX_LEGACY_JSON));
   }
 
   /** Adds {@code submit/submit} in every version under a prefix. Call it before registering. */
   Submission add(String prefix, BodyReader reader, Answerer answerer) {
-    post(prefix, "submit", request -> single(request, reader, answerer));
+    post(prefix, "submit", true, request -> single(request, reader, answerer));
     return this;
   }
 
-  private void post(String prefix, String name, Consumer<Admitted> route) {
+  private void post(String prefix, String name, boolean isQuick, Consumer<Admitted> route) {
     paths.add(prefix + "/v0/submit/" + name);
     for (String version : List.of("/v0", "/v1", "")) {
-      direct.post(prefix + version + "/submit/" + name, exchange -> route.accept(admit(exchange)));
+      direct.post(
+          prefix + version + "/submit/" + name, isQuick, exchange -> route.accept(admit(exchange)));
     }
   }
 
@@ -154,9 +157,14 @@ final class Submission {
         MAX_JSON,
         transaction -> {
           exchange.expectSilence(timeout);
+          Consumer<Transaction> submitter =
+              each -> {
+                submit(request, each);
+                exchange.release(); // Only the pool holds the transaction from now on.
+              };
           var unused =
               waiters
-                  .await(exchange.client(), transaction, timeout, each -> submit(request, each))
+                  .await(exchange.client(), transaction, timeout, submitter)
                   .whenComplete(
                       (decided, failure) -> {
                         if (failure == null) {

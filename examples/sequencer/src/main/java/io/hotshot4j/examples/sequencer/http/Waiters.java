@@ -17,11 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -52,7 +53,9 @@ final class Waiters implements AutoCloseable {
   private final ClientBudget places;
 
   /** Looks transactions up, which may take long if the database is on a server. */
-  private final ExecutorService lookups = Executors.newFixedThreadPool(2, named("submit-lookup"));
+  private final ThreadPoolExecutor lookups =
+      new ThreadPoolExecutor(
+          2, 2, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named("submit-lookup"));
 
   /** Completes requests, so that the database's writer does not write to sockets. */
   private final ScheduledThreadPoolExecutor answers =
@@ -115,7 +118,9 @@ final class Waiters implements AutoCloseable {
     CompletableFuture<Decided> result = new CompletableFuture<>();
     // Before the lookup, or a block could be stored between the two.
     waiting.put(hash, result);
-    Future<?> lookup = lookups.submit(() -> submitIfUnknown(transaction, submit, result));
+    FutureTask<?> lookup =
+        new FutureTask<>(() -> submitIfUnknown(transaction, submit, result), null);
+    lookups.execute(lookup);
     Future<?> timer =
         answers.schedule(
             () -> result.completeExceptionally(late(hash, timeout)),
@@ -124,7 +129,9 @@ final class Waiters implements AutoCloseable {
     var unused =
         result.whenComplete(
             (decided, failure) -> {
-              lookup.cancel(false);
+              if (lookup.cancel(false)) {
+                lookups.remove(lookup);
+              }
               timer.cancel(false);
               forget(client, hash, result);
             });

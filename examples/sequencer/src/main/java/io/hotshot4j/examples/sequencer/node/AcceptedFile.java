@@ -102,7 +102,10 @@ final class AcceptedFile {
       }
       try (FileChannel in = FileChannel.open(file)) {
         if (isOfRelease2(in)) {
-          throw e;
+          throw new IOException(
+              "converting it needs up to %s MiB of free space; free them and start again (%s)"
+                  .formatted(((2 * in.size() + AcceptedSegment.BYTES) >> 20) + 1, e),
+              e);
         }
       }
     }

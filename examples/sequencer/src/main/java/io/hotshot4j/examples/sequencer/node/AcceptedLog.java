@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import com.google.common.collect.Iterables;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Hash;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +55,6 @@ public final class AcceptedLog implements AutoCloseable {
 
   /** Whether the pool had no room for the unfinished transactions, which therefore come first. */
   private boolean isResuming;
-
-  /** Whether the file could not grow since the last sweep. */
-  private boolean isDiskFull;
 
   private boolean warned;
   private boolean closed;
@@ -136,8 +135,7 @@ public final class AcceptedLog implements AutoCloseable {
     }
     SubmitResult result = pool.apply(transaction);
     if (result == SubmitResult.ACCEPTED) {
-      pooled.add(new Entry(transaction.hash(), segment, segment.append(transaction)));
-      segment.live++;
+      pooled.add(append(transaction, segment));
     }
     return result;
   }
@@ -156,12 +154,51 @@ public final class AcceptedLog implements AutoCloseable {
       next.begin(++sequence);
       current = next;
       warned = false;
+      if (isAtLimit() && segments.stream().filter(each -> each.live == 0).count() == 1) {
+        emptySparsestInto(next);
+      }
     }
     return next;
   }
 
+  private boolean isAtLimit() {
+    return (long) segments.size() * AcceptedSegment.BYTES >= POOLS * limits.bytes();
+  }
+
+  /** Otherwise one slow transaction in each segment would fill the file. */
+  private void emptySparsestInto(AcceptedSegment target) {
+    sweep();
+    Map<AcceptedSegment, Integer> bytes = new HashMap<>();
+    for (Entry entry : Iterables.concat(pooled, unfinished.values())) {
+      bytes.merge(entry.segment(), entry.segment().bytesAt(entry.offset()), Integer::sum);
+    }
+    bytes.entrySet().stream()
+        .min(Map.Entry.comparingByValue())
+        .filter(least -> least.getValue() <= AcceptedSegment.BYTES / POOLS)
+        .ifPresent(
+            least -> {
+              unfinished.replaceAll((hash, entry) -> moved(entry, least.getKey(), target));
+              pooled.replaceAll(entry -> moved(entry, least.getKey(), target));
+            });
+  }
+
+  /** A kill between the two steps leaves two records, of which the next start drops one. */
+  private static Entry moved(Entry entry, AcceptedSegment from, AcceptedSegment to) {
+    if (!entry.segment().equals(from)) {
+      return entry;
+    }
+    Entry copy = append(from.transactionAt(entry.offset()), to);
+    drop(entry);
+    return copy;
+  }
+
+  private static Entry append(Transaction transaction, AcceptedSegment segment) {
+    segment.live++;
+    return new Entry(transaction.hash(), segment, segment.append(transaction));
+  }
+
   private @Nullable AcceptedSegment grow() {
-    if (isDiskFull || (long) segments.size() * AcceptedSegment.BYTES >= POOLS * limits.bytes()) {
+    if (isAtLimit()) {
       return null;
     }
     try {
@@ -173,7 +210,6 @@ public final class AcceptedLog implements AutoCloseable {
         LOG.warn("refusing transactions, because {} cannot grow: {}", file, e + "");
       }
       warned = true;
-      isDiskFull = true;
       return null;
     }
   }
@@ -183,16 +219,15 @@ public final class AcceptedLog implements AutoCloseable {
     if (closed) {
       return;
     }
-    pooled.removeIf(
-        entry -> {
-          boolean hasLeft = !isPooled.test(entry.hash());
-          if (hasLeft) {
-            drop(entry);
-          }
-          return hasLeft;
-        });
+    removeUnless(isPooled).forEach(AcceptedLog::drop);
     sweepAt = sequence + 1 + segments.stream().filter(each -> each.live > 0).count() / 2;
-    isDiskFull = false;
+  }
+
+  /** Asks once about each pooled transaction, because the answer may change. */
+  private List<Entry> removeUnless(Predicate<Hash> stays) {
+    List<Entry> removed = new ArrayList<>();
+    pooled.removeIf(entry -> !stays.test(entry.hash()) && removed.add(entry));
+    return removed;
   }
 
   private static void drop(Entry entry) {
@@ -209,8 +244,7 @@ public final class AcceptedLog implements AutoCloseable {
   /** The engine has stopped: its transactions are unfinished, except those that another holds. */
   synchronized void recall(Predicate<Hash> isHeld) {
     sweep();
-    pooled.stream().filter(entry -> !isHeld.test(entry.hash())).forEach(this::addUnfinished);
-    pooled.removeIf(entry -> !isHeld.test(entry.hash()));
+    removeUnless(isHeld).forEach(this::addUnfinished);
     isResuming = false;
     cleanTo = 0;
   }
@@ -231,6 +265,7 @@ public final class AcceptedLog implements AutoCloseable {
    */
   void resume(Function<Transaction, SubmitResult> pool) {
     if (!dropDecided()) {
+      postpone();
       return;
     }
     synchronized (this) {
@@ -244,15 +279,26 @@ public final class AcceptedLog implements AutoCloseable {
     }
   }
 
+  /** Lets new transactions in while the unfinished ones cannot be resubmitted. */
+  synchronized void postpone() {
+    isResuming = false;
+  }
+
   private synchronized boolean resumeOldest(Function<Transaction, SubmitResult> pool) {
     isResuming = false;
     if (closed || unfinished.isEmpty()) {
       return false;
     }
     Entry entry = unfinished.values().iterator().next();
-    if (pool.apply(entry.segment().transactionAt(entry.offset())) == SubmitResult.POOL_FULL) {
+    SubmitResult result = pool.apply(entry.segment().transactionAt(entry.offset()));
+    if (result == SubmitResult.POOL_FULL) {
       isResuming = true;
       return false;
+    }
+    if (result == SubmitResult.TOO_LARGE) {
+      LOG.warn(
+          "transaction {}, accepted before the last shutdown, is now too large and was dropped",
+          entry.hash());
     }
     unfinished.remove(entry.hash());
     pooled.add(entry);

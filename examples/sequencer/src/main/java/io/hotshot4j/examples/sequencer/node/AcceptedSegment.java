@@ -75,6 +75,11 @@ final class AcceptedSegment {
     content.put(offset + DECIDED, (byte) 1);
   }
 
+  /** Returns the size of a record. */
+  int bytesAt(int offset) {
+    return TRANSACTION + content.getInt(offset);
+  }
+
   Transaction transactionAt(int offset) {
     byte[] bytes = new byte[content.getInt(offset)];
     content.get(offset + TRANSACTION, bytes);

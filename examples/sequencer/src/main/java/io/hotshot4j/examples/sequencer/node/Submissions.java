@@ -14,8 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,13 +34,24 @@ final class Submissions {
 
   private static final long NONE = -1;
 
+  /** Resubmission waits this many checks for missing payloads, which might never arrive. */
+  static final int PAYLOAD_CHECKS = 60;
+
+  /** What the query database has of the blocks up to a height. */
+  enum Stored {
+    NOT_YET,
+    WITHOUT_SOME_PAYLOADS,
+    WHOLE
+  }
+
   private final RunState state;
   private final PoolLimits limits;
   private final boolean retrieves;
   private final PreStartPool early;
   private final Function<Transaction, SubmitResult> pool = this::offer;
   private volatile Optional<AcceptedLog> accepted = Optional.empty();
-  private volatile LongPredicate isStored = height -> true;
+  private volatile LongFunction<Stored> stored = height -> Stored.WHOLE;
+  private final AtomicInteger checksWithoutPayloads = new AtomicInteger();
 
   /** The engine whose pool holds the log's transactions. Changed under the lock. */
   private volatile @Nullable HotShotNode engine;
@@ -71,14 +83,14 @@ final class Submissions {
   AcceptedLog keepIn(Path file, QueryDatabase database) {
     AcceptedLog log = AcceptedLog.open(file, limits, hash -> isDecided(database, hash));
     database.beforeForgetting(log::letGo);
-    keepIn(log, height -> isStored(database, height));
+    keepIn(log, height -> stored(database, height));
     return log;
   }
 
   /** Uses a log, and a test for whether all transactions up to a height can be looked up. */
-  void keepIn(AcceptedLog log, LongPredicate stored) {
+  void keepIn(AcceptedLog log, LongFunction<Stored> database) {
     log.follow(this::isPooled);
-    isStored = stored;
+    stored = database;
     accepted = Optional.of(log);
   }
 
@@ -91,12 +103,16 @@ final class Submissions {
     return database.reader().transaction(transaction).isPresent();
   }
 
-  private boolean isStored(QueryDatabase database, long height) {
+  private Stored stored(QueryDatabase database, long height) {
     try {
-      return database.reader().height() >= height
-          && (!retrieves || database.reader().firstMissing(0, height + 1).isEmpty());
+      if (database.reader().height() < height) {
+        return Stored.NOT_YET;
+      }
+      return retrieves && database.reader().firstMissing(0, height + 1).isPresent()
+          ? Stored.WITHOUT_SOME_PAYLOADS
+          : Stored.WHOLE;
     } catch (QueryException e) {
-      return false;
+      return Stored.NOT_YET;
     }
   }
 
@@ -204,28 +220,57 @@ final class Submissions {
   void offerAgain() {
     HotShotNode node = engine;
     if (node != null) {
-      early.offer(node::submit);
+      offerEarly(node);
       accepted.ifPresent(AcceptedLog::sweep);
       accepted.filter(log -> log.unfinished() > 0).ifPresent(log -> resume(log, node));
     }
   }
 
-  /** The database knows the transactions up to the awaited height, and the pool the later ones. */
+  /** Under the lock: a transaction that moved to an engine after its recall would be lost. */
+  @SuppressWarnings("ReferenceEquality")
+  private synchronized void offerEarly(HotShotNode node) {
+    if (node == engine) {
+      early.offer(node::submit);
+    }
+  }
+
   private void resume(AcceptedLog log, HotShotNode node) {
-    if (!state.readiness().ready()) {
-      awaited = NONE;
+    if (!knowsWhatIsDecided(node)) {
+      log.postpone();
       return;
     }
-    long height = awaited == NONE ? node.status().decidedHeight().value() : awaited;
-    awaited = height;
-    if (isStored.test(height)) {
-      awaited = NONE;
-      try {
-        log.resume(transaction -> offer(node, transaction));
-      } catch (IllegalStateException e) {
-        LOG.debug("resubmission is postponed", e);
-      }
+    try {
+      log.resume(transaction -> offer(node, transaction));
+    } catch (IllegalStateException e) {
+      LOG.debug("resubmission is postponed", e);
     }
+  }
+
+  /** The database knows the transactions up to the awaited height, and the pool the later ones. */
+  private boolean knowsWhatIsDecided(HotShotNode node) {
+    if (!state.readiness().ready()) {
+      awaited = NONE;
+      return false;
+    }
+    long height = awaited == NONE ? node.status().decidedHeight().value() : awaited;
+    boolean knows =
+        switch (stored.apply(height)) {
+          case NOT_YET -> false;
+          case WITHOUT_SOME_PAYLOADS -> hasWaitedForPayloads();
+          case WHOLE -> true;
+        };
+    awaited = knows ? NONE : height;
+    return knows;
+  }
+
+  private boolean hasWaitedForPayloads() {
+    int checks = checksWithoutPayloads.incrementAndGet();
+    if (checks == PAYLOAD_CHECKS) {
+      LOG.warn(
+          "some payloads are still missing; resubmitting the transactions accepted before the last"
+              + " shutdown, of which some may be decided twice");
+    }
+    return checks >= PAYLOAD_CHECKS;
   }
 
   /** Returns the number of transactions that have not reached the engine yet. */

@@ -49,6 +49,10 @@ class SubmitRoutesTest {
   private static final String ONE = "{\"namespace\":1,\"payload\":\"YQ==\"}";
   private static final String RUST = "00000100" + "0700000000000000" + "0200000000000000" + "6869";
 
+  private static final int LARGE = 2 << 20;
+  private static final long LARGE_PER_CLIENT =
+      Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8) / 2 / (LARGE - 16 * 1024);
+
   private final ApiFixture api = new ApiFixture();
 
   @BeforeEach
@@ -186,32 +190,55 @@ class SubmitRoutesTest {
     }
   }
 
-  /** A waiting request keeps the memory of its body, which makes the moment certain. */
   @Test
   void theMemoryForBodiesIsLimitedForEachClientAndComesBack() throws Exception {
-    Semaphore arrived = arrivals();
-    String padded = object(77) + " ".repeat((2 << 20) - 100);
-    String request = head(WAIT, padded.length(), "") + padded;
+    Semaphore arrived = new Semaphore(0);
+    CompletableFuture<SubmitResult> held = new CompletableFuture<>();
+    api.node.pool =
+        each -> {
+          if (!each.equals(SampleChain.transaction(77, "a"))) {
+            return SubmitResult.ACCEPTED;
+          }
+          arrived.release();
+          return held.join();
+        };
+    String request = head(SUBMIT, LARGE, "") + padded(77);
     List<RawClient> waiting = new ArrayList<>();
-    long share = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8) / 2;
     try (RawClient same = new RawClient(api.port(), "127.0.0.4")) {
-      while ((waiting.size() + 1L) * (padded.length() - 16 * 1024) <= share) {
+      while (waiting.size() < LARGE_PER_CLIENT) {
         waiting.add(new RawClient(api.port(), "127.0.0.4").send(request));
         assertTrue(arrived.tryAcquire(20, TimeUnit.SECONDS));
       }
-      assertEquals(429, same.send(head(SUBMIT, padded.length(), "") + padded).status());
+      assertEquals(429, same.send(request).status());
       assertEquals(200, same.send(head(SUBMIT, ONE.length(), "") + ONE).status(), "a small one");
-      assertEquals(200, api.post(SUBMIT, padded).statusCode(), "another client");
-      api.decide(api.chain.next(SampleChain.transaction(77, "a")));
+      assertEquals(200, api.post(SUBMIT, padded(78)).statusCode(), "another client");
+      held.complete(SubmitResult.ACCEPTED);
       for (RawClient each : waiting) {
         assertEquals(200, each.status());
       }
       assertEquals(200, same.send(request).status());
     } finally {
+      held.complete(SubmitResult.ACCEPTED);
       for (RawClient each : waiting) {
         each.close();
       }
     }
+  }
+
+  @Test
+  void aRequestThatWaitsHoldsNoMemory() throws Exception {
+    Semaphore arrived = arrivals();
+    for (int i = 0; i <= LARGE_PER_CLIENT; i++) {
+      try (RawClient client = new RawClient(api.port(), "127.0.0.5")) {
+        client.send(head(WAIT, LARGE, "") + padded(79));
+        assertTrue(arrived.tryAcquire(20, TimeUnit.SECONDS), "request " + i);
+      }
+    }
+    api.decide(api.chain.next(SampleChain.transaction(79, "a")));
+  }
+
+  private static String padded(int namespace) {
+    return object(namespace) + " ".repeat(LARGE - object(namespace).length());
   }
 
   @Test
@@ -288,8 +315,11 @@ class SubmitRoutesTest {
     assertEquals(200, api.post(SUBMIT, ONE).statusCode());
   }
 
-  @Test
-  void smallRequestsAreNotHandedToAnotherThreadExceptToTakeTurns() throws Exception {
+  @ParameterizedTest
+  @CsvSource({SUBMIT + ",2", BATCH + ",128"})
+  void smallSubmissionsAreNotHandedToAnotherThreadExceptToTakeTurns(String route, int handed)
+      throws Exception {
+    String body = route.equals(BATCH) ? "[" + ONE + "]" : ONE;
     List<Boolean> inline = Collections.synchronizedList(new ArrayList<>());
     api.node.pool =
         each -> {
@@ -299,12 +329,12 @@ class SubmitRoutesTest {
           return SubmitResult.ACCEPTED;
         };
     try (RawClient client = new RawClient(api.port())) {
-      client.send((head(SUBMIT, ONE.length(), "") + ONE).repeat(128));
+      client.send((head(route, body.length(), "") + body).repeat(128));
       for (int i = 0; i < 128; i++) {
         assertEquals(200, client.status());
       }
     }
-    assertEquals(2, Collections.frequency(inline, false), "handed to the pool");
+    assertEquals(handed, Collections.frequency(inline, false), "handed to the pool");
   }
 
   private Semaphore arrivals() {

@@ -143,6 +143,47 @@ class AcceptedLogTest {
   }
 
   @Test
+  void newTransactionsGetInWhileTheDatabaseCannotTell() {
+    add(open(), transaction(1, "a"));
+    AcceptedLog log =
+        open(
+            PoolLimits.defaults(),
+            hash -> {
+              if (room > 0) {
+                throw new QueryException("the server is down");
+              }
+              return false;
+            });
+    room = 0;
+    log.resume(this::offer);
+    room = 1;
+    log.resume(this::offer);
+    add(log, transaction(1, "b"));
+  }
+
+  @Test
+  void aTransactionThatMovesDuringARecallIsKept() {
+    AcceptedLog log = open();
+    add(log, transaction(1, "a"));
+    log.recall(hash -> ++lookups == 1);
+    log.recall(hash -> false);
+    assertEquals(1, log.unfinished());
+  }
+
+  @Test
+  void slowTransactionsDoNotFillTheFile() throws IOException {
+    AcceptedLog log = open(SMALL);
+    for (int i = 0; i < 40; i++) {
+      add(log, transaction(i, "slow"), large(i));
+      pool.remove(large(i));
+    }
+    log.sweep();
+    assertEquals(40, stored().size());
+    assertEquals(Set.copyOf(pool), Set.copyOf(stored()));
+    assertEquals(2L * AcceptedSegment.BYTES, Files.size(file()));
+  }
+
+  @Test
   void whatThePoolRefusesIsNotStored() throws IOException {
     room = 0;
     assertEquals(SubmitResult.POOL_FULL, open().accept(transaction(1, "a"), this::offer));
@@ -242,7 +283,6 @@ class AcceptedLogTest {
     assertEquals(List.of(), pool);
     Files.delete(file());
     Files.createFile(file());
-    log.sweep();
     add(log, transaction(1, "a"));
     assertEquals(1, open().unfinished());
   }

@@ -18,6 +18,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.sequencer.node.Submissions.Stored;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -70,7 +71,7 @@ class SequencerGatewayTest {
       log.accept(transaction(1, "a"), each -> SubmitResult.ACCEPTED);
     }
     try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
-      gateway.submissions().keepIn(log, height -> height <= stored);
+      gateway.submissions().keepIn(log, height -> height <= stored ? Stored.WHOLE : Stored.NOT_YET);
       gateway.state().needs(() -> Optional.of("the query database is behind"));
       assertEquals(
           "the query database is behind; also waiting for the CDN server",
@@ -90,12 +91,36 @@ class SequencerGatewayTest {
     }
   }
 
+  @Test
+  void aMissingPayloadDelaysResubmissionAndNothingElse(@TempDir Path directory) {
+    Path file = directory.resolve("accepted.log");
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
+      log.accept(transaction(1, "old"), each -> SubmitResult.ACCEPTED);
+    }
+    try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
+      gateway
+          .submissions()
+          .keepIn(log, height -> node.room == 0 ? Stored.WHOLE : Stored.WITHOUT_SOME_PAYLOADS);
+      gateway.state().connected("connected");
+      start();
+      node.room = 0;
+      gateway.submissions().offerAgain();
+      node.room = 2;
+      for (int i = 1; i < Submissions.PAYLOAD_CHECKS; i++) {
+        gateway.submissions().offerAgain();
+      }
+      assertEquals(SubmitResult.ACCEPTED, submit(transaction(1, "new")));
+      gateway.submissions().offerAgain();
+      assertEquals(List.of(transaction(1, "new"), transaction(1, "old")), node.submitted);
+    }
+  }
+
   /** A node whose disk was full leaves, and comes back in the same process with another engine. */
   @Test
   void theNextEngineGetsWhatTheLastOneDidNotDecide(@TempDir Path directory) {
     Path file = directory.resolve("accepted.log");
     try (AcceptedLog log = AcceptedLog.open(file, PoolLimits.defaults(), hash -> false)) {
-      gateway.submissions().keepIn(log, height -> true);
+      gateway.submissions().keepIn(log, height -> Stored.WHOLE);
       start();
       gateway.submit(List.of(transaction(1, "decided"), transaction(1, "pending")));
       node.submitted.remove(0);
