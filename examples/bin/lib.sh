@@ -12,6 +12,9 @@ use_module() {
 
 use_module sequencer
 
+# The JVM flags that suit the program; a launcher may replace them.
+tuning=-Xms32m
+
 say() {
   echo "$(basename "$0"): $*" >&2
 }
@@ -51,10 +54,11 @@ launch() {
   [ -f "$archive" ] || archive=
   class=$1
   shift
-  # HOTSHOT4J_JAVA_OPTS is split into words on purpose.
+  # The flags are split into words on purpose, but are not file patterns.
+  set -f
   # shellcheck disable=SC2086
   exec "$java" ${archive:+"-XX:SharedArchiveFile=$archive" "-Xlog:cds*=off"} \
-    -Xms32m -Xmx512m -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError \
+    $tuning -Xmx512m -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError \
     --enable-native-access=ALL-UNNAMED \
     ${HOTSHOT4J_JAVA_OPTS:-} "-Dhotshot4j.state=$root/.state" "-Dhotshot4j.bin=$bin" \
     -cp "$jar" "$package.cli.$class" "$@"

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Sequencers under a load that keeps a fixed number of transactions submitted but not served. */
 final class HttpRun implements AutoCloseable {
-  private static final long POLL_MILLIS = 50;
+  private static final long POLL_MILLIS = 100;
   private static final long STALL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final Sequencers network;

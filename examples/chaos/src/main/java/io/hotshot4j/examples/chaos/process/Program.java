@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** A program that is started, killed, paused and started again; its log lasts. */
 final class Program {
   /** Short lives: compiling them well costs more than it gives. */
-  static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1";
+  static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -Xms32m";
 
   private final String name;
   private final Path log;
