@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
           + " transaction, and prints a Markdown table. Each round starts every part anew. Fails"
           + " if an accepted transaction is not served. The part etcd needs etcd on the PATH.",
       "Parts: engine (its own benchmark, durable), etcd (three members), single (one transaction"
-          + " per request, then one in flight), batch, growth (batches before and after --stored"
+          + " per request), batch, latency (one in flight), growth (batches before and after --stored"
           + " transactions) and overload (three times the rate of batches, then kill -9)."
     })
 final class Http extends Series {
@@ -40,13 +40,14 @@ final class Http extends Series {
     engine,
     etcd,
     single,
+    latency,
     batch,
     growth,
     overload
   }
 
   @Option(names = "--parts", paramLabel = "PART", split = ",", description = "What to measure.")
-  List<Part> parts = List.of(Part.engine, Part.etcd, Part.single, Part.batch);
+  List<Part> parts = List.of(Part.engine, Part.etcd, Part.single, Part.batch, Part.latency);
 
   @Option(names = "--bytes", paramLabel = "N", description = "Length of a transaction.")
   int bytes = 1024;
@@ -107,6 +108,7 @@ final class Http extends Series {
       case engine -> engine();
       case etcd -> etcd();
       case single -> withNetwork(this::single);
+      case latency -> withNetwork(this::latency);
       case batch -> withNetwork(network -> record("batches", batches(network)));
       case growth -> withNetwork(this::growth);
       case overload -> withNetwork(this::overload);
@@ -156,7 +158,10 @@ final class Http extends Series {
       run.pass(warmup >= COLD_SECONDS ? warmup - COLD_SECONDS : warmup);
       record("single", run.pass(seconds));
     }
-    trips(network, warmup / 2);
+  }
+
+  private void latency(Sequencers network) throws IOException, InterruptedException {
+    trips(network, warmup);
     Histogram latencies = trips(network, seconds);
     record("one in flight, p50 ms", latencies.getValueAtPercentile(50) / 1e6);
     record("one in flight, p99 ms", latencies.getValueAtPercentile(99) / 1e6);

@@ -95,16 +95,17 @@ public final class Sequencers implements AutoCloseable {
   /** A transaction and the time from its submission until another member served it. */
   public record Trip(String hash, long nanos) {}
 
-  /** Submits a transaction to a member, and asks another for it every millisecond. */
+  /** Waits for a transaction at one member, and then asks another for it every millisecond. */
   public Trip trip(int from, int length) throws IOException, InterruptedException {
     byte[] transaction = Template.transaction(length);
     ByteBuffer.wrap(transaction).putLong(Long.BYTES, ThreadLocalRandom.current().nextLong());
     long start = System.nanoTime();
-    String hash =
+    String decided =
         new Api(ports.get(from % MEMBERS))
-            .post("/v0/submit/submit", transaction)
-            .orElseThrow(() -> new IOException("an idle member has refused a transaction"))
-            .replace("\"", "");
+            .post("/v0/submit/wait", transaction)
+            .orElseThrow(() -> new IOException("an idle member has not decided a transaction"));
+    int at = decided.indexOf("0x");
+    String hash = decided.substring(at, decided.indexOf('"', at));
     while (new Api(ports.get((from + 2) % MEMBERS)).get(BY_HASH + hash).isEmpty()) {
       if (System.nanoTime() - start > TimeUnit.MINUTES.toNanos(1)) {
         throw new IOException("transaction " + hash + " was not served within a minute");
