@@ -1,34 +1,41 @@
 package io.hotshot4j.bench.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** Single requests to a server on this machine, over connections that are kept alive. */
-record Api(int port) {
+/**
+ * Single requests to a server on this machine, over a connection that is kept alive. The JDK's
+ * clients would take a noticeable share of the processor from the servers. Not thread-safe.
+ */
+final class Api implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 60_000;
+
+  private final int port;
+  private final ByteBuffer received = ByteBuffer.allocate(64 << 10);
+  private @Nullable Socket socket;
+
+  Api(int port) {
+    this.port = port;
+  }
 
   /** Returns the body, or empty if the status is not 200. */
   Optional<String> get(String path) throws IOException {
-    return answer(open(path));
+    return ask("GET " + path + " HTTP/1.1\r\n", "");
   }
 
-  /** The same for a binary request. */
+  /** The same for a binary request, which must be safe to repeat. */
   Optional<String> post(String path, byte[] body) throws IOException {
-    HttpURLConnection request = open(path);
-    request.setDoOutput(true);
-    request.setRequestProperty("Content-Type", "application/octet-stream");
-    try (OutputStream out = request.getOutputStream()) {
-      out.write(body);
-    }
-    return answer(request);
+    String fields = "Content-Type: application/octet-stream\r\nContent-Length: " + body.length;
+    return ask("POST " + path + " HTTP/1.1\r\n" + fields + "\r\n", new String(body, ISO_8859_1));
   }
 
   /** Waits until a path answers 200, which includes waiting for the server to listen. */
@@ -50,20 +57,55 @@ record Api(int port) {
     }
   }
 
-  private HttpURLConnection open(String path) throws IOException {
-    HttpURLConnection request =
-        (HttpURLConnection)
-            URI.create("http://127.0.0.1:" + port + path).toURL().openConnection(Proxy.NO_PROXY);
-    request.setRequestProperty("Accept", "application/json");
-    request.setReadTimeout(TIMEOUT_MILLIS);
-    return request;
+  private Optional<String> ask(String head, String body) throws IOException {
+    byte[] request =
+        (head + "Host: 127.0.0.1\r\nAccept: application/json\r\n\r\n" + body).getBytes(ISO_8859_1);
+    while (true) {
+      boolean isFresh = socket == null;
+      try {
+        Response response = exchange(request);
+        return response.status() == 200 ? Optional.of(response.body()) : Optional.empty();
+      } catch (IOException e) {
+        close(); // The server may have closed an idle connection.
+        if (isFresh) {
+          throw e;
+        }
+      }
+    }
   }
 
-  private static Optional<String> answer(HttpURLConnection request) throws IOException {
-    boolean isOk = request.getResponseCode() == 200;
-    try (InputStream in = isOk ? request.getInputStream() : request.getErrorStream()) {
-      String body = in == null ? "" : new String(in.readAllBytes(), UTF_8);
-      return isOk ? Optional.of(body) : Optional.empty();
+  private Response exchange(byte[] request) throws IOException {
+    Socket open = socket;
+    if (open == null) {
+      open = new Socket(InetAddress.getLoopbackAddress(), port);
+      socket = open;
+      open.setTcpNoDelay(true);
+      open.setSoTimeout(TIMEOUT_MILLIS);
+    }
+    open.getOutputStream().write(request);
+    received.clear();
+    Optional<Response> response = Optional.empty();
+    while (response.isEmpty()) {
+      int count =
+          open.getInputStream().read(received.array(), received.position(), received.remaining());
+      if (count <= 0) {
+        throw new EOFException("the response from port " + port + " is cut off or too long");
+      }
+      response = Response.parse(received.position(received.position() + count));
+    }
+    return response.get();
+  }
+
+  @Override
+  public void close() {
+    Socket open = socket;
+    socket = null;
+    try {
+      if (open != null) {
+        open.close();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

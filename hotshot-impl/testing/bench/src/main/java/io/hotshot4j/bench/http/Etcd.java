@@ -41,7 +41,9 @@ public final class Etcd implements AutoCloseable {
                     "--initial-cluster=" + cluster)));
       }
       for (int port : ports()) {
-        new Api(port).await("/health");
+        try (Api api = new Api(port)) {
+          api.await("/health");
+        }
       }
     } catch (IOException e) {
       close();

@@ -21,6 +21,8 @@ public final class Sequencers implements AutoCloseable {
   private final Workspace workspace = new Workspace();
   private final List<Integer> ports = OperatingSystem.freePorts(MEMBERS + 1);
 
+  private final List<Api> apis = ports.subList(0, MEMBERS).stream().map(Api::new).toList();
+
   /** The members, followed by the CDN server. */
   private final List<Child> processes = new ArrayList<>();
 
@@ -65,8 +67,8 @@ public final class Sequencers implements AutoCloseable {
 
   /** Waits until every member is ready. */
   public void awaitReady() throws IOException, InterruptedException {
-    for (int port : ports()) {
-      new Api(port).await("/readyz");
+    for (Api api : apis) {
+      api.await("/readyz");
     }
   }
 
@@ -87,7 +89,7 @@ public final class Sequencers implements AutoCloseable {
   /** Returns the number of transactions that one member serves. */
   public long served(int member) throws IOException {
     return Long.parseLong(
-        new Api(ports.get(member))
+        apis.get(member)
             .get("/v0/node/transactions/count")
             .orElseThrow(() -> new IOException("member " + member + " does not count")));
   }
@@ -101,12 +103,12 @@ public final class Sequencers implements AutoCloseable {
     ByteBuffer.wrap(transaction).putLong(Long.BYTES, ThreadLocalRandom.current().nextLong());
     long start = System.nanoTime();
     String decided =
-        new Api(ports.get(from % MEMBERS))
+        apis.get(from % MEMBERS)
             .post("/v0/submit/wait", transaction)
             .orElseThrow(() -> new IOException("an idle member has not decided a transaction"));
     int at = decided.indexOf("0x");
     String hash = decided.substring(at, decided.indexOf('"', at));
-    while (new Api(ports.get((from + 2) % MEMBERS)).get(BY_HASH + hash).isEmpty()) {
+    while (apis.get((from + 2) % MEMBERS).get(BY_HASH + hash).isEmpty()) {
       if (System.nanoTime() - start > TimeUnit.MINUTES.toNanos(1)) {
         throw new IOException("transaction " + hash + " was not served within a minute");
       }
@@ -118,7 +120,7 @@ public final class Sequencers implements AutoCloseable {
   /** Returns the nanoseconds that member 0 takes to serve a decided transaction. */
   public long lookUp(String hash) throws IOException {
     long start = System.nanoTime();
-    if (new Api(ports.get(0)).get(BY_HASH + hash).isEmpty()) {
+    if (apis.get(0).get(BY_HASH + hash).isEmpty()) {
       throw new IOException("transaction " + hash + " is no longer served");
     }
     return System.nanoTime() - start;
@@ -152,6 +154,7 @@ public final class Sequencers implements AutoCloseable {
     processes.forEach(
         each -> ProcessHandle.of(each.pid()).ifPresent(ProcessHandle::destroyForcibly));
     processes.forEach(Child::close);
+    apis.forEach(Api::close);
     workspace.close();
   }
 }
