@@ -58,6 +58,11 @@ final class StreamHub {
 
   private final Set<StreamReader> readers = new LinkedHashSet<>();
 
+  /**
+   * Set before a new reader looks at the height, so it misses no block. Without it nobody wakes.
+   */
+  private volatile boolean mayHaveReaders;
+
   /** There may be blocks up to here. */
   private long latest;
 
@@ -84,6 +89,7 @@ final class StreamHub {
         () -> {
           if (!reader.isGone) {
             readers.add(reader);
+            mayHaveReaders = true;
             reader.sinceNanos = turns.nanoTime();
             latest = Math.max(latest, currentHeight());
             serve(reader);
@@ -98,7 +104,7 @@ final class StreamHub {
 
   /** There is something new; called for each block, however many come at once. */
   void announce() {
-    if (isRoundDue.compareAndSet(false, true)) {
+    if (mayHaveReaders && isRoundDue.compareAndSet(false, true)) {
       turns.run(
           () -> {
             long pause = nextRound - turns.nanoTime();
@@ -114,7 +120,8 @@ final class StreamHub {
   private void round() {
     isRoundDue.set(false);
     long begin = turns.nanoTime();
-    if (!readers.isEmpty()) {
+    mayHaveReaders = !readers.isEmpty();
+    if (mayHaveReaders) {
       messages.expectMore();
       latest = currentHeight();
       List.copyOf(readers).forEach(this::serve);

@@ -22,13 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Counts what is decided, who signs, leads and fails. Holds a few minutes, however long it runs.
  */
-public final class Activity implements Flow.Subscriber<NodeEvent> {
+public final class Activity {
   private static final int SECONDS = 120;
   private static final int BLOCKS = 12;
   private static final int CERTIFICATES = 40;
@@ -134,12 +133,7 @@ public final class Activity implements Flow.Subscriber<NodeEvent> {
 
   // ---------------------------------------------------------------- the node's events
 
-  @Override
-  public void onSubscribe(Flow.Subscription subscription) {
-    subscription.request(Long.MAX_VALUE);
-  }
-
-  @Override
+  /** Counts an event. */
   public synchronized void onNext(NodeEvent event) {
     if (event instanceof NodeEvent.ViewEntered entered) {
       tally(entered.leader()).led++;
@@ -162,12 +156,6 @@ public final class Activity implements Flow.Subscriber<NodeEvent> {
   private Tally tally(PublicKey member) {
     return tallies.computeIfAbsent(member, key -> new Tally());
   }
-
-  @Override
-  public void onError(Throwable failure) {}
-
-  @Override
-  public void onComplete() {}
 
   // ---------------------------------------------------------------- what it adds up to
 

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.EpochStatus;
-import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.live.MemberActivity;
@@ -101,8 +101,8 @@ final class NodeMeters {
         .map(now -> new Status(now.membership(), now.change(), node.mayLeave(), now.isSupported()));
   }
 
-  void follow(HotShotNode running) {
-    running.events().subscribe(engine);
+  void onEvent(NodeEvent event) {
+    engine.onNext(event);
   }
 
   void submittedBy(String name, int count) {

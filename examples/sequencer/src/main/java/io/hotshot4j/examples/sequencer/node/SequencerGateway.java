@@ -98,8 +98,7 @@ public final class SequencerGateway implements NodeGateway {
     IntSupplier members = () -> place.map(known -> known.committee().size()).orElse(1);
     synchronized (state) {
       if (state.start(running, new Health(timing, members))) {
-        running.events().subscribe(activity);
-        meters.follow(running);
+        running.events().subscribe(new EventBursts(List.of(activity::onNext, meters::onEvent)));
         submissions.handOver(running);
       }
     }
