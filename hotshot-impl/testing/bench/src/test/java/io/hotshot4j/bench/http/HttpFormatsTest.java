@@ -34,6 +34,7 @@ class HttpFormatsTest {
     String head = "\0\0\0\u0018" + "\0\0\0\0\0\0\0\1";
     String text = ISO_8859_1.decode(request).toString();
     assertTrue(
-        text.endsWith(": 56\r\n\r\n" + head + "00000000000000ff" + head + "0000000000000100"), text);
+        text.endsWith(": 56\r\n\r\n" + head + "00000000000000ff" + head + "0000000000000100"),
+        text);
   }
 }
