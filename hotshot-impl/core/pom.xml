@@ -27,4 +27,17 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- The slow tier runs long enough for the optimizing compiler to pay off; the fast tier does not. -->
+    <profile>
+      <id>slow</id>
+      <properties><argLine>${test.jvm}</argLine></properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><argLine>${test.jvm}</argLine></properties>
+    </profile>
+  </profiles>
 </project>

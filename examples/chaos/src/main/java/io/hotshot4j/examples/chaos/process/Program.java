@@ -14,8 +14,10 @@ import java.util.stream.Stream;
 
 /** A program that is started, killed, paused and started again; its log lasts. */
 final class Program {
-  /** Short lives: compiling them well costs more than it gives. */
-  static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -Xms32m";
+  /** The processes are short-lived, so compiling early or well costs more than it saves. */
+  static final String JAVA_OPTIONS =
+      "-XX:TieredStopAtLevel=1 -Xms32m -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=400"
+          + " -XX:Tier3MinInvocationThreshold=200";
 
   private final String name;
   private final Path log;

@@ -144,8 +144,13 @@ final class ProcessNetwork implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(
                 ProcessBuilder.Redirect.appendTo(directory.resolve(name + ".log").toFile()));
-    // Short lives: compiling them well costs more than it gives.
-    builder.environment().put("HOTSHOT4J_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+    // The processes are short-lived, so compiling early or well costs more than it saves.
+    builder
+        .environment()
+        .put(
+            "HOTSHOT4J_JAVA_OPTS",
+            "-XX:TieredStopAtLevel=1 -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=400"
+                + " -XX:Tier3MinInvocationThreshold=200");
     try {
       processes.put(name, builder.start());
     } catch (IOException e) {
