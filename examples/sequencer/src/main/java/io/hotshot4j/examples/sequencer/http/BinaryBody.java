@@ -11,9 +11,6 @@ import java.util.List;
 
 /** Reads binary submissions from heap buffers; every fault is an {@link ApiError}. */
 final class BinaryBody {
-  /** A version, a namespace and the length of the payload. */
-  private static final int ESPRESSO_HEAD = 20;
-
   private BinaryBody() {}
 
   /** Reads a namespace and a payload. */
@@ -24,7 +21,7 @@ final class BinaryBody {
           "a binary transaction must start with an 8-byte namespace, but the body has %s bytes"
               .formatted(body.remaining()));
     }
-    if (isEspressoForm(body)) {
+    if (EspressoEncoding.isSubmission(body)) {
       throw ApiError.badRequest(
           "espresso_format",
           "the body has the binary form of Espresso's clients, which this route would read as"
@@ -32,21 +29,6 @@ final class BinaryBody {
               + " transaction that you mean, send it as JSON or in a batch");
     }
     return next(body, body.remaining());
-  }
-
-  /**
-   * That form begins with a major and a minor version of 2 little-endian bytes each, which are
-   * small and not both 0. So no transaction with a namespace below 2^40 is mistaken for it.
-   */
-  private static boolean isEspressoForm(ByteBuffer body) {
-    if (body.remaining() < ESPRESSO_HEAD) {
-      return false;
-    }
-    int version = body.getInt(body.position());
-    long length = Long.reverseBytes(body.getLong(body.position() + ESPRESSO_HEAD - Long.BYTES));
-    return version != 0
-        && (version & 0x00ff00ff) == 0
-        && length == body.remaining() - ESPRESSO_HEAD;
   }
 
   /** Reads transactions, each behind its length. */

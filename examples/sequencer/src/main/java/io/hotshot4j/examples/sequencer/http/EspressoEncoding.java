@@ -45,6 +45,21 @@ final class EspressoEncoding {
     return bytes.slice(start, bytes.length() - start);
   }
 
+  /**
+   * A submission begins with a major and a minor version of 2 little-endian bytes each, which are
+   * small and not both 0. So no transaction with a namespace below 2^40 is mistaken for it.
+   */
+  static boolean isSubmission(ByteBuffer body) {
+    if (body.remaining() < SUBMISSION_HEAD) {
+      return false;
+    }
+    int version = body.getInt(body.position());
+    long length = Long.reverseBytes(body.getLong(body.position() + SUBMISSION_HEAD - Long.BYTES));
+    return version != 0
+        && (version & 0x00ff00ff) == 0
+        && length == body.remaining() - SUBMISSION_HEAD;
+  }
+
   /** Reads the body of a binary submission; every fault of it is an {@link ApiError}. */
   static Transaction readSubmission(Bytes body, int maxPayloadBytes) {
     int length = body.length() - SUBMISSION_HEAD;

@@ -9,7 +9,6 @@ import io.hotshot4j.examples.common.http.Throttle;
 import io.hotshot4j.examples.sequencer.http.EspressoShapes.CommonAnswer;
 import io.hotshot4j.examples.sequencer.http.EspressoShapes.ExplorerAnswer;
 import io.hotshot4j.examples.sequencer.http.EspressoShapes.NamespaceAnswer;
-import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.query.ArchivedBlock;
 import io.hotshot4j.query.TransactionPlace;
 import io.hotshot4j.query.internal.db.SecondHashes;
@@ -36,8 +35,6 @@ final class EspressoRoutes {
 
   private static final String BASE = PREFIX + "/v0";
   private static final String AVAILABILITY = BASE + "/availability";
-  private static final int MAX_PAYLOAD =
-      Submission.MAX_TRANSACTION - NamespacedTransaction.PREFIX_LENGTH;
 
   private final Chain chain;
   private final BlockAnswers own;
@@ -67,8 +64,8 @@ final class EspressoRoutes {
 
   private static Transaction readSubmission(ByteBuffer body, boolean isBinary) {
     return isBinary
-        ? EspressoEncoding.readSubmission(Bytes.wrap(body), MAX_PAYLOAD)
-        : SubmitBody.CURRENT.read(body, MAX_PAYLOAD);
+        ? EspressoEncoding.readSubmission(Bytes.wrap(body), Submission.MAX_PAYLOAD)
+        : SubmitBody.CURRENT.read(body, Submission.MAX_PAYLOAD);
   }
 
   private static Submission.Answer answerSubmission(Transaction transaction, boolean wantsBinary) {

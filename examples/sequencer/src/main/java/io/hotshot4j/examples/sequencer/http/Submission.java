@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** The routes that take transactions. They run on the server's selector, so nothing may block. */
 final class Submission {
   static final int MAX_TRANSACTION = PoolLimits.MAX_TRANSACTION_BYTES;
-  private static final int MAX_PAYLOAD = MAX_TRANSACTION - NamespacedTransaction.PREFIX_LENGTH;
+  static final int MAX_PAYLOAD = MAX_TRANSACTION - NamespacedTransaction.PREFIX_LENGTH;
 
   /** Base64 of the longest payload, with room for the rest of the object. */
   private static final int MAX_JSON = 2 << 20;
