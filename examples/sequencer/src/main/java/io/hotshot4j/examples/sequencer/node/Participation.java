@@ -22,6 +22,7 @@ import io.hotshot4j.query.internal.app.BlockArchive;
 import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import io.hotshot4j.query.internal.app.SequencerApplication;
 import io.hotshot4j.query.internal.db.Backlog;
+import io.hotshot4j.query.internal.db.EmptyBlocks;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.storage.FileStorage;
@@ -152,6 +153,7 @@ final class Participation implements AutoCloseable {
     Handovers handovers = parts.add(handovers(transport.get()));
     ConsensusStorage storage = storage();
     Optional<Backlog> backlog = settings.queryServer().map(server -> backlog(storage));
+    EmptyBlocks embedded = parts.add(new EmptyBlocks(database));
     HotShotNode node =
         parts.add(
             settings
@@ -161,7 +163,7 @@ final class Participation implements AutoCloseable {
                 .transport(new WatchedTransport(handovers.transport(), gateway.activity()::onPeer))
                 .storage(storage)
                 .application(
-                    application(genesis, storage, backlog.isPresent() ? backlog.get() : database))
+                    application(genesis, storage, backlog.isPresent() ? backlog.get() : embedded))
                 .options(options(network))
                 .spinWait(settings.spinWait())
                 .voteBroadcastLimit(settings.voteBroadcastLimit())
@@ -182,6 +184,7 @@ final class Participation implements AutoCloseable {
     Members members = gateway.members().orElseThrow();
     parts.add(
         new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
+            .sampling(embedded::flush)
             .sampling(this::observeQueries)
             .begin(
                 () -> {
