@@ -24,6 +24,7 @@
     <module>query</module>
     <module>runtime</module>
     <module>starter</module>
+    <module>state</module>
     <module>storage</module>
     <module>vid</module>
 

@@ -2,6 +2,7 @@
 module io.hotshot4j {
   requires transitive io.hotshot4j.crypto;
   requires transitive io.hotshot4j.runtime;
+  requires transitive io.hotshot4j.state;
   requires transitive io.hotshot4j.storage;
   requires transitive io.hotshot4j.transport.memory;
 }

@@ -20,7 +20,13 @@ public interface NodeReadiness {
     /** The application disagrees with the last certified block that it validated. */
     STATE_UNCONFIRMED,
     /** The network has moved to a protocol version that needs a newer release. */
-    VERSION_UNKNOWN
+    VERSION_UNKNOWN,
+
+    /**
+     * The state machine's state differs from the network's, and the node has stopped. {@link
+     * HotShotNode#readiness} reports {@link #NOT_RUNNING} in this case.
+     */
+    DIVERGED
   }
 
   /** Returns the reason, for programs. */

@@ -78,6 +78,23 @@ public sealed class Bytes implements Comparable<Bytes> permits EndingPart {
             .parseHex(hex.startsWith("0x") || hex.startsWith("0X") ? hex.substring(2) : hex));
   }
 
+  /** Returns the 8 big-endian bytes of a number. */
+  public static Bytes ofLong(long value) {
+    return wrap(ByteBuffer.allocate(Long.BYTES).putLong(value).array());
+  }
+
+  /**
+   * Returns the number that {@link #ofLong} has encoded.
+   *
+   * @throws IllegalStateException if the length is not 8
+   */
+  public long toLong() {
+    if (length != Long.BYTES) {
+      throw new IllegalStateException("a number must have 8 bytes, not " + length);
+    }
+    return ByteBuffer.wrap(array).getLong(offset);
+  }
+
   /** Returns the number of bytes. */
   public int length() {
     return length;

@@ -145,6 +145,16 @@ public record Statement(
         domain, StatementType.TRANSPORT_BINDING, Epoch.FIRST, View.GENESIS, bodyOf(subject));
   }
 
+  /**
+   * Returns a client's request to a state machine. The engine neither signs nor checks it.
+   *
+   * @param domain the signing domain of the genesis, in every epoch
+   * @param request the hash of the request
+   */
+  public static Statement request(SigningDomain domain, Hash request) {
+    return new Statement(domain, StatementType.REQUEST, Epoch.FIRST, View.GENESIS, bodyOf(request));
+  }
+
   private static Bytes bodyOf(Hash hash) {
     return Bytes.wrap(hash.toByteArray());
   }

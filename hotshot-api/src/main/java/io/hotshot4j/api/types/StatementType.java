@@ -37,7 +37,10 @@ public enum StatementType {
    * A node vouches for something that its transport uses, such as a TLS certificate or an address;
    * body: a hash that the transport defines.
    */
-  TRANSPORT_BINDING(18);
+  TRANSPORT_BINDING(18),
+
+  /** A client asks a state machine to execute a request; body: the hash of the request. */
+  REQUEST(19);
 
   private final int code;
 

@@ -114,6 +114,7 @@ class GoldenBytesTest {
       case TRANSPORT_CHALLENGE -> Statement.transportChallenge(7, Fixed.hash(0x77));
       case READY -> Statement.ready(domain, new Epoch(2), Fixed.hash(0x55), 3);
       case APPROVAL -> Statement.approval(domain, Epoch.FIRST, Fixed.hash(0x55));
+      case REQUEST -> Statement.request(domain, Fixed.hash(0x55));
       case TRANSPORT_BINDING -> Statement.transportBinding(domain, Fixed.hash(0x55));
     };
   }

@@ -46,6 +46,7 @@ class StatementBytesTest {
       case TRANSPORT_CHALLENGE -> Statement.transportChallenge(DOMAIN.chainId(), LEAF);
       case READY -> Statement.ready(DOMAIN, epoch, LEAF, 2);
       case APPROVAL -> Statement.approval(DOMAIN, epoch, LEAF);
+      case REQUEST -> Statement.request(DOMAIN, LEAF);
       case TRANSPORT_BINDING -> Statement.transportBinding(DOMAIN, LEAF);
     };
   }

@@ -100,6 +100,8 @@ final class HostRules {
         // The spy in front of a simulated node's key, called by the attest lane.
         || name.startsWith(root + ".runtimesim.node.SimSigner")
         || name.startsWith(root + ".testkit.")
+        // A request to a state machine counts nowhere in consensus.
+        || name.equals(root + ".state.internal.wire.Envelope")
         || name.equals(root + ".transport.nats.internal.Identity")
         || name.equals(root + ".transport.tcp.internal.mesh.Identity")
         || name.equals(root + ".transport.cdn.internal.client.ClientHandshake");

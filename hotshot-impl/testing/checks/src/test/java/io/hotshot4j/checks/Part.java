@@ -62,6 +62,11 @@ enum Part {
       "query..",
       List.of(API, LIGHT),
       List.of("com.google.common..", "com.zaxxer.hikari..", "org.sqlite..", "org.slf4j..")),
+  STATE(
+      "hotshot-impl/state",
+      "state..",
+      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE),
+      List.of("org.slf4j..")),
   SIM(
       "hotshot-impl/testing/sim",
       "sim..",
@@ -70,7 +75,7 @@ enum Part {
   RUNTIME_SIM(
       "hotshot-impl/testing/runtime-sim",
       "runtimesim..",
-      List.of(API, TRANSPORT, CORE, RUNTIME, STORAGE, CRYPTO, SIM),
+      List.of(API, TRANSPORT, CORE, RUNTIME, STORAGE, CRYPTO, SIM, STATE),
       List.of()),
   TESTKIT(
       "hotshot-impl/testing/testkit",

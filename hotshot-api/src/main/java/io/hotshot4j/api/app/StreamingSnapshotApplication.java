@@ -1,0 +1,44 @@
+package io.hotshot4j.api.app;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Hash;
+import java.io.IOException;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * An application whose state is transferred in chunks, so that it can be larger than the heap. The
+ * node keeps the chunks on disk, verifies each one on arrival, and restores only a complete
+ * snapshot.
+ *
+ * <p>The chunks must be a function of the state alone, and the verifier must accept no others. A
+ * download can then continue from another member or after a restart. The state commitment must
+ * cover the entire state.
+ */
+public interface StreamingSnapshotApplication extends Application {
+  /** The maximum size of a chunk: 2 MiB. */
+  int MAX_CHUNK_BYTES = 2 << 20;
+
+  /**
+   * Opens the state after a block for reading. Called on the application thread, right after {@link
+   * #onDecide} for that block. The node reads and closes the result on another thread while it
+   * applies later blocks, which must not affect the chunks. If opening or reading fails, the node
+   * reports the error and skips this snapshot.
+   */
+  SnapshotChunks openSnapshot(DecidedBlock at) throws IOException;
+
+  /**
+   * Returns a new verifier for the chunks of the state with this commitment. Called on any thread,
+   * possibly before {@link #onStart}. It must not use the application's state.
+   */
+  SnapshotVerifier snapshotVerifier(Hash stateCommitment);
+
+  /**
+   * Replaces the state with a snapshot, atomically: after a failure or a crash, the state is the
+   * old one or the new one (A5). Called on the application thread, which it may block, at the same
+   * points as {@link SnapshotApplication#restore}.
+   *
+   * @param at the final block after which the snapshot was taken
+   * @param chunks the verified chunks, which the node closes once the stage has completed
+   */
+  CompletionStage<Void> restore(Block at, SnapshotChunks chunks);
+}

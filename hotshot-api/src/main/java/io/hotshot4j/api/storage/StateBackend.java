@@ -1,0 +1,62 @@
+package io.hotshot4j.api.storage;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Stores the state of a replicated state machine, as numbered records and one head. The head holds
+ * the height and the commitment, and refers to the records. All contents are opaque.
+ *
+ * <p>One thread calls {@link #head} and {@link #write}. Any thread may {@link #read}, concurrently
+ * with a write, and sees all writes that have returned. Calls may block. A backend should retry
+ * after transient failures, because the node stops if it cannot apply a block.
+ */
+public interface StateBackend extends AutoCloseable {
+  /** The maximum size of a record: 2 MiB. */
+  int MAX_RECORD_BYTES = 2 << 20;
+
+  /** Returns the head of the last write, or empty if there was none. This is the first call. */
+  Optional<Bytes> head() throws IOException;
+
+  /** Returns those of the records that exist, by id. There are 1 to 32 ids. */
+  Map<Long, Bytes> read(List<Long> ids) throws IOException;
+
+  /**
+   * Applies an update atomically: removes records, then adds records, and replaces the head. A
+   * crash may lose the latest updates, but only as a whole, because the node repeats their blocks.
+   *
+   * @throws IOException if it fails, or if the stored head is not the expected one
+   */
+  void write(Update update) throws IOException;
+
+  /** Releases what the backend has opened. */
+  @Override
+  default void close() {}
+
+  /**
+   * One atomic change.
+   *
+   * @param expected the current head. Any other means that a second node writes to this backend, or
+   *     that it has lost updates
+   * @param head the new head, of at most 1 KiB, which differs from all earlier ones
+   * @param height the height in that head, for display to operators
+   * @param commitment the commitment in that head, for display to operators
+   * @param removed ranges of ids, which may be very large and need not be in use
+   * @param added records with unused ids, which may be negative
+   */
+  record Update(
+      Optional<Bytes> expected,
+      Bytes head,
+      BlockHeight height,
+      Hash commitment,
+      List<Range> removed,
+      Map<Long, Bytes> added) {}
+
+  /** The ids from {@code first} to {@code last}, both included. */
+  record Range(long first, long last) {}
+}

@@ -1,0 +1,68 @@
+package io.hotshot4j.state;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.request.Applied;
+import io.hotshot4j.state.request.Request;
+import io.hotshot4j.state.request.RequestException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * A running node of a replicated state machine. Thread-safe.
+ *
+ * <p>Every returned future completes, at the latest 10 s after the {@linkplain
+ * StateBuilder#requestLifetime request's lifetime}. Failures are {@link RequestException}s.
+ * Cancelling a future does not withdraw its transaction. Queries and dependent actions run on a
+ * small pool of the node's threads, so one that blocks delays other callers, but not consensus.
+ *
+ * @param <R> the type of the state machine's results
+ */
+public interface ReplicatedState<R> extends AutoCloseable {
+  /**
+   * Begins to configure a node.
+   *
+   * @param backend this node's own {@link Backend}, which the node closes
+   */
+  static <R> StateBuilder<R> builder(StateMachine<R> machine, StateBackend backend) {
+    return new StateBuilder<>(machine, backend);
+  }
+
+  /**
+   * Executes a transaction once, and completes when its block is final and applied on this node.
+   * Two calls with equal bytes run twice, and concurrent calls run in any order. Does not block.
+   */
+  CompletableFuture<Applied<R>> execute(Transaction transaction);
+
+  /**
+   * Executes a request, or reports its outcome if it has run before. It is safe to repeat this call
+   * at any node.
+   */
+  CompletableFuture<Applied<R>> execute(Request request);
+
+  /** Signs a request with this node's key, without submitting it. */
+  Request prepare(Transaction transaction);
+
+  /**
+   * Runs a query on one version of the decided state. If the query throws or the backend cannot be
+   * read, the future fails with that exception.
+   */
+  <T> CompletableFuture<T> read(Consistency consistency, Function<StateView, T> query);
+
+  /** Returns whether the node is fit to serve clients and, if not, why. */
+  NodeReadiness readiness();
+
+  /** Returns a summary of the applied state. */
+  StateSummary summary();
+
+  /** Returns the consensus node, for its status, events, epochs and metrics. */
+  HotShotNode engine();
+
+  /** Stops the node, fails pending calls and closes the backend. Idempotent. */
+  @Override
+  void close();
+}

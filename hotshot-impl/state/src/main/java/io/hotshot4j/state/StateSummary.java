@@ -1,0 +1,16 @@
+package io.hotshot4j.state;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
+
+/** Describes the state after one block. */
+public interface StateSummary {
+  /** Returns the block's height. */
+  BlockHeight height();
+
+  /** Returns the commitment to the state, which is equal on all nodes at the same height. */
+  Hash commitment();
+
+  /** Returns the total length of all keys and values, including those of the library. */
+  long bytes();
+}

@@ -1,0 +1,106 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.api.app.SnapshotChunks;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.state.internal.exec.Executed;
+import io.hotshot4j.state.internal.exec.Reading;
+import io.hotshot4j.state.internal.exec.RequestTable;
+import io.hotshot4j.state.internal.store.BackendException;
+import io.hotshot4j.state.internal.store.Lru;
+import io.hotshot4j.state.internal.store.Version;
+import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.internal.trie.ChunkWriter;
+import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.machine.StateView;
+import java.io.IOException;
+import java.lang.ref.SoftReference;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Answers questions about the applied blocks. Any thread. */
+public final class DecidedState<R> {
+  private static final int REMEMBERED_RESULTS = 16_384;
+
+  private final Versions versions;
+
+  /** For retries. The size of a result is unknown, so it must not be able to fill the heap. */
+  private final Lru<Hash, SoftReference<Executed<R>>> results =
+      new Lru<>(REMEMBERED_RESULTS, any -> 1);
+
+  /**
+   * What one version of the state knows about a request.
+   *
+   * @param isExpired whether it is too old for the state to remember it for certain
+   */
+  public record Trace<R>(Optional<Executed<R>> executed, boolean isExpired) {}
+
+  DecidedState(Versions versions) {
+    this.versions = versions;
+  }
+
+  /** Returns the height of the last applied block. */
+  public BlockHeight height() {
+    return versions.current().height();
+  }
+
+  /** Returns the timestamp of the last applied block. */
+  public long millis() {
+    return versions.current().millis();
+  }
+
+  /** Returns the latest version, whose entries must not be read. */
+  public Version version() {
+    return versions.current();
+  }
+
+  /** Runs a query on the latest version. */
+  public <T> T read(Function<StateView, T> query) {
+    try (Versions.Pin pin = versions.pin()) {
+      return Reading.run(pin.version().trie(), pin.version().height(), query);
+    }
+  }
+
+  /** Looks a request up. */
+  public Trace<R> trace(Envelope request) {
+    try (Versions.Pin pin = versions.pin()) {
+      Optional<Executed<R>> executed =
+          Optional.ofNullable(results.get(request.id()))
+              .map(SoftReference::get)
+              .filter(known -> !known.height().isAfter(pin.version().height()))
+              .or(() -> RequestTable.find(pin.version().trie(), request));
+      return new Trace<>(executed, request.isExpiredAt(pin.version().millis()));
+    }
+  }
+
+  /** Only a request with one call can be retried. */
+  void remember(List<Executed<R>> executed) {
+    for (Executed<R> each : executed) {
+      if (each.results().size() == 1) {
+        results.put(each.request(), new SoftReference<>(each));
+      }
+    }
+  }
+
+  SnapshotChunks openSnapshot() {
+    Versions.Pin pin = versions.pin();
+    ChunkWriter writer = new ChunkWriter(pin.version().trie());
+    return new SnapshotChunks() {
+      @Override
+      public Optional<Bytes> next() throws IOException {
+        try {
+          return writer.next();
+        } catch (BackendException e) {
+          throw new IOException(e.getMessage(), e);
+        }
+      }
+
+      @Override
+      public void close() {
+        pin.close();
+      }
+    };
+  }
+}

@@ -1,0 +1,349 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.api.DivergenceException;
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BlockStamp;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.SnapshotChunks;
+import io.hotshot4j.api.app.SnapshotVerifier;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.exec.BlockRun;
+import io.hotshot4j.state.internal.exec.Committees;
+import io.hotshot4j.state.internal.exec.Executed;
+import io.hotshot4j.state.internal.exec.Layer;
+import io.hotshot4j.state.internal.exec.Slot;
+import io.hotshot4j.state.internal.store.BackendException;
+import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.internal.trie.ChunkReader;
+import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.machine.StateMachine;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a state machine as the engine's application.
+ *
+ * <p>If the node has lost its consensus storage, the stored state is ahead of the chain. It is then
+ * kept, and blocks are skipped until the chain reaches it and confirms it.
+ */
+public final class StateApplication<R> implements StreamingSnapshotApplication {
+  /** Validation waits while more decided blocks are unapplied, so that layers do not pile up. */
+  static final int MAX_UNAPPLIED = 8;
+
+  /** The running node. */
+  public interface Host<R> {
+    /** Returns the height up to which blocks are decided. */
+    BlockHeight decidedHeight();
+
+    /** Reports an applied block. Must not block. */
+    void onApplied(Block block, List<Executed<R>> executed);
+
+    /** Reports that the blocks up to this one were skipped with a snapshot. Must not block. */
+    void onRestored(Block block);
+  }
+
+  final Speculation<R> speculation;
+  private final Versions versions;
+  private final Signatures signatures;
+  private final DecidedState<R> decided;
+  private final LongSupplier nanoTime;
+  private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
+  private volatile @Nullable EpochHistory epochs;
+  private volatile @Nullable Host<R> host;
+  private volatile boolean isAhead;
+
+  /**
+   * Opens the state in a backend, or creates it.
+   *
+   * @throws HotShotException if the backend cannot be used, or {@code genesis} throws
+   */
+  public StateApplication(
+      StateMachine<R> machine,
+      StateBackend backend,
+      Genesis genesis,
+      CryptoSuite crypto,
+      long cacheBytes,
+      LongSupplier nanoTime) {
+    this.versions = new Versions(backend, genesis, crypto.signer().publicKey(), cacheBytes);
+    this.signatures = new Signatures(genesis, crypto.verifier());
+    this.speculation = new Speculation<>(machine, versions, signatures);
+    this.decided = new DecidedState<>(versions);
+    this.nanoTime = nanoTime;
+    if (decided.height().equals(BlockHeight.GENESIS)) {
+      versions.replace(genesis.block(), initialState(machine, genesis));
+    }
+  }
+
+  private Trie initialState(StateMachine<R> machine, Genesis genesis) {
+    try {
+      return BlockRun.genesis(
+          machine, signatures.verifier, genesis, versions.current().trie().nodes());
+    } catch (RuntimeException e) {
+      // Failure policy: the node does not start.
+      throw new HotShotException("The state machine's genesis failed at height 0: " + e, e);
+    }
+  }
+
+  /** Starts to report to a node. Any thread. */
+  public void attach(Host<R> running) {
+    host = running;
+  }
+
+  public DecidedState<R> decided() {
+    return decided;
+  }
+
+  public Signatures signatures() {
+    return signatures;
+  }
+
+  /** Returns why this node does not propose a request, if so. Any thread. */
+  public Optional<String> quarantined(Envelope request) {
+    return speculation.quarantine.reason(request.id());
+  }
+
+  /** Returns why the chain has not confirmed the stored state yet, if so. Any thread. */
+  public Optional<String> doubt() {
+    return isAhead
+        ? Optional.of(
+            ("the state at height %s in %s is ahead of this node's chain, and waits for the network"
+                    + " to confirm it; a new network needs an empty database")
+                .formatted(decided.height(), versions))
+        : Optional.empty();
+  }
+
+  @Override
+  public void setEpochHistory(EpochHistory history) {
+    epochs = history;
+  }
+
+  @Override
+  public BlockHeight onStart(BlockHeight lastDecided) {
+    isAhead = decided.height().isAfter(lastDecided);
+    return isAhead ? lastDecided : decided.height();
+  }
+
+  @Override
+  public Optional<Hash> stateCommitmentAtStart() {
+    return isAhead ? Optional.empty() : Optional.of(versions.current().trie().commitment());
+  }
+
+  @Override
+  public Optional<Committee> committee(StateRef after) {
+    if (after.reference() instanceof Trie trie) {
+      return Committees.named(trie);
+    }
+    return isAhead ? Optional.empty() : Committees.named(versions.current().trie());
+  }
+
+  /** Does not read the backend, because the replica's thread calls it. */
+  @Override
+  public Optional<String> objectionTo(Transaction transaction) {
+    return objection(transaction, request -> false);
+  }
+
+  @Override
+  public Optional<String> objectionToPending(Transaction transaction) {
+    return objection(transaction, request -> decided.trace(request).executed().isPresent());
+  }
+
+  private Optional<String> objection(Transaction transaction, Predicate<Envelope> hasRun) {
+    try {
+      Envelope request = signatures.open(transaction);
+      if (request.isExpiredAt(decided.millis())) {
+        return Optional.of(request + " has expired");
+      }
+      return hasRun.test(request) ? Optional.of(request + " has been executed") : Optional.empty();
+    } catch (DecodeException e) {
+      return Optional.of("not a valid request: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
+    // The rest of the time is for the commitment.
+    long deadline = nanoTime.getAsLong() + context.timeLeft().toNanos() / 4;
+    Block parent = context.parent();
+    Epoch epoch = parent.leaf().epoch();
+    Membership members = membership(parent.header().end().isPresent() ? epoch.next() : epoch);
+    Slot slot =
+        new Slot(
+            parent.commitment(),
+            parent.height().next(),
+            stamp.timestampMillis(),
+            members,
+            context.view());
+    try {
+      return CompletableFuture.completedStage(
+          speculation.build(slot, context.pending(), () -> nanoTime.getAsLong() - deadline > 0));
+    } catch (DecodeException | HotShotException e) {
+      return CompletableFuture.failedStage(e);
+    }
+  }
+
+  @Override
+  public CompletionStage<Verdict> validate(ProposedBlock proposed) {
+    if (mustWait(proposed.block())) {
+      CompletableFuture<Void> applied = new CompletableFuture<>();
+      postponed.add(() -> applied.complete(null));
+      return applied.thenCompose(next -> validate(proposed));
+    }
+    try {
+      Trie after =
+          proposed.block().commitment().equals(versions.current().leaf())
+              ? versions.current().trie()
+              : execute(proposed.block(), proposed.payload()).trie();
+      return CompletableFuture.completedStage(
+          Verdict.accept(new StateRef(after.commitment(), after)));
+    } catch (DecodeException e) {
+      return CompletableFuture.completedStage(Verdict.reject(String.valueOf(e.getMessage())));
+    } catch (HotShotException e) {
+      return CompletableFuture.failedStage(doubt().map(HotShotException::new).orElse(e));
+    }
+  }
+
+  private boolean mustWait(Block block) {
+    long limit = decided.height().value() + MAX_UNAPPLIED;
+    Host<R> node = host;
+    return block.height().value() > limit && node != null && node.decidedHeight().value() > limit;
+  }
+
+  private Layer<R> execute(Block block, Payload payload) throws DecodeException {
+    Leaf leaf = block.leaf();
+    long millis = block.header().timestampMillis();
+    Slot slot =
+        new Slot(leaf.parent(), leaf.height(), millis, membership(leaf.epoch()), leaf.view());
+    return speculation.execute(block, slot, payload);
+  }
+
+  private Membership membership(Epoch epoch) {
+    return Objects.requireNonNull(epochs).membership(epoch).orElseThrow();
+  }
+
+  @Override
+  public CompletionStage<Void> onDecide(DecidedBlock decision) {
+    Block block = decision.block();
+    try {
+      if (block.height().isAfter(decided.height())) {
+        apply(block, decision.payload());
+      } else if (block.height().equals(decided.height())) {
+        confirm(block.commitment());
+      }
+      return CompletableFuture.completedStage(null);
+    } catch (BackendException e) {
+      return CompletableFuture.failedStage(
+          new HotShotException(
+              "Cannot apply the block at height %s, which a restart will try again: %s"
+                  .formatted(block.height(), e.getMessage()),
+              e));
+    } catch (HotShotException e) {
+      return CompletableFuture.failedStage(e);
+    }
+  }
+
+  /** Requires the stored state to be that after the chain's block at the same height. */
+  private void confirm(Hash leaf) {
+    if (!leaf.equals(versions.current().leaf())) {
+      throw new HotShotException(
+          ("The state at height %s in %s belongs to another chain: it follows block %s, but the"
+                  + " network has decided %s. It is unchanged. Give this node an empty database")
+              .formatted(decided.height(), versions, versions.current().leaf(), leaf));
+    }
+    isAhead = false;
+  }
+
+  private void apply(Block block, Payload payload) {
+    confirm(block.leaf().parent());
+    Layer<R> layer;
+    try {
+      layer = execute(block, payload);
+    } catch (DecodeException e) {
+      throw diverged(block, "rejects the block: " + e.getMessage(), Optional.empty());
+    }
+    Hash computed = layer.trie().commitment();
+    if (!computed.equals(block.header().stateCommitment())) {
+      throw diverged(block, "computes " + computed, Optional.of(computed));
+    }
+    decided.remember(layer.executed());
+    versions.commit(block, layer.trie(), layer.replaced());
+    speculation.prune();
+    onProgress(node -> node.onApplied(block, layer.executed()));
+  }
+
+  private static DivergenceException diverged(Block block, String how, Optional<Hash> computed) {
+    Hash expected = block.header().stateCommitment();
+    return new DivergenceException(
+        ("The state has diverged at height %s: the network has decided %s, but this node %s. Check"
+                + " that the state machine is deterministic and the same on all nodes")
+            .formatted(block.height(), expected, how),
+        block.height(),
+        expected,
+        computed);
+  }
+
+  private void onProgress(Consumer<Host<R>> report) {
+    Optional.ofNullable(host).ifPresent(report);
+    for (int left = postponed.size(); left > 0; left--) {
+      postponed.remove().run();
+    }
+  }
+
+  @Override
+  public SnapshotChunks openSnapshot(DecidedBlock at) throws IOException {
+    if (isAhead) {
+      throw new IOException("the stored state is already at height " + decided.height());
+    }
+    return decided.openSnapshot();
+  }
+
+  @Override
+  public SnapshotVerifier snapshotVerifier(Hash stateCommitment) {
+    return new ChunkReader(stateCommitment);
+  }
+
+  @Override
+  public CompletionStage<Void> restore(Block at, SnapshotChunks chunks) {
+    try {
+      if (at.height().isAfter(decided.height())) {
+        versions.restore(at, chunks);
+        speculation.clear();
+        isAhead = false;
+        onProgress(node -> node.onRestored(at));
+      } else if (at.height().equals(decided.height())) {
+        confirm(at.commitment());
+      }
+      return CompletableFuture.completedStage(null);
+    } catch (IOException | DecodeException | HotShotException e) {
+      return CompletableFuture.failedStage(e);
+    }
+  }
+}

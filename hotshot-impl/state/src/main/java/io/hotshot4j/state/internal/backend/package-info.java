@@ -1,0 +1,5 @@
+/** The bundled implementations of {@code StateBackend}, which defines their threading. */
+@NullMarked
+package io.hotshot4j.state.internal.backend;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,82 @@
+package io.hotshot4j.state.internal.exec;
+
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.state.internal.trie.Trie;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The committee that the state names, and the members' approvals of another. */
+public final class Committees {
+  private final Overlay state;
+  private final Membership current;
+  private final Verifier keys;
+
+  Committees(Overlay state, Membership current, Verifier keys) {
+    this.state = state;
+    this.current = current;
+    this.keys = keys;
+  }
+
+  /** Returns the committee that a state names. */
+  public static Optional<Committee> named(Trie state) {
+    return state.get(Space.COMMITTEE.prefix()).map(Committees::decode);
+  }
+
+  private static Committee decode(Bytes encoded) {
+    try {
+      return NextEpoch.read(new CanonicalReader(encoded)).committee();
+    } catch (DecodeException e) {
+      throw new IllegalStateException("the state names a malformed committee", e);
+    }
+  }
+
+  private Bytes encode(Committee next) {
+    for (Member member : next.members()) {
+      if (!keys.isValidKey(member.key())) {
+        throw new IllegalArgumentException(member.key() + " is not a valid key for a member");
+      }
+    }
+    return NextEpoch.of(1, next).write(new CanonicalWriter(256)).toBytes();
+  }
+
+  void name(Committee next) {
+    state.set(Space.COMMITTEE.prefix(), Optional.of(encode(next)));
+  }
+
+  /** Approvals are keyed by the member's index, so those of past epochs do not pile up. */
+  boolean approve(PublicKey client, Committee next) {
+    Committee members = current.committee();
+    int index =
+        members
+            .indexOf(client)
+            .orElseThrow(
+                () -> new IllegalArgumentException("only members can approve, not " + client));
+    Hash subject = new CanonicalWriter(256).i64(current.epoch().value()).raw(encode(next)).sha256();
+    Optional<Bytes> approval = Optional.of(Bytes.wrap(subject.toByteArray()));
+    state.set(approvalOf(index), approval);
+    long stake =
+        IntStream.range(0, members.size())
+            .filter(each -> state.get(approvalOf(each)).equals(approval))
+            .mapToLong(each -> members.member(each).stake())
+            .sum();
+    boolean isApproved = stake >= members.quorum();
+    if (isApproved) {
+      name(next);
+    }
+    return isApproved;
+  }
+
+  private static Bytes approvalOf(int member) {
+    return Space.APPROVALS.key(Bytes.ofLong(member));
+  }
+}

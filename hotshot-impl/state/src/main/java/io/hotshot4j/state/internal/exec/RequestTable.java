@@ -1,0 +1,58 @@
+package io.hotshot4j.state.internal.exec;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.internal.wire.Envelope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The executed requests that the state remembers, ordered by their expiry. */
+public final class RequestTable {
+  private RequestTable() {}
+
+  static Bytes key(Envelope request) {
+    return Space.REQUESTS.key(
+        new CanonicalWriter(40).i64(request.expiry()).hash(request.id()).toBytes());
+  }
+
+  /** Stores the height and the statuses, without the trailing ones that are {@code DONE}. */
+  static <R> void add(Overlay state, Envelope request, Executed<R> executed) {
+    List<CallResult<R>> results = executed.results();
+    int count = results.size();
+    while (count > 0 && results.get(count - 1).status() == CallResult.Status.DONE) {
+      count--;
+    }
+    CanonicalWriter value = new CanonicalWriter(Long.BYTES + count).i64(executed.height().value());
+    results.subList(0, count).forEach(each -> value.u8(each.status().ordinal()));
+    state.set(key(request), Optional.of(value.toBytes()));
+  }
+
+  /** Returns what a state remembers of a request. */
+  public static <R> Optional<Executed<R>> find(Trie state, Envelope request) {
+    return state.get(key(request)).map(value -> decode(request, value));
+  }
+
+  private static <R> Executed<R> decode(Envelope request, Bytes value) {
+    List<CallResult<R>> results = new ArrayList<>();
+    for (int at = Long.BYTES; results.size() < request.calls().size(); at++) {
+      results.add(
+          CallResult.of(CallResult.Status.values()[at < value.length() ? value.get(at) : 0]));
+    }
+    BlockHeight height = new BlockHeight(value.slice(0, Long.BYTES).toLong());
+    return new Executed<>(request.id(), height, results);
+  }
+
+  /** Removes up to so many requests that have expired at this block time. */
+  static void prune(Overlay state, long millis, int most) {
+    state
+        .scan(Space.REQUESTS.prefix(), Bytes.EMPTY)
+        .map(Map.Entry::getKey)
+        .takeWhile(key -> key.slice(1, Long.BYTES).toLong() <= millis)
+        .limit(most)
+        .forEach(key -> state.set(key, Optional.empty()));
+  }
+}

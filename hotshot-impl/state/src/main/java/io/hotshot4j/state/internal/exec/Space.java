@@ -1,0 +1,24 @@
+package io.hotshot4j.state.internal.exec;
+
+import io.hotshot4j.api.types.Bytes;
+
+/** The key spaces of the trie. A key starts with the ordinal of its space. */
+enum Space {
+  APPLICATION,
+  REQUESTS,
+  COMMITTEE,
+  APPROVALS;
+
+  /** Returns the trie's key for a key in this space. */
+  Bytes key(Bytes within) {
+    byte[] key = new byte[1 + within.length()];
+    key[0] = (byte) ordinal();
+    within.copyTo(key, 1);
+    return Bytes.wrap(key);
+  }
+
+  /** Returns what all keys of this space start with. */
+  Bytes prefix() {
+    return key(Bytes.EMPTY);
+  }
+}

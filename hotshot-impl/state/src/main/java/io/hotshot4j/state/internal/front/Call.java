@@ -1,0 +1,60 @@
+package io.hotshot4j.state.internal.front;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.exec.CallResult;
+import io.hotshot4j.state.request.Applied;
+import io.hotshot4j.state.request.RequestException;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A transaction whose caller waits. */
+record Call<R>(Transaction transaction, CompletableFuture<Applied<R>> answer) {
+  private record Success<R>(BlockHeight height, @Nullable R value) implements Applied<R> {
+    @Override
+    public boolean hasResult() {
+      return value != null;
+    }
+
+    @Override
+    public R result() {
+      if (value == null) {
+        throw new NoSuchElementException(
+            "the transaction has taken effect at height %s, but this node lacks its result"
+                .formatted(height));
+      }
+      return value;
+    }
+
+    @Override
+    public String toString() {
+      return (value == null ? "applied" : value) + " at height " + height;
+    }
+  }
+
+  int length() {
+    return Payload.encodedLength(transaction);
+  }
+
+  /** Answers the caller, unless the call is postponed. Runs the caller's code. */
+  void complete(BlockHeight height, CallResult<R> result) {
+    switch (result.status()) {
+      case DONE -> answer.complete(new Success<>(height, result.result()));
+      case REFUSED ->
+          fail(RequestException.Reason.REFUSED, "refused the transaction", height, result);
+      case THREW -> fail(RequestException.Reason.THREW, "threw an exception", height, result);
+      case LATER -> {}
+    }
+  }
+
+  private void fail(
+      RequestException.Reason reason, String what, BlockHeight height, CallResult<R> result) {
+    String why = Objects.requireNonNullElse(result.reason(), "this node lacks the details");
+    String message = "the state machine " + what + " at height " + height + ": " + why;
+    answer.completeExceptionally(
+        new RequestException(reason, false, message).initCause(result.thrown()));
+  }
+}

@@ -1,0 +1,34 @@
+package io.hotshot4j.state.internal.front;
+
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.wire.Envelope;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One request on its way, with the callers that wait for it. */
+final class Flight<R> {
+  /** One for each transaction of the request, or all the reads that share a barrier. */
+  final List<Call<R>> calls;
+
+  /** In block time. */
+  final long expiry;
+
+  /** When that should be, on this node's monotonic clock. */
+  final long dueNanos;
+
+  /** Null until it is signed. */
+  @Nullable Envelope request;
+
+  /** Whether it may have run, and been pruned, in blocks that this node has not seen. */
+  boolean isUnobserved;
+
+  Flight(List<Call<R>> calls, long expiry, long dueNanos) {
+    this.calls = calls;
+    this.expiry = expiry;
+    this.dueNanos = dueNanos;
+  }
+
+  List<Transaction> transactions() {
+    return calls.stream().map(Call::transaction).toList();
+  }
+}

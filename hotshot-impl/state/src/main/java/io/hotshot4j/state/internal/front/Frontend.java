@@ -1,0 +1,255 @@
+package io.hotshot4j.state.internal.front;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.app.StateApplication;
+import io.hotshot4j.state.internal.exec.Executed;
+import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.request.Applied;
+import io.hotshot4j.state.request.Request;
+import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.state.request.RequestException.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Admits calls and reads from any thread, and batches them so that one signature covers many. */
+public final class Frontend<R> implements StateApplication.Host<R> {
+  /** A batch stays below what the pool forwards in one view. */
+  private static final int BATCH_BYTES = 60 << 10;
+
+  /** The pause after a batch. A call on an idle node does not wait. */
+  private static final long LINGER_MILLIS = 1;
+
+  private static final long TICK_MILLIS = 250;
+
+  private final Setting<R> node;
+  private final Scheduler scheduler;
+  private final Capacity capacity = new Capacity();
+  private final Flights<R> flights;
+  private final HeightWaits waits;
+
+  // Guarded by this.
+  private final List<Call<R>> calls = new ArrayList<>();
+  private final List<Call<R>> barriers = new ArrayList<>();
+  private boolean isFlushing;
+  private @Nullable String stopped;
+  private Optional<Throwable> failure = Optional.empty();
+
+  private Frontend(Setting<R> node) {
+    this.node = node;
+    this.scheduler = node.scheduler();
+    this.flights = new Flights<>(node, capacity);
+    this.waits = new HeightWaits(node);
+  }
+
+  /** Starts to serve callers, until the engine stops. */
+  public static <R> Frontend<R> start(Setting<R> node) {
+    Frontend<R> frontend = new Frontend<>(node);
+    node.application().attach(frontend);
+    node.engine().termination().thenAccept(end -> frontend.stop(end.cause()));
+    node.scheduler().schedule(TICK_MILLIS, frontend::tick);
+    return frontend;
+  }
+
+  /** Returns a request that is signed by this node. */
+  public Request prepare(Transaction transaction) {
+    Instant expiry = Instant.ofEpochMilli(node.nextExpiry());
+    return Request.sign(node.genesis(), node.signer(), scheduler.nonce(), expiry, transaction);
+  }
+
+  /** Executes a transaction as part of a new request. */
+  public CompletableFuture<Applied<R>> execute(Transaction transaction) {
+    return admit(transaction, false, call -> enqueue(calls, call));
+  }
+
+  /** Executes a request unless it has run before. Verifies its signature on the calling thread. */
+  public CompletableFuture<Applied<R>> execute(Request signed) {
+    Envelope request;
+    try {
+      request = node.application().signatures().open(Transaction.of(signed.encoded()));
+    } catch (DecodeException e) {
+      return failed(Reason.INVALID, false, String.valueOf(e.getMessage()));
+    }
+    if (request.isPrematureAt(node.now())) {
+      String why = "the request expires at %s, but may expire at most 1 hour from now";
+      return failed(Reason.INVALID, true, why.formatted(signed.expiry()));
+    }
+    return admit(
+        signed.transaction(), true, call -> scheduler.execute(() -> flights.follow(call, request)));
+  }
+
+  /** Runs a query once a barrier that is signed after this call has been applied. */
+  public <T> CompletableFuture<T> readLinearizable(Function<StateView, T> query) {
+    return read(
+        () -> admit(Transaction.of(Bytes.EMPTY), false, call -> enqueue(barriers, call)), query);
+  }
+
+  /** Runs a query once this node has applied a height. */
+  public <T> CompletableFuture<T> readAtLeast(BlockHeight height, Function<StateView, T> query) {
+    return read(() -> reach(height), query);
+  }
+
+  private synchronized CompletableFuture<Void> reach(BlockHeight height) {
+    if (stopped != null) {
+      return failed(Reason.UNAVAILABLE, false, stopped);
+    }
+    CompletableFuture<Void> reached = new CompletableFuture<>();
+    if (height.isAfter(node.application().decided().height())) {
+      scheduler.execute(() -> waits.add(height, reached));
+    } else {
+      reached.complete(null);
+    }
+    return reached;
+  }
+
+  private <T> CompletableFuture<T> read(
+      Supplier<CompletableFuture<?>> ready, Function<StateView, T> query) {
+    if (!capacity.tryAcquire(0)) {
+      return CompletableFuture.failedFuture(Capacity.busy(false));
+    }
+    CompletableFuture<?> awaited = ready.get();
+    // The copy keeps a cancellation from skipping the release.
+    return awaited
+        .handleAsync(
+            (any, failed) -> {
+              capacity.release(0);
+              awaited.join();
+              return node.application().decided().read(query);
+            },
+            scheduler::callBack)
+        .copy();
+  }
+
+  private synchronized CompletableFuture<Applied<R>> admit(
+      Transaction transaction, boolean isShared, Consumer<Call<R>> next) {
+    Call<R> call = new Call<>(transaction, new CompletableFuture<>());
+    if (stopped != null) {
+      return failed(Reason.UNAVAILABLE, isShared, stopped);
+    }
+    if (call.length() > node.maxCallBytes()) {
+      String why = "a transaction may have at most %d bytes, not %d";
+      int limit = node.maxCallBytes() - Integer.BYTES;
+      return failed(Reason.INVALID, isShared, why.formatted(limit, transaction.bytes().length()));
+    }
+    if (!capacity.tryAcquire(call.length())) {
+      return CompletableFuture.failedFuture(Capacity.busy(isShared));
+    }
+    next.accept(call);
+    return call.answer();
+  }
+
+  private void enqueue(List<Call<R>> queue, Call<R> call) {
+    queue.add(call);
+    if (!isFlushing) {
+      isFlushing = true;
+      scheduler.execute(this::flush);
+    }
+  }
+
+  private void flush() {
+    List<Call<R>> writes;
+    List<Call<R>> reads;
+    synchronized (this) {
+      writes = drain(calls);
+      reads = drain(barriers);
+      isFlushing = !writes.isEmpty() || !reads.isEmpty();
+      if (isFlushing) {
+        scheduler.schedule(LINGER_MILLIS, this::flush);
+      }
+    }
+    for (int from = 0, until; from < writes.size(); from = until) {
+      until = endOfBatch(writes, from);
+      flights.send(List.copyOf(writes.subList(from, until)), false);
+    }
+    if (!reads.isEmpty()) {
+      flights.send(reads, true);
+    }
+  }
+
+  private int endOfBatch(List<Call<R>> all, int from) {
+    int most = Math.min(Envelope.MAX_CALLS, node.genesis().maxTransactions());
+    int free = Math.min(BATCH_BYTES, node.maxCallBytes()) - all.get(from).length();
+    int until = from + 1;
+    while (until < Math.min(all.size(), from + most) && all.get(until).length() <= free) {
+      free -= all.get(until++).length();
+    }
+    return until;
+  }
+
+  private List<Call<R>> drain(List<Call<R>> queue) {
+    List<Call<R>> all = List.copyOf(queue);
+    queue.clear();
+    return all;
+  }
+
+  private void tick() {
+    synchronized (this) {
+      if (stopped != null) {
+        return;
+      }
+    }
+    scheduler.schedule(TICK_MILLIS, this::tick);
+    flights.tick();
+    waits.tick();
+  }
+
+  /** Fails everything that is pending or comes later. */
+  public synchronized void stop(Optional<Throwable> cause) {
+    if (stopped == null) {
+      String why = "the node has stopped" + cause.map(each -> ": " + each.getMessage()).orElse("");
+      stopped = why;
+      failure = cause;
+      calls.addAll(drain(barriers));
+      List<Call<R>> unsent = drain(calls);
+      scheduler.execute(
+          () -> {
+            flights.fail(unsent, new RequestException(Reason.UNAVAILABLE, false, why));
+            flights.onStopped(why);
+            waits.onStopped(why);
+          });
+    }
+  }
+
+  /** Returns what has stopped the engine, unless it runs or was closed. */
+  public synchronized Optional<Throwable> failure() {
+    return failure;
+  }
+
+  private static <T> CompletableFuture<T> failed(Reason reason, boolean inDoubt, String message) {
+    return CompletableFuture.failedFuture(new RequestException(reason, inDoubt, message));
+  }
+
+  @Override
+  public BlockHeight decidedHeight() {
+    return node.engine().status().decidedHeight();
+  }
+
+  @Override
+  public void onApplied(Block block, List<Executed<R>> executed) {
+    onProgress(() -> flights.onApplied(block, executed));
+  }
+
+  @Override
+  public void onRestored(Block block) {
+    onProgress(() -> flights.onRestored(block));
+  }
+
+  private void onProgress(Runnable report) {
+    scheduler.execute(
+        () -> {
+          report.run();
+          waits.onProgress();
+        });
+  }
+}

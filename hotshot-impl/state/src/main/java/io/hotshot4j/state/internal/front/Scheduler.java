@@ -1,0 +1,22 @@
+package io.hotshot4j.state.internal.front;
+
+/** Threads, time and randomness, which a simulator replaces. Any thread. */
+public interface Scheduler {
+  /** Runs a task on the one thread of this package, in the order of the calls. */
+  void execute(Runnable task);
+
+  /** Runs a task on that thread after a delay. */
+  void schedule(long delayMillis, Runnable task);
+
+  /** Runs a caller's code, which may block, on another thread. */
+  void callBack(Runnable task);
+
+  /** Returns the time since 1970. */
+  long wallMillis();
+
+  /** Returns the time of a monotonic clock. */
+  long nanoTime();
+
+  /** Returns a number that nobody can predict. */
+  long nonce();
+}

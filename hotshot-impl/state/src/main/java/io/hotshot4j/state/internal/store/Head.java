@@ -1,0 +1,65 @@
+package io.hotshot4j.state.internal.store;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.state.internal.trie.Nodes;
+import io.hotshot4j.state.internal.trie.Ref;
+import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.transport.PeerId;
+import java.util.Objects;
+
+/**
+ * The head of a backend.
+ *
+ * @param owner the node that writes to it
+ * @param revision a number that differs for each write
+ * @param nextId the first id above the records of the state
+ * @param firstStale the oldest list of {@link Stale} records
+ * @param nextStale the number of the next such list
+ */
+record Head(
+    Hash genesis,
+    PublicKey owner,
+    long revision,
+    Version version,
+    long nextId,
+    long firstStale,
+    long nextStale) {
+  private static final int FORMAT = 1;
+
+  /** Returns the head of the next write. */
+  Head next(Version after, long id, long first, long next) {
+    return new Head(genesis, owner, revision + 1, after, id, first, next);
+  }
+
+  Bytes encoded() {
+    Ref root = Objects.requireNonNullElse(version.trie().root(), new Ref(Hash.ZERO, 0, 0));
+    CanonicalWriter writer = new CanonicalWriter(256).u8(FORMAT);
+    writer.hash(genesis).bytes(owner.encoded()).i64(revision);
+    root.write(writer).i64(root.id());
+    writer.i64(version.height().value()).hash(version.leaf()).i64(version.millis());
+    return Checksum.seal(writer.i64(nextId).i64(firstStale).i64(nextStale));
+  }
+
+  static Head decode(Bytes encoded, Nodes nodes) throws DecodeException {
+    CanonicalReader reader = Checksum.open(encoded);
+    int format = reader.u8();
+    if (format != FORMAT) {
+      throw new DecodeException("it has format " + format + ", but this release reads " + FORMAT);
+    }
+    Hash genesis = reader.hash();
+    PublicKey owner = new PublicKey(reader.bytes(PeerId.MAX_LENGTH, "length of a key"));
+    long revision = reader.i64();
+    Ref root = Ref.read(reader);
+    root.assign(reader.i64());
+    Trie trie = new Trie(nodes, root.id() == 0 ? null : root);
+    Version version =
+        new Version(new BlockHeight(reader.counter("height")), reader.hash(), reader.i64(), trie);
+    return new Head(genesis, owner, revision, version, reader.i64(), reader.i64(), reader.i64());
+  }
+}

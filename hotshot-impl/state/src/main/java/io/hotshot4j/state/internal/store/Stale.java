@@ -1,0 +1,60 @@
+package io.hotshot4j.state.internal.store;
+
+import io.hotshot4j.api.storage.StateBackend.Range;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.state.internal.trie.Ref;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Lists of the records that a version has replaced. Readers of older versions still need those, so
+ * a later write deletes them. List n is stored as record -n.
+ */
+final class Stale {
+  private static final int RANGES_PER_LIST = 4096;
+
+  private Stale() {}
+
+  /** Returns the ids of these nodes, with adjacent ones merged. */
+  static List<Range> ranges(List<Ref> replaced) {
+    long[] ids = replaced.stream().mapToLong(Ref::id).sorted().toArray();
+    List<Range> ranges = new ArrayList<>();
+    for (int first = 0, last = 0; last < ids.length; last++) {
+      if (last + 1 == ids.length || ids[last + 1] != ids[last] + 1) {
+        ranges.add(new Range(ids[first], ids[last]));
+        first = last + 1;
+      }
+    }
+    return ranges;
+  }
+
+  static List<Bytes> encode(List<Range> ranges) {
+    List<Bytes> lists = new ArrayList<>();
+    for (int from = 0; from < ranges.size(); from += RANGES_PER_LIST) {
+      List<Range> some = ranges.subList(from, Math.min(ranges.size(), from + RANGES_PER_LIST));
+      CanonicalWriter writer = new CanonicalWriter(2 * Long.BYTES * some.size() + Hash.LENGTH);
+      some.forEach(range -> writer.i64(range.first()).i64(range.last()));
+      lists.add(Checksum.seal(writer));
+    }
+    return lists;
+  }
+
+  /** Returns the ranges in a stored list, and the list's own record. */
+  static List<Range> read(StoredNodes records, long list) {
+    List<Range> ranges = new ArrayList<>(List.of(new Range(-list, -list)));
+    try {
+      CanonicalReader reader =
+          Checksum.open(records.read(List.of(-list)).getOrDefault(-list, Bytes.EMPTY));
+      while (reader.remaining() > 0) {
+        ranges.add(new Range(reader.i64(), reader.i64()));
+      }
+    } catch (DecodeException e) {
+      throw records.damaged("record " + -list + ": " + e.getMessage());
+    }
+    return ranges;
+  }
+}

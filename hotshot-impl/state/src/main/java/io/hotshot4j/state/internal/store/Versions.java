@@ -1,0 +1,207 @@
+package io.hotshot4j.state.internal.store;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.app.SnapshotChunks;
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.storage.StateBackend.Range;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.state.internal.trie.Node;
+import io.hotshot4j.state.internal.trie.Ref;
+import io.hotshot4j.state.internal.trie.Trie;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The decided state. Records are never changed, and those of a pinned version are not deleted, so
+ * readers and the writer do not wait for each other.
+ */
+public final class Versions {
+  private final StateBackend backend;
+  private final StoredNodes nodes;
+  private final Set<Pin> pins = new HashSet<>();
+  private volatile Head head;
+  private Optional<Bytes> stored;
+
+  /** Whether an unfinished restore may have left records above those of the state. */
+  private boolean mayHaveLeftovers = true;
+
+  /** Keeps a version readable until it is closed. Any thread. */
+  public final class Pin implements AutoCloseable {
+    private final Head pinned = head;
+
+    private Pin() {}
+
+    public Version version() {
+      return pinned.version();
+    }
+
+    @Override
+    public void close() {
+      synchronized (pins) {
+        pins.remove(this);
+      }
+    }
+  }
+
+  /**
+   * Opens a backend without changing it.
+   *
+   * @throws HotShotException if it cannot be read, or belongs to another chain or node
+   */
+  public Versions(StateBackend backend, Genesis genesis, PublicKey owner, long cacheBytes) {
+    this.backend = backend;
+    this.nodes = new StoredNodes(backend, cacheBytes);
+    Version empty = Version.after(genesis.block(), new Trie(nodes, null));
+    try {
+      stored = backend.head();
+      head =
+          stored.isPresent()
+              ? Head.decode(stored.get(), nodes)
+              : new Head(genesis.hash(), owner, 0, empty, 1, 1, 1);
+    } catch (IOException e) {
+      throw new BackendException("Cannot open " + backend + ": " + e.getMessage(), e);
+    } catch (DecodeException e) {
+      throw new BackendException(
+          "Cannot read the head of " + backend + ": " + e.getMessage() + BackendException.REBUILD);
+    }
+    requireOwn("chain", "genesis", head.genesis(), genesis.hash());
+    requireOwn("node", "key", head.owner(), owner);
+  }
+
+  private void requireOwn(String kind, String name, Object found, Object own) {
+    if (!found.equals(own)) {
+      throw new BackendException(
+          ("The state at height %s in %s belongs to another %s: it has %s %s, but this node has %s."
+                  + " It is unchanged. Give this node its own database, which may be empty")
+              .formatted(current().height(), backend, kind, name, found, own));
+    }
+  }
+
+  /** Returns the latest version. Other threads than the writer must pin it to read its entries. */
+  public Version current() {
+    return head.version();
+  }
+
+  /** Pins the latest version. */
+  public Pin pin() {
+    synchronized (pins) {
+      Pin pin = new Pin();
+      pins.add(pin);
+      return pin;
+    }
+  }
+
+  /** Stores a trie that was derived from the current one by replacing these nodes. */
+  public void commit(Block block, Trie trie, List<Ref> replaced) {
+    save(block, trie, Stale.ranges(replaced));
+    replaced.forEach(ref -> nodes.cache.remove(ref.id()));
+  }
+
+  /** Stores a trie that shares nothing with the current one. */
+  public void replace(Block block, Trie trie) {
+    save(block, trie, everything());
+  }
+
+  private List<Range> everything() {
+    return List.of(new Range(0, head.nextId() - 1));
+  }
+
+  private void save(Block block, Trie trie, List<Range> stale) {
+    Map<Ref, Node> unsaved = new LinkedHashMap<>();
+    collect(trie.root(), unsaved);
+    Map<Long, Bytes> added = new LinkedHashMap<>();
+    unsaved.forEach((ref, node) -> added.put(ref.id(), node.record()));
+    publish(Version.after(block, trie), head.nextId() + added.size(), added, stale);
+    unsaved.forEach(
+        (ref, node) -> {
+          nodes.cache.put(ref.id(), node);
+          ref.onSaved();
+        });
+  }
+
+  private void collect(@Nullable Ref ref, Map<Ref, Node> unsaved) {
+    Node node = ref == null ? null : ref.unsaved();
+    if (ref != null && node != null) {
+      ref.assign(head.nextId() + unsaved.size());
+      unsaved.put(ref, node);
+      for (Ref child : node.children()) {
+        collect(child, unsaved);
+      }
+    }
+  }
+
+  /** Writes a snapshot beside the current state, and switches to it once it is complete. */
+  public void restore(Block at, SnapshotChunks chunks) throws IOException, DecodeException {
+    Staging staging = new Staging(at.header().stateCommitment(), head.nextId());
+    try {
+      while (!staging.fill(chunks)) {
+        Head same = head.next(current(), head.nextId(), head.firstStale(), head.nextStale());
+        write(same, new ArrayList<>(), staging.take());
+      }
+      Version restored = Version.after(at, new Trie(nodes, staging.root()));
+      publish(restored, staging.nextId(), staging.take(), everything());
+    } finally {
+      mayHaveLeftovers = true;
+    }
+  }
+
+  private void publish(Version version, long nextId, Map<Long, Bytes> added, List<Range> stale) {
+    long nextStale = head.nextStale();
+    for (Bytes list : Stale.encode(stale)) {
+      added.put(-nextStale++, list);
+    }
+    // Deleting more lists than were added works off a backlog without a long pause.
+    long firstStale =
+        Math.min(firstNeeded(), head.firstStale() + 2 * (nextStale - head.nextStale()) + 2);
+    List<Range> removed = new ArrayList<>();
+    for (long list = head.firstStale(); list < firstStale; list++) {
+      removed.addAll(Stale.read(nodes, list));
+    }
+    write(head.next(version, nextId, firstStale, nextStale), removed, added);
+  }
+
+  /** The current version counts as pinned, because a reader may pin it during the write. */
+  private long firstNeeded() {
+    synchronized (pins) {
+      long first = head.nextStale();
+      for (Pin pin : pins) {
+        first = Math.min(first, pin.pinned.nextStale());
+      }
+      return first;
+    }
+  }
+
+  private void write(Head next, List<Range> removed, Map<Long, Bytes> added) {
+    if (mayHaveLeftovers) {
+      removed.add(new Range(head.nextId(), Long.MAX_VALUE));
+    }
+    Bytes encoded = next.encoded();
+    Version version = next.version();
+    try {
+      backend.write(
+          new StateBackend.Update(
+              stored, encoded, version.height(), version.trie().commitment(), removed, added));
+    } catch (IOException e) {
+      throw new BackendException("cannot write to " + backend + ": " + e.getMessage(), e);
+    }
+    mayHaveLeftovers = false;
+    stored = Optional.of(encoded);
+    head = next;
+  }
+
+  @Override
+  public String toString() {
+    return backend.toString();
+  }
+}

@@ -1,0 +1,76 @@
+package io.hotshot4j.state.internal.trie;
+
+import io.hotshot4j.api.app.SnapshotVerifier;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Sha256;
+import java.util.ArrayDeque;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Accepts exactly the chunks of {@link ChunkWriter}. Each node's hash is known before it arrives.
+ */
+public final class ChunkReader implements SnapshotVerifier {
+  private final Hash commitment;
+  private boolean hasHeader;
+  private @Nullable Ref root;
+  private ArrayDeque<Ref> expected = new ArrayDeque<>();
+
+  public ChunkReader(Hash commitment) {
+    this.commitment = commitment;
+  }
+
+  /** Returns the root that the first chunk has named; null for an empty trie. */
+  public @Nullable Ref root() {
+    return root;
+  }
+
+  @Override
+  public boolean accept(Bytes chunk) throws DecodeException {
+    return accept(chunk, (ref, node) -> {});
+  }
+
+  /** The same, and passes on each node once it is verified. */
+  public boolean accept(Bytes chunk, BiConsumer<Ref, Node> verified) throws DecodeException {
+    if (!hasHeader) {
+      return acceptHeader(chunk);
+    }
+    if (expected.isEmpty()) {
+      throw new DecodeException("the snapshot is already complete");
+    }
+    ArrayDeque<Ref> rest = expected.clone();
+    int length = 0;
+    while (length < ChunkWriter.CHUNK_BYTES && !rest.isEmpty()) {
+      Ref ref = rest.pop();
+      Node node = Node.decode(chunk.slice(length, chunk.length() - length), ref.hash());
+      length += node.length();
+      for (int i = node.children().size() - 1; i >= 0; i--) {
+        rest.push(node.children().get(i));
+      }
+      verified.accept(ref, node);
+    }
+    if (length != chunk.length()) {
+      throw new DecodeException("the chunk has " + chunk.length() + " bytes instead of " + length);
+    }
+    expected = rest;
+    return rest.isEmpty();
+  }
+
+  private boolean acceptHeader(Bytes chunk) throws DecodeException {
+    if (!Sha256.hash(chunk).equals(commitment)) {
+      throw new DecodeException("the first chunk does not match the commitment " + commitment);
+    }
+    CanonicalReader reader = new CanonicalReader(chunk);
+    reader.raw(chunk.length() - Hash.LENGTH - Long.BYTES);
+    Ref top = Ref.read(reader);
+    if (!top.hash().equals(Hash.ZERO)) {
+      root = top;
+      expected.push(top);
+    }
+    hasHeader = true;
+    return expected.isEmpty();
+  }
+}

@@ -1,0 +1,70 @@
+package io.hotshot4j.state.internal.trie;
+
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refers to a subtree. A new node stays in memory until it is stored, and is loaded by id after.
+ */
+public final class Ref {
+  private final Hash hash;
+  private final long size;
+  private volatile long id;
+  private volatile @Nullable Node unsaved;
+
+  /** Refers to a stored node. */
+  public Ref(Hash hash, long size, long id) {
+    this.hash = hash;
+    this.size = size;
+    this.id = id;
+  }
+
+  /** Refers to a new node. */
+  static Ref to(Node node) {
+    Ref ref = new Ref(node.hash(), node.size(), 0);
+    ref.unsaved = node;
+    return ref;
+  }
+
+  /** Reads what {@link #write} has written. */
+  public static Ref read(CanonicalReader reader) throws DecodeException {
+    return new Ref(reader.hash(), reader.i64(), 0);
+  }
+
+  /** Writes the part that is the same on every node. */
+  public CanonicalWriter write(CanonicalWriter writer) {
+    return writer.hash(hash).i64(size);
+  }
+
+  public Hash hash() {
+    return hash;
+  }
+
+  /** Returns the total length of the subtree's keys and values. */
+  public long size() {
+    return size;
+  }
+
+  /** Returns the id of the node's record, or 0 before it has one. */
+  public long id() {
+    return id;
+  }
+
+  /** Returns the node, unless it has been stored. */
+  public @Nullable Node unsaved() {
+    return unsaved;
+  }
+
+  /** Sets the id of the node's record. */
+  public void assign(long record) {
+    id = record;
+  }
+
+  /** Lets go of the node, whose record has been written. */
+  public void onSaved() {
+    unsaved = null;
+  }
+}

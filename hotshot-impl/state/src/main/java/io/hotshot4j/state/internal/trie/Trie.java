@@ -1,0 +1,114 @@
+package io.hotshot4j.state.internal.trie;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Sha256;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One immutable version of a sorted map. Its shape depends only on its content. */
+public record Trie(Nodes nodes, @Nullable Ref root) {
+  /** Returns the commitment to the content and its total size. */
+  public Hash commitment() {
+    return Sha256.hash(header(root));
+  }
+
+  /** Returns what the commitment is the hash of, and what a snapshot starts with. */
+  static Bytes header(@Nullable Ref root) {
+    Ref top = root == null ? new Ref(Hash.ZERO, 0, 0) : root;
+    return top.write(CanonicalWriter.tagged("hotshot4j/state", 40)).toBytes();
+  }
+
+  /** Returns the total length of all keys and values. */
+  public long size() {
+    return root == null ? 0 : root.size();
+  }
+
+  /** Returns the value of a key. */
+  public Optional<Bytes> get(Bytes key) {
+    for (Ref next = root; next != null; ) {
+      Node node = nodes.load(next);
+      if (node.isLeaf()) {
+        return node.path.equals(key) ? Optional.of(node.value) : Optional.empty();
+      }
+      next = node.child(Node.slot(key, node.depth));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a cursor before the first key that is not less than this one. */
+  public Cursor from(Bytes key) {
+    return new Cursor(this, key);
+  }
+
+  /**
+   * Returns the version after some writes, of which an empty one is a deletion.
+   *
+   * @param replaced receives the nodes of this version that are not in the new one
+   */
+  public Trie with(SortedMap<Bytes, Optional<Bytes>> writes, Consumer<Ref> replaced) {
+    return new Trie(nodes, merge(root, 0, new ArrayList<>(writes.entrySet()), replaced));
+  }
+
+  /** Applies sorted writes to a subtree. All their keys share {@code known} nibbles. */
+  private @Nullable Ref merge(
+      @Nullable Ref old,
+      int known,
+      List<Map.Entry<Bytes, Optional<Bytes>>> writes,
+      Consumer<Ref> replaced) {
+    if (writes.isEmpty()) {
+      return old;
+    }
+    Node node = old == null ? null : nodes.load(old);
+    Bytes first = writes.get(0).getKey();
+    int end = 2 * first.length() + 1;
+    int depth = Node.shared(first, writes.get(writes.size() - 1).getKey(), known, end);
+    if (node != null) {
+      depth = Node.shared(first, node.path, known, Math.min(depth, node.depth));
+      if (old != null && depth == node.depth) {
+        replaced.accept(old);
+      }
+    }
+    if (depth == end) {
+      return writes.get(0).getValue().map(value -> Ref.to(Node.leaf(first, value))).orElse(null);
+    }
+    int slots = 0;
+    List<Ref> children = new ArrayList<>();
+    for (int slot = 0, from = 0; slot < Node.SLOTS; slot++) {
+      int until = from;
+      while (until < writes.size() && Node.slot(writes.get(until).getKey(), depth) == slot) {
+        until++;
+      }
+      Ref child = part(old, node, depth, slot);
+      if (until > from) {
+        child = merge(child, depth + 1, writes.subList(from, until), replaced);
+      }
+      if (child != null) {
+        slots |= 1 << slot;
+        children.add(child);
+      }
+      from = until;
+    }
+    if (children.size() < 2) {
+      return children.isEmpty() ? null : children.get(0);
+    }
+    return Ref.to(Node.branch(first, depth, slots, children));
+  }
+
+  /** Returns the part of a subtree that belongs in one slot of a branch at or above it. */
+  private static @Nullable Ref part(@Nullable Ref ref, @Nullable Node node, int depth, int slot) {
+    if (node == null) {
+      return null;
+    }
+    if (node.depth == depth) {
+      return node.child(slot);
+    }
+    return Node.slot(node.path, depth) == slot ? ref : null;
+  }
+}

@@ -1,0 +1,28 @@
+package io.hotshot4j.state.machine;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Proposer;
+import io.hotshot4j.api.types.PublicKey;
+import java.time.Instant;
+
+/** The block that a transaction is executed in, and its sender. It is the same on every node. */
+public interface BlockInfo {
+  /** Returns the block's height. */
+  BlockHeight height();
+
+  /** Returns the time in the block's header, which is never earlier than that of its parent. */
+  Instant time();
+
+  /** Returns the member that has proposed the block. */
+  Proposer proposer();
+
+  /** Returns the members of the block's epoch. */
+  Committee committee();
+
+  /**
+   * Returns the key that has signed the request with this transaction. Unless a client has signed
+   * it itself, this is the key of the node that it was submitted to.
+   */
+  PublicKey client();
+}

@@ -1,0 +1,47 @@
+package io.hotshot4j.state.machine;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Read access to one version of the state. Keys are ordered as unsigned bytes, and a string stands
+ * for its UTF-8 encoding. A view is valid only on the thread and during the call that it is given
+ * to.
+ */
+public interface StateView {
+  /** Returns the height of the block that this state belongs to. */
+  BlockHeight height();
+
+  /** Returns the value of a key. */
+  Optional<Bytes> get(Bytes key);
+
+  /** Returns the value of a key. */
+  default Optional<Bytes> get(String key) {
+    return get(Bytes.ofUtf8(key));
+  }
+
+  /** Returns the number that {@link Store#putLong} has stored, or 0 if the key is absent. */
+  default long getLong(String key) {
+    return get(key).map(Bytes::toLong).orElse(0L);
+  }
+
+  /**
+   * Returns the entries whose keys start with a prefix and are not less than {@code from}, in
+   * order. The stream is lazy, so {@code limit} bounds its cost. A transaction may write while it
+   * scans; the scan then sees the writes to keys that it has not reached yet.
+   */
+  Stream<Map.Entry<Bytes, Bytes>> scan(Bytes prefix, Bytes from);
+
+  /** Returns the entries whose keys start with a prefix, which may be empty. */
+  default Stream<Map.Entry<Bytes, Bytes>> scan(Bytes prefix) {
+    return scan(prefix, prefix);
+  }
+
+  /** Returns the entries whose keys start with a prefix, which may be empty. */
+  default Stream<Map.Entry<Bytes, Bytes>> scan(String prefix) {
+    return scan(Bytes.ofUtf8(prefix));
+  }
+}

@@ -1,0 +1,68 @@
+package io.hotshot4j.state.machine;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+
+/** The state as one transaction sees and changes it. Reads include its own writes. */
+public interface Store extends StateView {
+  /** The maximum size of a key. */
+  int MAX_KEY_BYTES = 256;
+
+  /** The maximum size of a value: 1 MiB. */
+  int MAX_VALUE_BYTES = 1 << 20;
+
+  /**
+   * Sets the value of a key. Both may be empty.
+   *
+   * @throws IllegalArgumentException if the key or the value is too large
+   */
+  void put(Bytes key, Bytes value);
+
+  /** Sets the value of a key. */
+  default void put(String key, Bytes value) {
+    put(Bytes.ofUtf8(key), value);
+  }
+
+  /** Stores a number as 8 big-endian bytes. */
+  default void putLong(String key, long value) {
+    put(key, Bytes.ofLong(value));
+  }
+
+  /**
+   * Adds to the number at a key, and returns the sum.
+   *
+   * @throws ArithmeticException if it overflows
+   */
+  default long add(String key, long amount) {
+    long sum = Math.addExact(getLong(key), amount);
+    putLong(key, sum);
+    return sum;
+  }
+
+  /** Removes a key if it is present. */
+  void delete(Bytes key);
+
+  /** Removes a key if it is present. */
+  default void delete(String key) {
+    delete(Bytes.ofUtf8(key));
+  }
+
+  /**
+   * Names the members that should run the network. They take over once they are ready. Naming the
+   * current members withdraws a change. Check who asks for this first: any node can submit a
+   * transaction, including a faulty one.
+   *
+   * @throws IllegalArgumentException if a key is not valid
+   */
+  void nameCommittee(Committee next);
+
+  /**
+   * Records that the {@linkplain BlockInfo#client client}, a current member, approves a committee,
+   * and names it once a quorum has. A member's approval replaces its earlier one, and lapses when
+   * the epoch ends.
+   *
+   * @return whether a quorum has approved it
+   * @throws IllegalArgumentException if the client is not a member, or a key is not valid
+   */
+  boolean approveCommittee(Committee next);
+}

@@ -1,0 +1,26 @@
+package io.hotshot4j.state.request;
+
+import io.hotshot4j.api.types.BlockHeight;
+
+/**
+ * A transaction that has taken effect, and whose block is final and applied on this node.
+ *
+ * @param <R> the type of the result
+ */
+public interface Applied<R> {
+  /** Returns the height of its block. */
+  BlockHeight height();
+
+  /**
+   * Returns whether this node has the result. Results are not part of the state, so a node lacks
+   * one if it has skipped the block with a snapshot, or if a retry comes after it has forgotten it.
+   */
+  boolean hasResult();
+
+  /**
+   * Returns what the state machine has returned.
+   *
+   * @throws java.util.NoSuchElementException unless {@link #hasResult}
+   */
+  R result();
+}

@@ -1,0 +1,18 @@
+/** A replicated state machine in one method, built on the public API of the engine. */
+@SuppressWarnings("module") // The simulator is built after this module.
+module io.hotshot4j.state {
+  requires static transitive org.jspecify;
+  requires transitive io.hotshot4j.crypto;
+  requires transitive io.hotshot4j.runtime;
+  requires transitive java.sql;
+  requires io.hotshot4j.storage;
+  requires org.slf4j;
+
+  exports io.hotshot4j.state;
+  exports io.hotshot4j.state.machine;
+  exports io.hotshot4j.state.request;
+  exports io.hotshot4j.state.internal.app to
+      io.hotshot4j.runtimesim;
+  exports io.hotshot4j.state.internal.front to
+      io.hotshot4j.runtimesim;
+}
