@@ -5,6 +5,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Availability;
@@ -157,6 +158,12 @@ public record NodeComponents(
         options.retrieval());
   }
 
+  /** Whether the application has either kind of snapshots. */
+  public boolean supportsSnapshots() {
+    return application instanceof SnapshotApplication
+        || application instanceof StreamingSnapshotApplication;
+  }
+
   /** Why the node cannot continue its chain from a later snapshot, if so. */
   public Optional<String> objectionToSnapshots() {
     if (!(application instanceof SnapshotApplication)) {
@@ -184,7 +191,7 @@ public record NodeComponents(
                 + " must use the same suite");
       }
     }
-    if (options.snapshotEvery() > 0 && !(application instanceof SnapshotApplication)) {
+    if (options.snapshotEvery() > 0 && !supportsSnapshots()) {
       throw new HotShotException(
           "NodeOptions.withSnapshotEvery is "
               + options.snapshotEvery()
