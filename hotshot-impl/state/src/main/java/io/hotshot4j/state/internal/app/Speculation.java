@@ -59,13 +59,14 @@ final class Speculation<R> {
       try {
         if (quarantine.reason(request.id()).isEmpty() && run.add(request).isEmpty()) {
           taken.add(each);
-          if (run.bytesWritten() >= MAX_BYTES_WRITTEN || isTimeUp.getAsBoolean()) {
-            break;
-          }
         }
       } catch (JvmFailure e) {
         quarantine.onFailure(request, e);
-        throw e;
+        run = run(slot, taken); // The failure may have interrupted a write.
+      }
+      if (!taken.isEmpty()
+          && (run.bytesWritten() >= MAX_BYTES_WRITTEN || isTimeUp.getAsBoolean())) {
+        break;
       }
     }
     Draft<R> built = new Draft<>(Payload.of(taken), run.finish());
@@ -88,7 +89,7 @@ final class Speculation<R> {
     }
     Draft<R> own = draft;
     boolean isOwn = own != null && own.layer().slot().equals(slot) && own.payload().equals(payload);
-    layer = own != null && isOwn ? own.layer() : run(slot, payload);
+    layer = own != null && isOwn ? own.layer() : run(slot, payload.transactions()).finish();
     Hash claimed = block.header().stateCommitment();
     Hash computed = layer.trie().commitment();
     if (computed.equals(claimed)) {
@@ -102,9 +103,9 @@ final class Speculation<R> {
     return layer;
   }
 
-  private Layer<R> run(Slot slot, Payload payload) throws DecodeException {
+  private BlockRun<R> run(Slot slot, List<Transaction> requests) throws DecodeException {
     BlockRun<R> run = begin(slot);
-    for (Transaction each : payload.transactions()) {
+    for (Transaction each : requests) {
       Envelope request = signatures.open(each);
       Optional<String> objection = run.add(request).map(why -> request + " " + why);
       if (objection.isPresent()) {
@@ -112,7 +113,7 @@ final class Speculation<R> {
         throw new DecodeException(objection.get());
       }
     }
-    return run.finish();
+    return run;
   }
 
   private BlockRun<R> begin(Slot slot) {

@@ -1,0 +1,76 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.machine.BlockInfo;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.Store;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A state machine whose transactions are commands, separated by semicolons. */
+public final class Script implements StateMachine<String> {
+  /** Counts the calls of {@link #execute}. */
+  public final AtomicInteger executions = new AtomicInteger();
+
+  /** What the command "local" writes, which differs between nodes. */
+  private final long local;
+
+  public Script(long local) {
+    this.local = local;
+  }
+
+  @Override
+  public void genesis(Store state) {
+    state.putLong("initial", 7);
+  }
+
+  @Override
+  public Outcome<String> execute(Store state, Transaction transaction, BlockInfo block)
+      throws Exception {
+    executions.incrementAndGet();
+    Object result = "";
+    for (String command : transaction.utf8().split("; ")) {
+      String[] words = command.split(" ");
+      if (words[0].equals("never")) {
+        return Outcome.never("as asked");
+      } else if (!words[0].equals("await")) {
+        result = run(words, state, block);
+      } else if (state.get(words[1]).isEmpty()) {
+        return Outcome.later();
+      }
+    }
+    return Outcome.done(result.toString());
+  }
+
+  private Object run(String[] words, Store state, BlockInfo block) throws IOException {
+    return switch (words[0]) {
+      case "add" -> state.add(words[1], Long.parseLong(words[2]));
+      case "local" -> state.add("local", local);
+      case "fill" -> {
+        state.put(words[1], Bytes.wrap(new byte[Integer.parseInt(words[2])]));
+        yield "";
+      }
+      case "clear" -> {
+        state.scan(words[1]).forEach(entry -> state.delete(entry.getKey()));
+        yield "";
+      }
+      case "keys" -> state.scan(words[1]).map(entry -> entry.getKey().utf8()).toList();
+      case "swallow" -> {
+        try {
+          yield state.getLong(words[1]);
+        } catch (RuntimeException e) {
+          yield "swallowed";
+        }
+      }
+      case "info" ->
+          List.of(block.height(), block.time(), block.proposer().index(), block.client());
+      case "approve" -> state.approveCommittee(Driver.committee(Integer.parseInt(words[1])));
+      case "overflow" -> throw new IllegalStateException(new StackOverflowError());
+      case "assert" -> throw new AssertionError("as asked");
+      default -> throw new IOException("unknown command " + words[0]);
+    };
+  }
+}

@@ -1,0 +1,119 @@
+package io.hotshot4j.state.internal.front;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeEvent;
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.Termination;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Transaction;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
+
+/** An engine that only collects submissions, and a scheduler whose time the test advances. */
+final class ManualNode implements HotShotNode, Scheduler {
+  final List<Transaction> pool = new ArrayList<>();
+  final CompletableFuture<Termination> termination = new CompletableFuture<>();
+  SubmitResult answer = SubmitResult.ACCEPTED;
+  boolean wantsBlock;
+
+  private final PriorityQueue<Task> tasks =
+      new PriorityQueue<>(Comparator.comparingLong(Task::due).thenComparingLong(Task::number));
+  private long millis;
+  private long counter;
+
+  private record Task(long due, long number, Runnable action) {}
+
+  void advance(long duration) {
+    long until = millis + duration;
+    while (!tasks.isEmpty() && tasks.element().due() <= until) {
+      millis = tasks.element().due();
+      tasks.remove().action().run();
+    }
+    millis = until;
+  }
+
+  /** Lets the frontend send what it has, and returns everything that it has ever sent. */
+  Transaction[] sent() {
+    advance(2);
+    return pool.toArray(Transaction[]::new);
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    schedule(0, task);
+  }
+
+  @Override
+  public void schedule(long delayMillis, Runnable task) {
+    tasks.add(new Task(millis + delayMillis, counter++, task));
+  }
+
+  @Override
+  public void callBack(Runnable task) {
+    execute(task);
+  }
+
+  @Override
+  public long wallMillis() {
+    return millis;
+  }
+
+  @Override
+  public long nanoTime() {
+    return TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
+  @Override
+  public long nonce() {
+    return counter++;
+  }
+
+  @Override
+  public CompletionStage<SubmitResult> submit(Transaction transaction) {
+    pool.add(transaction);
+    return CompletableFuture.completedStage(answer);
+  }
+
+  @Override
+  public void requestBlock() {
+    wantsBlock = true;
+  }
+
+  @Override
+  public NodeReadiness readiness() {
+    return NodeReadiness.of(NodeReadiness.Reason.NOT_CONNECTED, "no quorum");
+  }
+
+  @Override
+  public CompletionStage<Termination> termination() {
+    return termination;
+  }
+
+  @Override
+  public Flow.Publisher<NodeEvent> events() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public NodeStatus status() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Optional<DecidedBlock> decided(BlockHeight height) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void close() {}
+}
