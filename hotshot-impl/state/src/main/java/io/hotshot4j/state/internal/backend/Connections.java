@@ -1,0 +1,187 @@
+package io.hotshot4j.state.internal.backend;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs work on a connection. A pool gets its connection back after each call, with the same
+ * settings. Unpooled connections are kept, because opening one is slow, and closing the last one
+ * discards an in-memory database.
+ */
+final class Connections {
+  /** Pools wrap or extend these classes. */
+  private static final Set<String> UNPOOLED =
+      Set.of(
+          "org.sqlite.jdbc4.JDBC4Connection",
+          "org.h2.jdbc.JdbcConnection",
+          "org.postgresql.jdbc.PgConnection");
+
+  private static final int SERVER_CONNECTIONS = 4;
+  private static final int SILENCE_MILLIS = 60_000;
+
+  interface Source {
+    Connection open() throws SQLException;
+  }
+
+  interface Work<T> {
+    T run(Connection connection, Dialect dialect) throws SQLException, IOException;
+  }
+
+  private final Source source;
+  private final Deque<Connection> idle = new ArrayDeque<>();
+
+  /** SQLite and H2 get one call at a time, so that readers cannot lock the writer out. */
+  private final Semaphore turns = new Semaphore(1, true);
+
+  private volatile String name;
+  private volatile @Nullable Dialect identified;
+  private boolean closed;
+
+  Connections(Source source, String name) {
+    this.source = source;
+    this.name = name;
+  }
+
+  /** Runs work once, and in one transaction if it writes. */
+  <T> T use(boolean writes, Work<T> work) throws SQLException, IOException, InterruptedException {
+    turns.acquire();
+    try {
+      Connection kept = takeIdle();
+      try (Loan loan = new Loan(kept != null ? kept : source.open())) {
+        return loan.run(writes, work);
+      }
+    } finally {
+      turns.release();
+    }
+  }
+
+  /** One use of a connection. */
+  private final class Loan implements AutoCloseable {
+    private final Connection connection;
+    private boolean changedTimeout;
+    private boolean changedAutoCommit;
+    private boolean inTransaction;
+    private boolean succeeded;
+
+    Loan(Connection connection) {
+      this.connection = connection;
+    }
+
+    <T> T run(boolean writes, Work<T> work) throws SQLException, IOException {
+      Dialect dialect = identify(connection);
+      if (dialect == Dialect.POSTGRESQL && connection.getNetworkTimeout() == 0) {
+        changedTimeout = true;
+        connection.setNetworkTimeout(Runnable::run, SILENCE_MILLIS);
+      }
+      if (writes && connection.getAutoCommit()) {
+        changedAutoCommit = true;
+        connection.setAutoCommit(false);
+      }
+      inTransaction = !connection.getAutoCommit();
+      T result = work.run(connection, dialect);
+      if (writes) {
+        connection.commit();
+        inTransaction = false;
+      }
+      succeeded = true;
+      return result;
+    }
+
+    @Override
+    public void close() {
+      boolean isKept = false;
+      try {
+        isKept = reset() && UNPOOLED.contains(connection.getClass().getName()) && keep(connection);
+      } finally {
+        if (!isKept) {
+          release(connection);
+          // If it broke, the others probably did too, and each could take a timeout to find out.
+          dropIdle();
+        }
+      }
+    }
+
+    /** Returns whether the connection can be used again. */
+    private boolean reset() {
+      try {
+        // If this fails, autocommit must stay off: turning it on would commit half an update.
+        if (inTransaction) {
+          connection.rollback();
+        }
+        if (changedAutoCommit) {
+          connection.setAutoCommit(true);
+        }
+        if (changedTimeout) {
+          connection.setNetworkTimeout(Runnable::run, 0);
+        }
+        return succeeded || connection.isValid(1);
+      } catch (SQLException e) {
+        return false;
+      }
+    }
+  }
+
+  private Dialect identify(Connection connection) throws SQLException, IOException {
+    Dialect dialect = identified;
+    if (dialect == null) {
+      DatabaseMetaData database = connection.getMetaData();
+      String product = database.getDatabaseProductName();
+      dialect =
+          Dialect.named(product)
+              .orElseThrow(
+                  () ->
+                      new IOException(
+                          product
+                              + " is not supported. Use SQLite, H2 or PostgreSQL, or implement StateBackend"));
+      name = JdbcUrls.display(Objects.requireNonNullElse(database.getURL(), product));
+      identified = dialect;
+      if (dialect == Dialect.POSTGRESQL) {
+        turns.release(SERVER_CONNECTIONS - 1);
+      }
+    }
+    return dialect;
+  }
+
+  private synchronized @Nullable Connection takeIdle() throws IOException {
+    if (closed) {
+      throw new IOException("the backend is closed; create a new one for each start of a node");
+    }
+    return idle.poll();
+  }
+
+  private synchronized boolean keep(Connection connection) {
+    return !closed && idle.offerFirst(connection);
+  }
+
+  private synchronized void dropIdle() {
+    idle.forEach(Connections::release);
+    idle.clear();
+  }
+
+  /** Connections that are in use are closed when their call ends. */
+  synchronized void close() {
+    closed = true;
+    dropIdle();
+  }
+
+  private static void release(Connection connection) {
+    try {
+      connection.close();
+    } catch (SQLException e) {
+      // The outcome of the call is already known.
+    }
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

@@ -1,0 +1,49 @@
+package io.hotshot4j.state.internal.backend;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The differences between the supported databases. */
+enum Dialect {
+  /**
+   * An INTEGER key is the row id, which needs no separate index. The savepoint opens a transaction
+   * even if the driver has lost track of its own after a failure.
+   */
+  SQLITE("org.xerial:sqlite-jdbc", "INTEGER", "BLOB", 10_000, List.of("SAVEPOINT hotshot")),
+
+  /** H2 holds the rows of a DELETE on the heap. */
+  H2("com.h2database:h2", "BIGINT", "VARBINARY", 16, List.of()),
+
+  /**
+   * A plan cached while the table was small must not scan it, and a broken connection must not keep
+   * the head locked. Both settings end with the transaction.
+   */
+  POSTGRESQL(
+      "org.postgresql:postgresql",
+      "BIGINT",
+      "BYTEA",
+      1_000,
+      List.of(
+          "SET LOCAL enable_seqscan = off; SET LOCAL idle_in_transaction_session_timeout = '30s'"));
+
+  final String driver;
+  final String idType;
+  final String bytesType;
+  final int rowsPerDelete;
+  final List<String> beforeWrite;
+
+  Dialect(
+      String driver, String idType, String bytesType, int rowsPerDelete, List<String> beforeWrite) {
+    this.driver = driver;
+    this.idType = idType;
+    this.bytesType = bytesType;
+    this.rowsPerDelete = rowsPerDelete;
+    this.beforeWrite = beforeWrite;
+  }
+
+  /** Finds a dialect by the name of its product or URL scheme. */
+  static Optional<Dialect> named(String name) {
+    return Stream.of(values()).filter(each -> each.name().equalsIgnoreCase(name)).findFirst();
+  }
+}

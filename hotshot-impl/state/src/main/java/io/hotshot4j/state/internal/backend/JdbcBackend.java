@@ -1,0 +1,107 @@
+package io.hotshot4j.state.internal.backend;
+
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.Bytes;
+import java.io.IOException;
+import java.sql.DriverManager;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
+
+/** Keeps the records in a SQL database, with one transaction for each update. */
+public final class JdbcBackend implements StateBackend {
+  private final Connections connections;
+  private final String prefix;
+  private final Tables tables;
+  private final Retries retries;
+
+  JdbcBackend(Connections connections, String prefix, Retries retries) {
+    this.connections = connections;
+    this.prefix = prefix;
+    this.tables = new Tables(prefix);
+    this.retries = retries;
+  }
+
+  /** Returns a backend that connects on first use. */
+  public static JdbcBackend of(DataSource source, String prefix) {
+    // The URL is known only after connecting, and toString of a data source may show its password.
+    String name = "of " + source.getClass().getName();
+    return new JdbcBackend(new Connections(source::getConnection, name), prefix, new Retries());
+  }
+
+  /** Returns a backend that connects on first use. */
+  public static JdbcBackend of(String url, String prefix) {
+    JdbcUrls.check(url);
+    Connections connections =
+        new Connections(() -> DriverManager.getConnection(url), JdbcUrls.display(url));
+    return new JdbcBackend(connections, prefix, new Retries());
+  }
+
+  @Override
+  public Optional<Bytes> head() throws IOException {
+    // Separate calls, because a missing table aborts a transaction of PostgreSQL.
+    Optional<Tables.Row> found = query((connection, dialect) -> tables.findHead(connection));
+    if (found.isPresent()) {
+      return found.get().head();
+    }
+    if (query((connection, dialect) -> tables.hasRecords(connection))) {
+      throw tables.headless();
+    }
+    return transact(tables::create).head();
+  }
+
+  @Override
+  public Map<Long, Bytes> read(List<Long> ids) throws IOException {
+    return query((connection, dialect) -> tables.read(connection, ids));
+  }
+
+  @Override
+  public void write(Update update) throws IOException {
+    AtomicBoolean mayHaveCommitted = new AtomicBoolean();
+    transact(
+        (connection, dialect) -> {
+          Tables.execute(connection, dialect.beforeWrite);
+          // If the commit of an earlier attempt is still running, this waits for its outcome.
+          if (tables.swapHead(connection, update)) {
+            tables.remove(connection, update.removed(), dialect.rowsPerDelete);
+            tables.add(connection, update.added());
+            mayHaveCommitted.set(true);
+          } else {
+            Tables.Row found = tables.head(connection);
+            if (!mayHaveCommitted.get() || !found.head().equals(Optional.of(update.head()))) {
+              throw conflict(found);
+            }
+          }
+          return update;
+        });
+  }
+
+  private static IOException conflict(Tables.Row found) {
+    return new IOException(
+        "its head, at height "
+            + found.height()
+            + ", is not the one that this node last saw."
+            + " If another node uses these tables, give each its own database or table prefix."
+            + " If the database has lost updates in a failover or restore, restart this node");
+  }
+
+  private <T> T query(Connections.Work<T> work) throws IOException {
+    return retries.run(this, () -> connections.use(false, work));
+  }
+
+  private <T> T transact(Connections.Work<T> work) throws IOException {
+    return retries.run(this, () -> connections.use(true, work));
+  }
+
+  @Override
+  public void close() {
+    connections.close();
+  }
+
+  @Override
+  public String toString() {
+    return "the database " + connections + " (tables " + prefix + "*)";
+  }
+}

@@ -1,0 +1,88 @@
+package io.hotshot4j.state.internal.backend;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repeats a database call after transient failures, for a limited time. */
+final class Retries {
+  private static final Logger LOG = LoggerFactory.getLogger(Retries.class);
+  private static final long LIMIT_SECONDS = 60;
+  private static final long MAX_PAUSE_MILLIS = 500;
+
+  interface Attempt<T> {
+    T run() throws SQLException, IOException, InterruptedException;
+  }
+
+  interface Pause {
+    void millis(long millis) throws InterruptedException;
+  }
+
+  private final LongSupplier nanos;
+  private final Pause pause;
+  private final AtomicBoolean failing = new AtomicBoolean();
+
+  Retries() {
+    this(System::nanoTime, Thread::sleep);
+  }
+
+  Retries(LongSupplier nanos, Pause pause) {
+    this.nanos = nanos;
+    this.pause = pause;
+  }
+
+  /** Failures have no cause attached, because a driver's exception may contain the password. */
+  <T> T run(Object database, Attempt<T> attempt) throws IOException {
+    // H2 closes its file for all threads if an interrupted one touches it.
+    boolean interrupted = Thread.interrupted();
+    try {
+      return repeat(database, attempt);
+    } catch (InterruptedException e) {
+      interrupted = true;
+      throw new InterruptedIOException("interrupted while waiting for the database");
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private <T> T repeat(Object database, Attempt<T> attempt)
+      throws IOException, InterruptedException {
+    long firstFailure = 0;
+    for (long wait = 0; ; wait = Math.min(2 * wait + 10, MAX_PAUSE_MILLIS)) {
+      try {
+        T result = attempt.run();
+        if (wait > 0 && failing.getAndSet(false)) {
+          LOG.info("The state backend works again: {}", database);
+        }
+        return result;
+      } catch (SQLException e) {
+        String reason = SqlFailures.describe(e);
+        if (wait == 0) {
+          firstFailure = nanos.getAsLong();
+        }
+        boolean isLate =
+            nanos.getAsLong() - firstFailure >= TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
+        if (isLate || !SqlFailures.isTransient(e)) {
+          failing.set(false);
+          throw new IOException(
+              isLate ? "still failing after " + LIMIT_SECONDS + " s: " + reason : reason);
+        }
+        if (!failing.getAndSet(true)) {
+          LOG.warn(
+              "The state backend is unavailable; retrying for {} s: {}: {}",
+              LIMIT_SECONDS,
+              database,
+              reason);
+        }
+        pause.millis(wait);
+      }
+    }
+  }
+}

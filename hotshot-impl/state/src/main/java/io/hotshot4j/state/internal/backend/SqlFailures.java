@@ -1,0 +1,89 @@
+package io.hotshot4j.state.internal.backend;
+
+import java.sql.SQLException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTransientException;
+import java.util.List;
+
+/** Classifies and describes the errors of drivers and pools. */
+final class SqlFailures {
+  private static final int MAX_MESSAGE = 400;
+
+  /** Prefixes of SQLSTATE. */
+  private static final List<String> TRANSIENT =
+      List.of(
+          "08", // No connection.
+          "40", // A deadlock or a serialization failure.
+          "57", // PostgreSQL is starting or stopping, or has cancelled the statement.
+          "53300", // Too many connections.
+          "55P03", // A lock timeout.
+          "25P03", // The transaction was idle for too long.
+          "90067"); // The connection to an H2 server broke.
+
+  private static final String REJECTED = "08004";
+
+  private SqlFailures() {}
+
+  static boolean isTransient(SQLException failure) {
+    SQLException origin = origin(failure);
+    String state = String.valueOf(origin.getSQLState());
+    String message = String.valueOf(origin.getMessage());
+    if (state.equals(REJECTED) || message.startsWith("No suitable driver")) {
+      return false;
+    }
+    return origin instanceof SQLTransientException
+        || origin instanceof SQLRecoverableException
+        || TRANSIENT.stream().anyMatch(state::startsWith)
+        || message.startsWith("[SQLITE_BUSY")
+        || message.startsWith("[SQLITE_LOCKED");
+  }
+
+  static boolean isMissingTable(SQLException failure) {
+    return String.valueOf(failure.getSQLState()).matches("42P01|42S0[234]")
+        || String.valueOf(failure.getMessage()).contains("no such table");
+  }
+
+  static boolean isMissingColumn(SQLException failure) {
+    return String.valueOf(failure.getSQLState()).matches("42703|42S22")
+        || String.valueOf(failure.getMessage()).contains("no such column");
+  }
+
+  /** Returns one line without secrets, with a remedy if one is known. */
+  static String describe(SQLException failure) {
+    SQLException origin = origin(failure);
+    String line = String.valueOf(origin.getMessage()).lines().findFirst().orElse("");
+    int url = line.indexOf("jdbc:");
+    if (url >= 0) {
+      line = line.substring(0, url) + JdbcUrls.display(line.substring(url));
+    }
+    line = line.replaceFirst("(?i)password=.*|; SQL statement:$", "");
+    String remedy = remedy(origin);
+    return line.substring(0, Math.min(line.length(), MAX_MESSAGE))
+        + (remedy.isEmpty() ? "" : " (" + remedy + ")");
+  }
+
+  private static String remedy(SQLException failure) {
+    if (isMissingTable(failure)) {
+      return "restart the node to rebuild its state in an empty database";
+    }
+    return switch (String.valueOf(failure.getSQLState())) {
+      case "28000", "28P01", REJECTED -> "check the user and the password";
+      case "3D000" -> "create the database first";
+      case "3F000" -> "create the schema, and grant the user USAGE and CREATE on it";
+      case "42501", "90096" ->
+          "the user needs SELECT, INSERT, UPDATE and DELETE on the tables, and the right to create"
+              + " them if they are missing";
+      case "25006", "90097" -> "connect to a database that accepts writes";
+      default -> "";
+    };
+  }
+
+  /** Pools and batches wrap the driver's exception. */
+  private static SQLException origin(SQLException failure) {
+    SQLException origin = failure;
+    while (origin.getCause() instanceof SQLException cause) {
+      origin = cause;
+    }
+    return origin;
+  }
+}

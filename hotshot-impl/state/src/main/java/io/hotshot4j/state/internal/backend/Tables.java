@@ -1,0 +1,194 @@
+package io.hotshot4j.state.internal.backend;
+
+import io.hotshot4j.api.storage.StateBackend.Range;
+import io.hotshot4j.api.storage.StateBackend.Update;
+import io.hotshot4j.api.types.Bytes;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/**
+ * The SQL for the two tables. The head table has one row, which is empty before the first write.
+ */
+final class Tables {
+  private static final int ROWS_PER_BATCH = 1_000;
+  private static final int BYTES_PER_BATCH = 4 << 20;
+
+  private final String head;
+  private final String records;
+
+  /** The head, and the height that is displayed beside it. */
+  record Row(Optional<Bytes> head, long height) {}
+
+  Tables(String prefix) {
+    if (!prefix.matches("[a-z][a-z0-9_]{0,39}")) {
+      throw new IllegalArgumentException(
+          "The table prefix must be a lowercase letter followed by up to 39 lowercase letters,"
+              + " digits and underscores, such as node1_, but is '"
+              + prefix
+              + "'");
+    }
+    this.head = prefix + "head";
+    this.records = prefix + "records";
+  }
+
+  /** Returns the head row if there is one. The table may be missing. */
+  Optional<Row> findHead(Connection connection) throws SQLException, IOException {
+    return hasRows(connection, head, "id, height, commitment, head")
+        ? Optional.of(head(connection))
+        : Optional.empty();
+  }
+
+  boolean hasRecords(Connection connection) throws SQLException, IOException {
+    return hasRows(connection, records, "id, content");
+  }
+
+  private static boolean hasRows(Connection connection, String table, String columns)
+      throws SQLException, IOException {
+    try (Statement select = connection.createStatement();
+        ResultSet rows = select.executeQuery("SELECT " + columns + " FROM " + table + " LIMIT 1")) {
+      return rows.next();
+    } catch (SQLException e) {
+      if (SqlFailures.isMissingColumn(e)) {
+        throw new IOException(
+            "the table " + table + " belongs to another application; choose another table prefix");
+      } else if (SqlFailures.isMissingTable(e)) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  /** Can be repeated after a crash, since H2 commits each CREATE separately. */
+  Row create(Connection connection, Dialect dialect) throws SQLException, IOException {
+    String create = "CREATE TABLE IF NOT EXISTS %s (id " + dialect.idType + " PRIMARY KEY, %s)";
+    execute(
+        connection,
+        List.of(
+            create.formatted(records, "content " + dialect.bytesType + " NOT NULL"),
+            create.formatted(
+                head, "height BIGINT, commitment VARCHAR(66), head " + dialect.bytesType),
+            "INSERT INTO %s (id) SELECT 1 WHERE NOT EXISTS (SELECT 1 FROM %1$s)".formatted(head)));
+    return head(connection);
+  }
+
+  static void execute(Connection connection, List<String> statements) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (String sql : statements) {
+        statement.execute(sql);
+      }
+    }
+  }
+
+  Row head(Connection connection) throws SQLException, IOException {
+    try (Statement select = connection.createStatement();
+        ResultSet rows =
+            select.executeQuery("SELECT head, height FROM " + head + " WHERE id = 1")) {
+      if (!rows.next()) {
+        throw headless();
+      }
+      return new Row(Optional.ofNullable(rows.getBytes(1)).map(Bytes::wrap), rows.getLong(2));
+    }
+  }
+
+  IOException headless() {
+    return new IOException(
+        ("%s has no head for the rows of %s. If the tables are this node's, drop both and restart"
+                + " it to rebuild the state; otherwise choose another table prefix")
+            .formatted(head, records));
+  }
+
+  /** Replaces the head if it is the expected one, and locks it until the transaction ends. */
+  boolean swapHead(Connection connection, Update update) throws SQLException {
+    String sql =
+        "UPDATE " + head + " SET height = ?, commitment = ?, head = ? WHERE id = 1 AND head ";
+    try (PreparedStatement swap =
+        connection.prepareStatement(sql + (update.expected().isPresent() ? "= ?" : "IS NULL"))) {
+      swap.setLong(1, update.height().value());
+      swap.setString(2, update.commitment().toString());
+      swap.setBytes(3, update.head().toByteArray());
+      if (update.expected().isPresent()) {
+        swap.setBytes(4, update.expected().get().toByteArray());
+      }
+      return swap.executeUpdate() == 1;
+    }
+  }
+
+  /** The ids are literals, so that PostgreSQL plans for the current size of the table. */
+  Map<Long, Bytes> read(Connection connection, List<Long> ids) throws SQLException {
+    StringJoiner sql =
+        new StringJoiner(",", "SELECT id, content FROM " + records + " WHERE id IN (", ")");
+    ids.forEach(id -> sql.add(id.toString()));
+    Map<Long, Bytes> found = new HashMap<>();
+    try (Statement select = connection.createStatement();
+        ResultSet rows = select.executeQuery(sql.toString())) {
+      while (rows.next()) {
+        found.put(rows.getLong(1), Bytes.wrap(rows.getBytes(2)));
+      }
+    }
+    return found;
+  }
+
+  /** Splits large ranges, which limits the time and memory of each statement. */
+  void remove(Connection connection, List<Range> ranges, int rowsPerDelete) throws SQLException {
+    String within = " FROM " + records + " WHERE id BETWEEN ? AND ?";
+    try (PreparedStatement delete = connection.prepareStatement("DELETE" + within);
+        PreparedStatement split =
+            connection.prepareStatement(
+                "SELECT id" + within + " ORDER BY id LIMIT 1 OFFSET " + rowsPerDelete)) {
+      int batched = 0;
+      for (Range range : ranges) {
+        long first = range.first();
+        long last;
+        do {
+          boolean isSmall = Long.compareUnsigned(range.last() - first, rowsPerDelete) < 0;
+          last = isSmall ? range.last() : endOfSlice(split, first, range.last());
+          delete.setLong(1, first);
+          delete.setLong(2, last);
+          delete.addBatch();
+          if (!isSmall || ++batched % ROWS_PER_BATCH == 0) {
+            delete.executeBatch();
+          }
+          first = last + 1;
+        } while (last < range.last());
+      }
+      delete.executeBatch();
+    }
+  }
+
+  private static long endOfSlice(PreparedStatement split, long first, long last)
+      throws SQLException {
+    split.setLong(1, first);
+    split.setLong(2, last);
+    try (ResultSet rows = split.executeQuery()) {
+      return rows.next() ? rows.getLong(1) - 1 : last;
+    }
+  }
+
+  void add(Connection connection, Map<Long, Bytes> added) throws SQLException {
+    try (PreparedStatement insert =
+        connection.prepareStatement("INSERT INTO " + records + " (id, content) VALUES (?, ?)")) {
+      int rows = 0;
+      int bytes = 0;
+      for (Map.Entry<Long, Bytes> record : added.entrySet()) {
+        insert.setLong(1, record.getKey());
+        insert.setBytes(2, record.getValue().toByteArray());
+        insert.addBatch();
+        bytes += record.getValue().length();
+        if (++rows % ROWS_PER_BATCH == 0 || bytes >= BYTES_PER_BATCH) {
+          insert.executeBatch();
+          bytes = 0;
+        }
+      }
+      insert.executeBatch();
+    }
+  }
+}
