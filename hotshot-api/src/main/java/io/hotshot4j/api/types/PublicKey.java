@@ -17,6 +17,24 @@ public record PublicKey(Bytes encoded) implements Comparable<PublicKey> {
     }
   }
 
+  /**
+   * Parses hex digits as printed by {@link #toString}, in either case and with an optional {@code
+   * 0x}. Only a verifier can tell whether the key is valid in its scheme.
+   *
+   * @throws IllegalArgumentException if the text has another form
+   */
+  public static PublicKey parse(String hex) {
+    try {
+      return new PublicKey(Bytes.ofHex(hex.strip()));
+    } catch (IllegalArgumentException e) {
+      // The text is not repeated, in case it is a private key.
+      throw new IllegalArgumentException(
+          "a public key must be 1 to %s pairs of hex digits (32 for Ed25519): %s"
+              .formatted(PeerId.MAX_LENGTH, e.getMessage()),
+          e);
+    }
+  }
+
   /** Returns the transport identity of the peer with this key. */
   public PeerId toPeerId() {
     return PeerId.of(encoded.toByteArray());

@@ -5,9 +5,9 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
-import io.hotshot4j.examples.sequencer.text.GenesisText;
 import io.hotshot4j.query.TransactionPlace;
 import io.hotshot4j.query.internal.db.ChainReader;
+import io.hotshot4j.storage.GenesisFile;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -41,7 +41,7 @@ final class Following {
     if (Binary.isWanted(context)) {
       Binary.write(context, genesis.encoded());
     } else {
-      context.contentType("application/json").result(GenesisText.of(genesis));
+      context.contentType("application/json").result(GenesisFile.format(genesis));
     }
   }
 

@@ -7,9 +7,9 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
-import io.hotshot4j.examples.sequencer.text.GenesisText;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.storage.GenesisFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -30,7 +30,7 @@ final class SampleFile {
         new CanonicalWriter(16)
             .i64(first)
             .i64(last)
-            .raw(Bytes.ofUtf8(GenesisText.of(genesis)))
+            .raw(Bytes.ofUtf8(GenesisFile.format(genesis)))
             .toBytes());
   }
 

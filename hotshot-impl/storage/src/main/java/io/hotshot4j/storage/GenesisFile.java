@@ -1,0 +1,240 @@
+package io.hotshot4j.storage;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.storage.internal.json.JsonObject;
+import io.hotshot4j.storage.internal.json.JsonParser;
+import io.hotshot4j.storage.internal.json.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Function;
+
+/**
+ * Reads and writes a {@link Genesis} as JSON:
+ *
+ * <pre>{@code
+ * {
+ *   "chainId": 0,
+ *   "members": [{"key": "<hex digits>", "stake": 1}],
+ *   "maxTransactions": 10000,
+ *   "maxBlockBytes": 4194304,
+ *   "daCommittee": 4,
+ *   "application": "<hex digits>",
+ *   "initialState": "0x...",
+ *   "hash": "0x..."
+ * }
+ * }</pre>
+ *
+ * Only the members' keys are required. The default stake is 1, and the other defaults are those of
+ * {@link Genesis#of}. If {@code hash} is present, it must be the hash of the genesis. Unknown and
+ * duplicate fields are errors.
+ */
+public final class GenesisFile {
+  private static final int MAX_BYTES = 4 << 20;
+  private static final Extension NONE = new Extension() {};
+  private static final Set<String> FIELDS =
+      Set.of(
+          "chainId",
+          "members",
+          "maxTransactions",
+          "maxBlockBytes",
+          "daCommittee",
+          "application",
+          "initialState",
+          "hash");
+
+  /**
+   * An application's additions to the format. Its methods reject a file by throwing an {@link
+   * IllegalArgumentException}.
+   */
+  public interface Extension {
+    /** Parses a member's key. The default accepts keys of any signature scheme. */
+    default PublicKey key(String hex) {
+      return PublicKey.parse(hex);
+    }
+
+    /** Returns the names of the additional string fields that a member may have. */
+    default Set<String> memberFields() {
+      return Set.of();
+    }
+
+    /**
+     * Returns the application's genesis data.
+     *
+     * @param plain the genesis that the standard fields describe
+     * @param members each member's additional fields; a missing field is an empty string
+     */
+    default Bytes application(Genesis plain, List<Map<String, String>> members) {
+      return plain.application();
+    }
+  }
+
+  private GenesisFile() {}
+
+  /**
+   * Reads a file of at most 4 MiB, in UTF-8 or in UTF-16 with a byte order mark.
+   *
+   * @throws HotShotException if the file is unreadable or invalid
+   */
+  public static Genesis read(Path file) {
+    return read(file, NONE);
+  }
+
+  /** Like {@link #read(Path)}, for an extended format. */
+  public static Genesis read(Path file, Extension extension) {
+    try {
+      return parse(TextFile.read(file, MAX_BYTES), extension);
+    } catch (IOException e) {
+      throw new HotShotException("cannot read the genesis file " + file + ": " + describe(e), e);
+    } catch (IllegalArgumentException e) {
+      throw new HotShotException(
+          "the genesis file " + file + " is not valid: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Creates or replaces a file, atomically and durably.
+   *
+   * @throws HotShotException if that fails
+   */
+  public static void write(Path file, Genesis genesis) {
+    try {
+      TextFile.write(file, format(genesis));
+    } catch (IOException e) {
+      throw new HotShotException("cannot write the genesis file " + file + ": " + describe(e), e);
+    }
+  }
+
+  /** The message of a subclass is often only a path. */
+  private static String describe(IOException e) {
+    return String.valueOf(e.getClass().equals(IOException.class) ? e.getMessage() : e);
+  }
+
+  /** Returns the content of a genesis file, including the hash. */
+  public static String format(Genesis genesis) {
+    StringJoiner members = new StringJoiner(", ", "[ ", " ]");
+    for (Member member : genesis.committee().members()) {
+      members.add(
+          "{\n    \"key\" : \"%s\",\n    \"stake\" : %s\n  }"
+              .formatted(member.key(), member.stake()));
+    }
+    StringJoiner fields = new StringJoiner(",\n  ", "{\n  ", "\n}\n");
+    fields.add("\"chainId\" : " + genesis.chainId());
+    fields.add("\"members\" : " + members);
+    fields.add("\"maxTransactions\" : " + genesis.maxTransactions());
+    fields.add("\"maxBlockBytes\" : " + genesis.maxBlockBytes());
+    if (genesis.availability().isDispersed()) {
+      fields.add("\"daCommittee\" : " + genesis.availability().committeeSize());
+    }
+    fields.add("\"application\" : \"" + genesis.application().toHex() + '"');
+    if (!genesis.initialState().equals(Hash.ZERO)) {
+      fields.add("\"initialState\" : \"" + genesis.initialState() + '"');
+    }
+    return fields.add("\"hash\" : \"" + genesis.hash() + '"').toString();
+  }
+
+  /**
+   * Parses the content of a genesis file.
+   *
+   * @throws IllegalArgumentException if it is invalid
+   */
+  public static Genesis parse(String text) {
+    return parse(text, NONE);
+  }
+
+  /** Like {@link #parse(String)}, for an extended format. */
+  public static Genesis parse(String text, Extension extension) {
+    JsonObject root = new JsonObject(JsonParser.parse(text), "the genesis");
+    root.allowOnly(FIELDS);
+    List<Entry> entries = new ArrayList<>();
+    for (Object member : root.list("members")) {
+      entries.add(entry(member, "member " + entries.size(), extension));
+    }
+    Genesis plain = withSettings(Genesis.of(committee(entries)), root);
+    Genesis genesis =
+        plain.withApplication(
+            extension.application(plain, entries.stream().map(Entry::additions).toList()));
+    String hash = root.text("hash");
+    if (!hash.isEmpty() && !hash.equalsIgnoreCase(genesis.hash().toString())) {
+      throw new IllegalArgumentException(
+          "'hash' is %s, but the other fields have hash %s: correct or remove it"
+              .formatted(JsonObject.shorten(hash), genesis.hash()));
+    }
+    return genesis;
+  }
+
+  private record Entry(Member member, Map<String, String> additions) {}
+
+  private static Entry entry(Object value, String name, Extension extension) {
+    JsonObject member = new JsonObject(value, name);
+    Set<String> known = new HashSet<>(extension.memberFields());
+    known.addAll(List.of("key", "stake"));
+    if (member.has("ethereum") && !known.contains("ethereum")) {
+      // The usual advice for an unknown field would lead to another genesis.
+      throw new IllegalArgumentException(
+          name
+              + " has an 'ethereum' field, which is part of the genesis but only the sequencer can"
+              + " read; use the genesis.json in a sequencer's state directory instead");
+    }
+    member.allowOnly(known);
+    try {
+      Map<String, String> additions = new HashMap<>();
+      extension.memberFields().forEach(field -> additions.put(field, member.text(field)));
+      PublicKey key = extension.key(member.text("key"));
+      return new Entry(new Member(key, member.number("stake", 1, 0, Long.MAX_VALUE)), additions);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(name + ", " + e.getMessage(), e);
+    }
+  }
+
+  private static Committee committee(List<Entry> entries) {
+    if (entries.isEmpty()) {
+      throw new IllegalArgumentException(
+          "'members' must be a list of {\"key\", \"stake\"} objects");
+    }
+    try {
+      return Committee.of(entries.stream().map(Entry::member).toList());
+    } catch (ArithmeticException e) {
+      throw new IllegalArgumentException("the total stake is too large: " + e.getMessage(), e);
+    }
+  }
+
+  private static Genesis withSettings(Genesis defaults, JsonObject root) {
+    int most = Integer.MAX_VALUE;
+    int daCommittee = (int) root.number("daCommittee", 0, 1, defaults.committee().size());
+    return defaults
+        .withChainId(root.number("chainId", 0, 0, Long.MAX_VALUE))
+        .withMaxTransactions(
+            (int) root.number("maxTransactions", defaults.maxTransactions(), 0, most))
+        .withMaxBlockBytes((int) root.number("maxBlockBytes", defaults.maxBlockBytes(), 0, most))
+        .withAvailability(daCommittee == 0 ? Availability.ALL : Availability.committee(daCommittee))
+        .withApplication(hex(root, "application", Bytes::ofHex, "pairs of hex digits"))
+        .withInitialState(
+            root.has("initialState")
+                ? hex(root, "initialState", Hash::parse, "0x and 64 hex digits")
+                : Hash.ZERO);
+  }
+
+  private static <T> T hex(JsonObject root, String field, Function<String, T> parser, String form) {
+    String text = root.text(field);
+    try {
+      return parser.apply(text);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "'" + field + "' is '" + JsonObject.shorten(text) + "', not " + form, e);
+    }
+  }
+}

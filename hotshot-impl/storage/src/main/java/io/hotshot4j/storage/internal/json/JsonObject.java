@@ -1,0 +1,88 @@
+package io.hotshot4j.storage.internal.json;
+
+import io.hotshot4j.storage.internal.json.JsonParser.Literal;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The fields of a parsed object. An {@link IllegalArgumentException} names an invalid one. */
+public final class JsonObject {
+  private static final int MAX_QUOTED = 200;
+
+  private final Map<?, ?> fields;
+  private final String name;
+
+  /** Takes a value from {@link JsonParser}, and its name for messages. */
+  public JsonObject(Object value, String name) {
+    if (!(value instanceof Map<?, ?> map)) {
+      throw new IllegalArgumentException(name + " is not a JSON object");
+    }
+    this.fields = map;
+    this.name = name;
+  }
+
+  /** Throws if there is any other field. */
+  public void allowOnly(Set<String> known) {
+    for (Object field : fields.keySet()) {
+      if (!known.contains(field)) {
+        throw new IllegalArgumentException(
+            "%s has an unknown field '%s'; valid fields are %s"
+                .formatted(name, shorten(field.toString()), new TreeSet<>(known)));
+      }
+    }
+  }
+
+  public boolean has(String field) {
+    return fields.containsKey(field);
+  }
+
+  /** Returns the elements of an array, or none if the field is anything else. */
+  public List<?> list(String field) {
+    return fields.get(field) instanceof List<?> list ? list : List.of();
+  }
+
+  /** Returns a string without surrounding spaces, or an empty one if the field is missing. */
+  public String text(String field) {
+    if (fields.get(field) instanceof String text) {
+      return text.strip();
+    }
+    if (has(field)) {
+      throw invalid(field, "a quoted string");
+    }
+    return "";
+  }
+
+  /** Returns a whole number within limits, or a default if the field is missing. */
+  public long number(String field, long otherwise, long least, long most) {
+    if (!has(field)) {
+      return otherwise;
+    }
+    long number;
+    try {
+      number = Long.parseLong(fields.get(field) instanceof Literal literal ? literal.text() : "");
+    } catch (NumberFormatException e) {
+      throw invalid(field, "a whole number");
+    }
+    if (number < least || number > most) {
+      throw invalid(field, least + " to " + most);
+    }
+    return number;
+  }
+
+  private IllegalArgumentException invalid(String field, String wanted) {
+    Object value = fields.get(field);
+    String found = value instanceof List ? "a list" : "an object";
+    if (value instanceof Literal literal) {
+      found = shorten(literal.text());
+    } else if (value instanceof String text) {
+      found = '"' + shorten(text) + '"';
+    }
+    return new IllegalArgumentException("'" + field + "' is " + found + ", not " + wanted);
+  }
+
+  /** Limits the input that a message repeats. */
+  public static String shorten(String text) {
+    return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
+  }
+}
