@@ -5,7 +5,8 @@ module io.hotshot4j.state {
   requires transitive io.hotshot4j.crypto;
   requires transitive io.hotshot4j.runtime;
   requires transitive java.sql;
-  requires io.hotshot4j.storage;
+  requires transitive io.hotshot4j.storage;
+  requires io.hotshot4j.transport.memory;
   requires org.slf4j;
 
   exports io.hotshot4j.state;

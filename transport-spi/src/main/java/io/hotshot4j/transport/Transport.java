@@ -61,6 +61,13 @@ public interface Transport extends AutoCloseable {
    */
   default void onEpochEnd(ByteBuffer end) {}
 
+  /**
+   * Provides the members of a change that is due, which must be able to connect before their epoch
+   * begins. The set replaces the previous one, and is empty once no change is due. Does not block.
+   * A transport that wraps another must pass this call on.
+   */
+  default void onMembersNamed(Set<PeerId> members) {}
+
   /** Stops delivery and all threads of this transport, and waits for running callbacks. */
   @Override
   void close();

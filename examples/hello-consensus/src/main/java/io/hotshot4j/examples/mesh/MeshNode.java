@@ -1,8 +1,6 @@
 package io.hotshot4j.examples.mesh;
 
-import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
@@ -18,7 +16,6 @@ import io.hotshot4j.transport.tcp.PeerAddress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Flow;
 
 /**
  * Starts a node that connects directly to the other members.
@@ -50,7 +47,6 @@ public record MeshNode(
               .options(options)
               .start();
       // end:start
-      node.events().subscribe(new NamedMembers(node, mesh));
       return node;
     } catch (RuntimeException e) {
       storage.close();
@@ -67,37 +63,5 @@ public record MeshNode(
             .withAddressFile(directory.resolve("peers"));
     return FallbackTransport.of(MeshTransport.open(options), client.transport());
     // end:fallback
-  }
-
-  /** Lets future members connect. Events may be lost, so each one only triggers a look. */
-  private record NamedMembers(HotShotNode node, MeshTransport mesh)
-      implements Flow.Subscriber<NodeEvent> {
-    @Override
-    public void onSubscribe(Flow.Subscription subscription) {
-      subscription.request(Long.MAX_VALUE);
-      admit();
-    }
-
-    @Override
-    public void onNext(NodeEvent event) {
-      admit();
-    }
-
-    private void admit() {
-      // snippet:admit
-      EpochStatus status = node.epochStatus();
-      mesh.admit(
-          status
-              .change()
-              .map(EpochStatus.Change::committee)
-              .orElse(status.membership().committee()));
-      // end:admit
-    }
-
-    @Override
-    public void onError(Throwable failure) {}
-
-    @Override
-    public void onComplete() {}
   }
 }

@@ -65,7 +65,7 @@ enum Part {
   STATE(
       "hotshot-impl/state",
       "state..",
-      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE),
+      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, TRANSPORT_MEMORY),
       List.of("org.slf4j..")),
   SIM(
       "hotshot-impl/testing/sim",

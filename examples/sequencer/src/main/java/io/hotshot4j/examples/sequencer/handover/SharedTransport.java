@@ -98,6 +98,11 @@ final class SharedTransport implements ReportingTransport, Collector.Peers {
   }
 
   @Override
+  public void onMembersNamed(Set<PeerId> members) {
+    transport.onMembersNamed(members);
+  }
+
+  @Override
   public void onEpochEnd(ByteBuffer end) {
     transport.onEpochEnd(end);
   }

@@ -70,6 +70,11 @@ public final class WatchedTransport implements ReportingTransport {
   }
 
   @Override
+  public void onMembersNamed(Set<PeerId> members) {
+    transport.onMembersNamed(members);
+  }
+
+  @Override
   public void onEpochEnd(ByteBuffer end) {
     transport.onEpochEnd(end);
   }

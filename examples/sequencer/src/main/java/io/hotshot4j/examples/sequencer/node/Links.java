@@ -1,9 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.Timing;
-import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
@@ -25,7 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,8 +40,6 @@ final class Links implements AutoCloseable {
 
   private record Cdn(CdnAddress address, CdnConnection connection, CdnClient client) {}
 
-  private record Admitted(Epoch epoch, Committee committee) {}
-
   private final NetworkSettings settings;
   private final Identity identity;
   private final Optional<StateDirectory> state;
@@ -58,9 +52,6 @@ final class Links implements AutoCloseable {
   private final OpenParts parts = new OpenParts();
   private volatile Optional<MeshTransport> mesh = Optional.empty();
   private volatile Optional<FallbackTransport> fallback = Optional.empty();
-
-  /** Touched only by the thread that calls {@link #follow}. */
-  private @Nullable Admitted admitted;
 
   /**
    * Begins to connect to the relay, if there is one.
@@ -256,21 +247,6 @@ final class Links implements AutoCloseable {
                     it ->
                         PeerAddress.parse(it.serverUrls().get(0).replaceFirst("^\\w+://", ""))
                             .host()));
-  }
-
-  /** Lets in the members that a due change names, who must catch up before it can take place. */
-  void follow(EpochStatus status) {
-    Admitted now =
-        new Admitted(
-            status.membership().epoch(),
-            status
-                .change()
-                .map(EpochStatus.Change::committee)
-                .orElse(status.membership().committee()));
-    if (!now.equals(admitted)) {
-      admitted = now;
-      mesh.ifPresent(open -> open.admit(now.committee()));
-    }
   }
 
   /** Returns the path to a peer that is present. A direct link that is in doubt does not count. */

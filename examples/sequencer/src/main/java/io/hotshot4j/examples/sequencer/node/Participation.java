@@ -186,11 +186,7 @@ final class Participation implements AutoCloseable {
         new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
             .sampling(embedded::flush)
             .sampling(this::observeQueries)
-            .begin(
-                () -> {
-                  members.advance();
-                  gateway.epochStatus().ifPresent(links::follow);
-                }));
+            .begin(members::advance));
     node.termination().thenAccept(this::terminated);
   }
 

@@ -27,6 +27,7 @@ import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
 import io.hotshot4j.transport.PeerId;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -171,7 +172,9 @@ public final class DueChange {
     book.setDue(next);
     next.ifPresent(each -> node.allowFramesOf(each.committee()));
     node.members.setNamed(next.map(NextEpoch::committee));
-    loop.call((replica, nanos) -> replica.onNamed(nanos, now == null ? Set.of() : now.peers));
+    Set<PeerId> peers = now == null ? Set.of() : Collections.unmodifiableSet(now.peers);
+    node.components.transport().onMembersNamed(peers);
+    loop.call((replica, nanos) -> replica.onNamed(nanos, peers));
     if (now != null) {
       node.reports.changeDue(now.next);
       check(now);

@@ -1,5 +1,7 @@
 package io.hotshot4j.transport.cdn;
 
+import io.hotshot4j.api.LocalNode;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.cdn.internal.client.RelayClient;
@@ -8,6 +10,9 @@ import java.net.InetAddress;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A node's connection to a CDN server. It gets the network configuration, then carries frames. */
 public final class CdnClient implements AutoCloseable {
@@ -25,6 +30,41 @@ public final class CdnClient implements AutoCloseable {
    */
   public static CdnClient create(CdnClientOptions options, CdnClientListener listener) {
     return new CdnClient(options, listener);
+  }
+
+  /**
+   * Connects a node, blocks until the start signal, and suggests the server's timing to the node. A
+   * new network starts once all members are connected; a member that has run does not wait for the
+   * others.
+   *
+   * @param url the server's address, as for {@link CdnAddress#parse}
+   * @return a transport that closes the client when it is closed
+   * @throws TransportException if the server rejects the node, or the thread is interrupted
+   */
+  public static Transport connect(LocalNode node, String url) {
+    Genesis genesis = node.genesis();
+    CdnAddress server = CdnAddress.parse(url);
+    CdnClientOptions options =
+        CdnClientOptions.of(server, node.crypto().signer(), genesis.chainId());
+    CdnClient client =
+        create(
+            node.hasRun()
+                ? options.withStoredGenesis(genesis)
+                : options.withConfiguredGenesis(genesis),
+            new Logging(server));
+    try {
+      node.suggestTiming(client.network.get().timing());
+      return client.transport();
+    } catch (ExecutionException e) {
+      client.close();
+      throw e.getCause() instanceof TransportException refusal
+          ? refusal
+          : new TransportException("cannot join through " + server + ": " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      client.close();
+      Thread.currentThread().interrupt();
+      throw new TransportException("interrupted while waiting for the CDN server " + server, e);
+    }
   }
 
   /**
@@ -50,6 +90,21 @@ public final class CdnClient implements AutoCloseable {
   @Override
   public void close() {
     relay.close();
+  }
+
+  /** Logs why {@link #connect} waits. */
+  private record Logging(CdnAddress server) implements CdnClientListener {
+    private static final Logger LOG = LoggerFactory.getLogger(CdnClient.class);
+
+    @Override
+    public void onProgress(int connected, int expected) {
+      onNotice(connected + " of " + expected + " members are connected");
+    }
+
+    @Override
+    public void onNotice(String text) {
+      LOG.info("CDN server {}: {}", server, text);
+    }
   }
 
   /** Translates the client's events into the types of this package. */

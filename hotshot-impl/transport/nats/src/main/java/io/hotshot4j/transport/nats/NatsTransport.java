@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.nats;
 
+import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.ReportingTransport;
@@ -7,6 +8,7 @@ import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.nats.internal.Client;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -32,6 +34,11 @@ public final class NatsTransport implements ReportingTransport {
     return new NatsTransport(
         Client.open(
             options.genesis(), options.crypto(), options.access(), options.subjectPrefix()));
+  }
+
+  /** Opens a transport with the default options, for servers that need no credentials file. */
+  public static NatsTransport open(LocalNode node, String... serverUrls) {
+    return open(NatsOptions.of(node.genesis(), node.crypto(), List.of(serverUrls)));
   }
 
   @Override

@@ -156,6 +156,12 @@ public final class FallbackTransport implements ReportingTransport {
   }
 
   @Override
+  public void onMembersNamed(Set<PeerId> members) {
+    first.onMembersNamed(members);
+    second.onMembersNamed(members);
+  }
+
+  @Override
   public void onEpochEnd(ByteBuffer end) {
     first.onEpochEnd(end.duplicate());
     second.onEpochEnd(end.duplicate());

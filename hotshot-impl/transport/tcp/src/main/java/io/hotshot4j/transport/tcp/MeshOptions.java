@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.tcp;
 
+import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
@@ -59,6 +60,12 @@ public final class MeshOptions {
    */
   public static MeshOptions of(Genesis genesis, CryptoSuite crypto) {
     return new MeshOptions(genesis, crypto, new Values());
+  }
+
+  /** Returns the defaults for a node, with the address file {@code peers} if it has a home. */
+  public static MeshOptions of(LocalNode node) {
+    MeshOptions options = of(node.genesis(), node.crypto());
+    return node.home().map(home -> options.withAddressFile(Path.of(home, "peers"))).orElse(options);
   }
 
   private MeshOptions with(Consumer<Values> change) {

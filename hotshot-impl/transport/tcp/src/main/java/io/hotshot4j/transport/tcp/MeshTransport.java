@@ -1,7 +1,7 @@
 package io.hotshot4j.transport.tcp;
 
+import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.transport.InboundHandler;
@@ -15,10 +15,12 @@ import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.transport.tcp.internal.mesh.Counters;
 import io.hotshot4j.transport.tcp.internal.mesh.Mesh;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Connects a node directly to every member over TLS 1.3. Both ends are authenticated by their
@@ -41,6 +43,19 @@ public final class MeshTransport implements ReportingTransport {
     return new MeshTransport(new Mesh(options.settings()));
   }
 
+  /**
+   * Opens a mesh with the {@linkplain MeshOptions#of(LocalNode) defaults for a node}.
+   *
+   * @param port the port for peers, or 0 for the remembered or a free one
+   * @param peers the {@code host:port} of some members, which may include this node
+   * @throws IllegalArgumentException if the port or an address is not valid
+   * @throws TransportException if the port is not available
+   */
+  public static MeshTransport open(LocalNode node, int port, String... peers) {
+    List<PeerAddress> addresses = Stream.of(peers).map(PeerAddress::parse).toList();
+    return open(MeshOptions.of(node).withPort(port).withPeers(addresses));
+  }
+
   /** Returns the interface and port that this node listens on. */
   public PeerAddress address() {
     Endpoint endpoint = mesh.endpoint();
@@ -50,14 +65,6 @@ public final class MeshTransport implements ReportingTransport {
   /** Adds an address to those of {@link MeshOptions#withPeers}. */
   public void addPeer(PeerAddress address) {
     mesh.addPeer(address.endpoint());
-  }
-
-  /**
-   * Treats the members of a change that is due as members, until the next call or the end of the
-   * epoch. Call it on {@code NodeEvent.ChangeDue}, so that they can connect and get ready.
-   */
-  public void admit(Committee named) {
-    mesh.admit(named);
   }
 
   /** Returns who is connected, and the totals so far. */
@@ -103,6 +110,11 @@ public final class MeshTransport implements ReportingTransport {
   @Override
   public void subscribe(Set<Topic> topics) {
     mesh.subscribe(topics);
+  }
+
+  @Override
+  public void onMembersNamed(Set<PeerId> members) {
+    mesh.onMembersNamed(members);
   }
 
   @Override

@@ -24,6 +24,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.SSLServerSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -120,7 +121,7 @@ class MeshAdmissionTest {
     Inbox inbox = Inbox.of(mesh);
     Inbox.of(network.mesh(1));
     inbox.awaitPeers(1);
-    mesh.admit(Networks.committee(0, 5));
+    mesh.onMembersNamed(Set.of(Networks.peer(0), Networks.peer(5)));
     Inbox.of(network.open(network.options(5).withPeers(List.of(mesh.address()))));
     inbox.awaitPeers(1, 5);
     mesh.onEpochEnd(endNaming(0, 6));

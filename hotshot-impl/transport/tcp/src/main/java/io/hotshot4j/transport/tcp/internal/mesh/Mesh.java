@@ -227,7 +227,8 @@ public final class Mesh implements Directory {
     changeRoster(before -> before.followedBy(committee));
   }
 
-  public void admit(Committee named) {
+  public void onMembersNamed(Set<PeerId> members) {
+    Set<PeerId> named = Set.copyOf(members);
     changeRoster(before -> before.naming(named));
   }
 

@@ -24,8 +24,8 @@ record Roster(Committee committee, Set<PeerId> current, Set<PeerId> named, Set<P
     return new Roster(next, peers(next), Set.of(), current);
   }
 
-  Roster naming(Committee next) {
-    return new Roster(committee, current, peers(next), previous);
+  Roster naming(Set<PeerId> next) {
+    return new Roster(committee, current, next, previous);
   }
 
   boolean isMember(PeerId peer) {
