@@ -1,4 +1,4 @@
-// The quick start of the README; examples/guest/run runs it.
+// The example of doc/guide/state-or-application.md; examples/guest/run runs it.
 // snippet:hello
 import io.hotshot4j.api.app.*;
 import io.hotshot4j.api.types.*;

@@ -48,6 +48,7 @@ enum Target {
   NAMESPACES(NamespacesFuzz.class, NamespacesFuzz::fuzzerTestOneInput, NamespacesFuzz::seeds),
   PROOFS(ProofsFuzz.class, ProofsFuzz::fuzzerTestOneInput, ProofsFuzz::seeds),
   DOCUMENTS(DocumentsFuzz.class, DocumentsFuzz::fuzzerTestOneInput, DocumentsFuzz::seeds),
+  STATE(StateFuzz.class, StateFuzz::fuzzerTestOneInput, StateFuzz::seeds),
   VID(VidFuzz.class, VidFuzz::fuzzerTestOneInput, VidFuzz::seeds);
 
   private final Class<?> type;

@@ -8,5 +8,7 @@ public interface Nodes {
   Node load(Ref ref);
 
   /** Returns the children of one branch for a scan, in the same order. */
-  List<Node> loadAll(List<Ref> refs);
+  default List<Node> loadAll(List<Ref> refs) {
+    return refs.stream().map(this::load).toList();
+  }
 }

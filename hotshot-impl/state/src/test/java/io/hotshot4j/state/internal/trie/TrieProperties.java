@@ -34,20 +34,7 @@ class TrieProperties {
   /** Few nibbles, so that keys are often prefixes of each other. */
   private static final byte[] ALPHABET = {0x00, 0x01, 0x10, (byte) 0xf0, (byte) 0xff};
 
-  private static final Trie EMPTY =
-      new Trie(
-          new Nodes() {
-            @Override
-            public Node load(Ref ref) {
-              return Objects.requireNonNull(ref.unsaved());
-            }
-
-            @Override
-            public List<Node> loadAll(List<Ref> refs) {
-              return refs.stream().map(this::load).toList();
-            }
-          },
-          null);
+  private static final Trie EMPTY = new Trie(ref -> Objects.requireNonNull(ref.unsaved()), null);
 
   private static Bytes key(Random random) {
     byte[] key = new byte[random.nextInt(4)];

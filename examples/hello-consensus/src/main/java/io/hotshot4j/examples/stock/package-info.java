@@ -1,0 +1,5 @@
+/** The state machine of {@code doc/guide/state.md}. The node calls it on one thread. */
+@NullMarked
+package io.hotshot4j.examples.stock;
+
+import org.jspecify.annotations.NullMarked;

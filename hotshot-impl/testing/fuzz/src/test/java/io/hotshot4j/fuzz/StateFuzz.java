@@ -1,0 +1,84 @@
+package io.hotshot4j.fuzz;
+
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Sha256;
+import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.state.internal.trie.ChunkReader;
+import io.hotshot4j.state.internal.trie.ChunkWriter;
+import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.internal.wire.Envelope;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** A state machine's requests and snapshot chunks. The first byte selects one. */
+public final class StateFuzz {
+  private static final SigningDomain DOMAIN = new SigningDomain(1, 7, Samples.hash(1));
+  private static final Verifier VERIFIER = Ed25519.verifier();
+  private static final Bytes REQUEST =
+      Envelope.sign(
+              DOMAIN,
+              Ed25519.signer(Samples.KEYS.get(0)),
+              3,
+              60_000,
+              Samples.PAYLOAD.transactions())
+          .toCompletableFuture()
+          .join()
+          .encoded()
+          .bytes();
+  private static final List<Bytes> CHUNKS = chunks();
+
+  private StateFuzz() {}
+
+  /** One execution. Nothing but the genuine request or chunk may be accepted. */
+  public static void fuzzerTestOneInput(byte[] data) {
+    if (data.length == 0) {
+      return;
+    }
+    byte[] body = Samples.behindSelector(data);
+    if (data[0] == 0) {
+      Laws.canonical(body, 64, StateFuzz::signed, accepted -> REQUEST);
+    } else {
+      Laws.canonical(body, 64, StateFuzz::secondChunk, accepted -> CHUNKS.get(1));
+    }
+  }
+
+  private static Hash signed(Bytes encoded) throws DecodeException {
+    Envelope request = Envelope.decode(Transaction.of(encoded));
+    if (!request.isSigned(DOMAIN, VERIFIER)) {
+      throw new DecodeException("the signature is wrong");
+    }
+    return request.id();
+  }
+
+  private static boolean secondChunk(Bytes chunk) throws DecodeException {
+    ChunkReader reader = new ChunkReader(Sha256.hash(CHUNKS.get(0)));
+    reader.accept(CHUNKS.get(0));
+    return reader.accept(chunk);
+  }
+
+  private static List<Bytes> chunks() {
+    SortedMap<Bytes, Optional<Bytes>> content = new TreeMap<>();
+    Stream.of("a", "ab", "b", "xyz")
+        .map(Bytes::ofUtf8)
+        .forEach(key -> content.put(key, Optional.of(key)));
+    Trie empty = new Trie(ref -> Objects.requireNonNull(ref.unsaved()), null);
+    ChunkWriter writer = new ChunkWriter(empty.with(content, none -> {}));
+    return List.of(writer.next().orElseThrow(), writer.next().orElseThrow());
+  }
+
+  /** Inputs to begin with. */
+  public static Map<String, byte[]> seeds() {
+    return Map.of(
+        "request", Samples.selected(0, REQUEST), "chunk", Samples.selected(1, CHUNKS.get(1)));
+  }
+}
