@@ -1,71 +1,81 @@
 package io.hotshot4j.state.internal.app;
 
-import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.state.internal.exec.JvmFailure;
-import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.store.Lru;
 import io.hotshot4j.state.internal.wire.Envelope;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The requests that this node does not propose, because their blocks would fail. One such request
- * would otherwise stall the network until it expires. This affects no block's validity.
+ * The requests that this node no longer proposes, because their blocks fail. One such request could
+ * otherwise halt the network: without decisions, block time stands still and nothing expires.
+ *
+ * <p>Only this node's own failed attempts exclude a request, so a faulty member cannot have one
+ * censored. This affects no block's validity.
  */
 final class Quarantine {
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
   private static final int CAPACITY = 32_768;
 
-  private final Lru<Hash, Set<PublicKey>> disputed = new Lru<>(CAPACITY, Set::size);
-  private final Lru<Hash, String> reasons = new Lru<>(CAPACITY, any -> 1);
+  /** One attempt is enough if the cause is known. */
+  private static final int MAX_ATTEMPTS = 3;
 
-  /** Returns why a request is left out, if it is. Any thread. */
-  Optional<String> reason(Hash request) {
-    return Optional.ofNullable(reasons.get(request));
+  /** Stands for the attempts of a request whose exclusion has been logged. */
+  private static final int LOGGED = MAX_ATTEMPTS + 1;
+
+  private final Lru<Hash, Integer> attempts = new Lru<>(CAPACITY, any -> 1);
+  private final Lru<Hash, String> causes = new Lru<>(CAPACITY, any -> 1);
+
+  /** Returns why blocks with a request have failed, if they have. Any thread. */
+  Optional<String> cause(Hash request) {
+    return Optional.ofNullable(causes.get(request));
+  }
+
+  /** Returns whether to try a request that is still pending, so that all attempts have failed. */
+  boolean admits(Envelope request, BlockHeight height) {
+    int failed = attempts(request);
+    Optional<String> known = cause(request.id());
+    if (failed < (known.isPresent() ? 1 : MAX_ATTEMPTS)) {
+      return true;
+    }
+    String cause =
+        known.orElseGet(
+            () ->
+                "its blocks have failed %d times up to height %s; it may be too slow"
+                    .formatted(failed, height));
+    causes.put(request.id(), cause);
+    if (failed != LOGGED) {
+      attempts.put(request.id(), LOGGED);
+      LOG.error("not proposing {}: {}", request, cause);
+    }
+    return false;
+  }
+
+  void onProposed(Envelope request) {
+    attempts.put(request.id(), attempts(request) + 1);
   }
 
   void onFailure(Envelope request, JvmFailure failure) {
-    LOG.error("not proposing a request: {}", failure.getMessage(), failure);
-    reasons.put(request.id(), String.valueOf(failure.getMessage()));
+    LOG.error("not proposing {}: {}", request, failure.getMessage(), failure);
+    causes.put(request.id(), String.valueOf(failure.getMessage()));
+    attempts.put(request.id(), LOGGED);
   }
 
-  /**
-   * Notes that a block's proposer has computed another state. A faulty one can pretend that, so it
-   * counts once the proposers that disagree about a request must include an honest member.
-   */
-  void onMismatch(Slot slot, List<Hash> requests, String difference) {
-    String reason =
+  /** Notes that this node disagrees with the proposer of a block about these requests. */
+  void onMismatch(BlockHeight height, List<Hash> requests, String difference) {
+    String cause =
         ("the state machine is not deterministic, or the members run different versions of it:"
                 + " at height %s, %s")
-            .formatted(slot.height(), difference);
-    Committee committee = slot.epoch().committee();
-    int excluded = 0;
-    for (Hash request : requests) {
-      Set<PublicKey> proposers =
-          new HashSet<>(Objects.requireNonNullElse(disputed.get(request), Set.of()));
-      proposers.add(slot.proposer().key());
-      disputed.put(request, proposers);
-      if (stake(proposers, committee) >= committee.oneHonest()) {
-        reasons.put(request, reason);
-        excluded++;
-      }
-    }
-    if (excluded > 0) {
-      LOG.error("not proposing {} requests: {}", excluded, reason);
-    }
+            .formatted(height, difference);
+    requests.forEach(request -> causes.put(request, cause));
   }
 
-  private static long stake(Set<PublicKey> keys, Committee committee) {
-    return keys.stream()
-        .flatMapToInt(key -> committee.indexOf(key).stream())
-        .mapToLong(index -> committee.member(index).stake())
-        .sum();
+  private int attempts(Envelope request) {
+    return Objects.requireNonNullElse(attempts.get(request.id()), 0);
   }
 }

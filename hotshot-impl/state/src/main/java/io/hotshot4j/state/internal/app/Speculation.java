@@ -57,8 +57,9 @@ final class Speculation<R> {
     for (Transaction each : pending) {
       Envelope request = signatures.open(each);
       try {
-        if (quarantine.reason(request.id()).isEmpty() && run.add(request).isEmpty()) {
+        if (quarantine.admits(request, slot.height()) && run.add(request).isEmpty()) {
           taken.add(each);
+          quarantine.onProposed(request);
         }
       } catch (JvmFailure e) {
         quarantine.onFailure(request, e);
@@ -96,7 +97,7 @@ final class Speculation<R> {
       byLeaf.put(block.commitment(), layer);
     } else {
       quarantine.onMismatch(
-          slot,
+          slot.height(),
           layer.executed().stream().map(Executed::request).toList(),
           "the proposer computed " + claimed + " and this node " + computed);
     }
@@ -109,7 +110,7 @@ final class Speculation<R> {
       Envelope request = signatures.open(each);
       Optional<String> objection = run.add(request).map(why -> request + " " + why);
       if (objection.isPresent()) {
-        quarantine.onMismatch(slot, List.of(request.id()), objection.get());
+        quarantine.onMismatch(slot.height(), List.of(request.id()), objection.get());
         throw new DecodeException(objection.get());
       }
     }

@@ -126,9 +126,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     return signatures;
   }
 
-  /** Returns why this node does not propose a request, if so. Any thread. */
+  /** Returns why blocks with a request have failed, if they have. Any thread. */
   public Optional<String> quarantined(Envelope request) {
-    return speculation.quarantine.reason(request.id());
+    return speculation.quarantine.cause(request.id());
   }
 
   /** Returns why the chain has not confirmed the stored state yet, if so. Any thread. */

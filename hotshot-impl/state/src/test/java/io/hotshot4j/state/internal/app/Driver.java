@@ -54,7 +54,7 @@ public final class Driver {
   /** The last decided block. */
   public Block tip = GENESIS.block();
 
-  long view;
+  private long view;
   private long sequence;
 
   public Driver(int member) {

@@ -215,16 +215,17 @@ class ExecutionTest {
   }
 
   @Test
-  void aRequestIsLeftOutOnceAnHonestProposerHasDisagreed() {
-    Envelope request = node.request(9, EXPIRY, "local");
-    for (int round = 0; round < 3; round++) {
-      other.view = 4L * round;
-      node.validate(other.build(other.tip, request.encoded()));
+  void aLeaderTriesADisputedRequestOnceAndAnyOtherThreeTimes() {
+    Envelope disputed = node.request(9, EXPIRY, "local");
+    Envelope plain = node.request(9, EXPIRY, "add a 1");
+    node.validate(other.build(other.tip, disputed.encoded()));
+    for (int expected : new int[] {2, 1, 1, 0, 0}) {
+      assertEquals(
+          expected,
+          node.build(node.tip, disputed.encoded(), plain.encoded()).transactions().size());
     }
-    assertEquals(1, node.build(node.tip, request.encoded()).transactions().size());
-    node.validate(other.build(other.tip, request.encoded()));
-    assertEquals(0, node.build(node.tip, request.encoded()).transactions().size());
-    mentions(node.application.quarantined(request), "not deterministic", "height 1");
+    mentions(node.application.quarantined(disputed), "not deterministic", "height 1");
+    mentions(node.application.quarantined(plain), "failed 3 times", "height 1");
   }
 
   @Test
