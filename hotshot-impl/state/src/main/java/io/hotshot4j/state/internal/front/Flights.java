@@ -181,9 +181,11 @@ final class Flights<R> {
         String why = quarantined(flight).orElseGet(() -> node.engine().readiness().detail());
         String message = "the request was not decided in time: " + why;
         fail(flight, Reason.UNAVAILABLE, flight.request != null, message);
-      } else if (now - flight.dueNanos >= 0) {
-        node.engine().requestBlock(); // Block time stands still on an idle network.
       }
+    }
+    if (!open.isEmpty()) {
+      // A request may wait for block time, which stands still on an idle network.
+      node.engine().requestBlock();
     }
   }
 

@@ -68,7 +68,8 @@ class ExecutionTest {
   @Test
   void aRequestRunsOnce() {
     Transaction request = node.request("add a 1");
-    requireExcluded("executed before", request, request);
+    Transaction twice = node.request("add b 1");
+    requireExcluded("executed before", twice, twice);
     DecidedBlock undecided = node.accept(node.build(node.tip, request));
     assertEquals(List.of(), node.build(undecided.block(), request).transactions());
     assertEquals(Optional.empty(), node.application.objectionToPending(request));

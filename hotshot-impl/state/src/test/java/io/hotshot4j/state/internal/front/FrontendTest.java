@@ -134,8 +134,9 @@ class FrontendTest {
   void anExpiryIsCertainOnlyIfTheNodeHasSeenEveryBlock() {
     Request late = front.prepare(Transaction.ofUtf8("add a 1"));
     var waiting = execute("await b");
-    engine.advance(EXPIRY);
+    engine.advance(250);
     assertTrue(engine.wantsBlock);
+    engine.advance(EXPIRY);
     assertFalse(waiting.isDone());
     node.millis = EXPIRY;
     decide();
