@@ -103,6 +103,15 @@ public interface ConsensusStorage extends AutoCloseable {
   }
 
   /**
+   * Returns the store for the chunks of streamed snapshots; empty by default. A storage that has
+   * one must also implement {@link #keepSnapshot}, which records the latest complete file. May be
+   * called before {@link #recover}.
+   */
+  default Optional<SnapshotStore> snapshotStore() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns whether {@link #keepEnd} stores anything; false by default. Without it, the node reads
    * the ends of past epochs from the decided blocks. It then prunes nothing above the first end,
    * and uses no snapshot taken after that end.

@@ -69,6 +69,11 @@ public abstract class ForwardingStorage implements ConsensusStorage {
   }
 
   @Override
+  public Optional<SnapshotStore> snapshotStore() {
+    return storage.snapshotStore();
+  }
+
+  @Override
   public boolean keepsEnds() {
     return storage.keepsEnds();
   }

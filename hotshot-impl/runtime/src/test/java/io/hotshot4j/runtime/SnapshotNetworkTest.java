@@ -12,6 +12,7 @@ import io.hotshot4j.storage.FileStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** C-20: joining a network that has forgotten its first blocks, on real disks. */
@@ -31,6 +33,12 @@ class SnapshotNetworkTest {
 
   @TempDir Path directory;
   private final Map<Integer, Tally> tallies = new TreeMap<>();
+
+  private boolean streams;
+
+  private Tally newTally() {
+    return streams ? new StreamedTally(List.of(300_000, 1)) : new Tally();
+  }
 
   private HotShotNode start(TestNetwork network, int index, Tally tally) throws IOException {
     tallies.put(index, tally);
@@ -79,17 +87,19 @@ class SnapshotNetworkTest {
         () -> tally(one).state.equals(tally(other).state));
   }
 
-  @Test
-  void c20AnObserverAndAWipedMemberBeginWithASnapshot() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void c20AnObserverAndAWipedMemberBeginWithASnapshot(boolean streamed) throws IOException {
+    streams = streamed;
     try (TestNetwork network = TestNetwork.of(4)) {
       network.with(TestNetwork.OPTIONS.withSnapshotEvery(50).withRetainedBlocks(10));
       for (int member = 0; member < 4; member++) {
-        start(network, member, new Tally());
+        start(network, member, newTally());
       }
       driveTo(network, 0, HEIGHT);
       assertTrue(network.node(0).decided(new BlockHeight(1)).isEmpty(), "it has forgotten");
 
-      start(network, OBSERVER, new Tally());
+      start(network, OBSERVER, newTally());
       long anchor = tally(OBSERVER).restoredAt;
       assertTrue(anchor >= 100, "it began at " + anchor);
       driveTo(network, OBSERVER, HEIGHT + 5);
@@ -99,7 +109,7 @@ class SnapshotNetworkTest {
       network.stop(3);
       wipe(3);
       network.with(network.options.withStartMode(StartMode.JOINING));
-      start(network, 3, new Tally());
+      start(network, 3, newTally());
       assertEquals(1, tally(3).restores.get());
       Await.until("it signs", () -> network.node(3).status().role() == Role.MEMBER);
       driveTo(network, 3, HEIGHT + 10);
@@ -108,7 +118,7 @@ class SnapshotNetworkTest {
       // With everything in memory, and with an application that has kept its state.
       network.stop(OBSERVER);
       network.stop(3);
-      start(network, OBSERVER, new Tally());
+      start(network, OBSERVER, newTally());
       assertEquals(1, tally(OBSERVER).restores.get());
       start(network, 3, tally(3));
       assertEquals(1, tally(3).restores.get());
@@ -123,12 +133,14 @@ class SnapshotNetworkTest {
    * record of what it has signed, whether its application has kept its state or not.
    */
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aMemberThatWasAwayForLongGoesOnFromASnapshot(boolean applicationForgets) throws IOException {
+  @CsvSource({"true, false", "false, false", "false, true"})
+  void aMemberThatWasAwayForLongGoesOnFromASnapshot(boolean applicationForgets, boolean streamed)
+      throws IOException {
+    streams = streamed;
     try (TestNetwork network = TestNetwork.of(4)) {
       network.with(TestNetwork.OPTIONS.withSnapshotEvery(50).withRetainedBlocks(10));
       for (int member = 0; member < 4; member++) {
-        start(network, member, new Tally());
+        start(network, member, newTally());
       }
       driveTo(network, 3, 20);
       network.stop(3);
@@ -136,7 +148,7 @@ class SnapshotNetworkTest {
       driveTo(network, 0, HEIGHT);
       assertTrue(network.node(0).decided(new BlockHeight(left + 1)).isEmpty(), "it has forgotten");
 
-      start(network, 3, applicationForgets ? new Tally() : tally(3));
+      start(network, 3, applicationForgets ? newTally() : tally(3));
       assertEquals(Role.MEMBER, network.node(3).status().role());
       // Not just above where it left: its log may hold blocks that it had not applied yet.
       Await.until("it has gone on", () -> network.node(3).status().appliedHeight().value() >= 100);
@@ -153,6 +165,33 @@ class SnapshotNetworkTest {
       start(network, 3, tally(3));
       driveTo(network, 3, HEIGHT + 15);
       assertEquals(1, tally(3).restores.get());
+      awaitSameState(0, 3);
+    }
+  }
+
+  @Test
+  void fetchesASnapshotIfTheStateIsDeletedAndTheStoredOneIsDamaged() throws IOException {
+    streams = true;
+    try (TestNetwork network = TestNetwork.of(4)) {
+      network.with(TestNetwork.OPTIONS.withSnapshotEvery(50).withRetainedBlocks(10));
+      for (int member = 0; member < 4; member++) {
+        start(network, member, newTally());
+      }
+      driveTo(network, 3, HEIGHT);
+      assertTrue(network.node(3).decided(new BlockHeight(1)).isEmpty(), "it has pruned");
+      network.stop(3);
+      try (var files = Files.newDirectoryStream(directory.resolve("node-3"), "snapshot-*")) {
+        for (Path file : files) {
+          byte[] bytes = Files.readAllBytes(file);
+          bytes[bytes.length / 2]++;
+          Files.write(file, bytes);
+        }
+      }
+
+      start(network, 3, newTally());
+
+      assertTrue(tally(3).restores.get() > 1, "the stored snapshot was rejected");
+      driveTo(network, 3, HEIGHT + 10);
       awaitSameState(0, 3);
     }
   }

@@ -3,6 +3,7 @@ package io.hotshot4j.storage;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.RecoveredState;
+import io.hotshot4j.api.storage.SnapshotStore;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.BlockHeight;
@@ -11,6 +12,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.storage.internal.BatchRules;
 import io.hotshot4j.storage.internal.ByteQueue;
+import io.hotshot4j.storage.internal.MemorySnapshotStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -86,6 +88,7 @@ public final class MemoryStorage implements ConsensusStorage {
   private final ByteQueue history = new ByteQueue();
   private final List<Bytes> ends = new ArrayList<>();
   private long decidedBytes;
+  private final SnapshotStore snapshotStore = new MemorySnapshotStore(this::requireOpen);
   private Optional<Bytes> safetyRecord = Optional.empty();
   private Optional<BlockHeight> lastDecided = Optional.empty();
   private BlockHeight pruneHeight = BlockHeight.GENESIS;
@@ -209,6 +212,11 @@ public final class MemoryStorage implements ConsensusStorage {
   }
 
   @Override
+  public Optional<SnapshotStore> snapshotStore() {
+    return Optional.of(snapshotStore);
+  }
+
+  @Override
   public boolean keepsEnds() {
     return true;
   }
@@ -224,7 +232,7 @@ public final class MemoryStorage implements ConsensusStorage {
     return List.copyOf(ends);
   }
 
-  private void requireOpen() throws IOException {
+  private synchronized void requireOpen() throws IOException {
     if (!open) {
       throw new IOException("this memory storage is not open");
     }

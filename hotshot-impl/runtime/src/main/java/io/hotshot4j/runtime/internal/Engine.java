@@ -107,7 +107,7 @@ final class Engine implements DispersedMode.LatePayloads {
     lane = node.lane("app");
 
     // What is stored, and the replica that resumes from it.
-    startup = new Startup(node, lane);
+    startup = new Startup(node, lane, this::fail);
     Recovery.Resume resume = new Recovery(node, startup).resume();
     EpochParts epoch = node.epochs.current();
     guard = resume.guard();
@@ -178,6 +178,9 @@ final class Engine implements DispersedMode.LatePayloads {
     effects.begin(newAttestLane(epoch), epoch.membership().root().view());
     change = new DueChange(node, loop, forwarder, guard, effects::attestLane, named);
     epochSwitch = new EpochSwitch(node, loop, guard, change, this::onEpoch);
+    if (startup.replacesLostSnapshot()) {
+      cursor.repairPrunedBlocks();
+    }
     cursor.watch(change::onApplied);
     decisions.watch(epochSwitch::onDurable);
     snapshotSync =

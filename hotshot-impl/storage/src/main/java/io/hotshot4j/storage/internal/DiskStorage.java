@@ -3,6 +3,7 @@ package io.hotshot4j.storage.internal;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.RecoveredState;
+import io.hotshot4j.api.storage.SnapshotStore;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.BlockHeight;
@@ -232,6 +233,11 @@ public final class DiskStorage implements ConsensusStorage {
   public Optional<Bytes> snapshot() throws IOException {
     requireOpen();
     return SnapshotFile.read(disk);
+  }
+
+  @Override
+  public Optional<SnapshotStore> snapshotStore() {
+    return Optional.of(new DiskSnapshotStore(disk, this::requireOpen));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -45,6 +46,7 @@ public final class ApplyCursor {
   private BlockHeight decided;
   private boolean pending;
   private boolean failed;
+  private boolean repairsPruned;
 
   /** The next block, if the log cannot read it. The application is idle until it arrives. */
   private @Nullable CompletableFuture<FinalBlock> repairing;
@@ -74,6 +76,11 @@ public final class ApplyCursor {
     this.decided = applied;
     this.onApplied = onApplied;
     this.onFailure = onFailure;
+  }
+
+  /** Treats a pruned block like an unreadable one, which peers or a snapshot can replace. */
+  public void repairPrunedBlocks() {
+    repairsPruned = true;
   }
 
   /** Has a watcher told, on the lane, whenever the application's state is that after a block. */
@@ -169,6 +176,10 @@ public final class ApplyCursor {
     Optional<FinalBlock> block;
     try {
       block = cached(height).or(() -> stored(height));
+      if (block.isEmpty() && repairsPruned) {
+        throw new UncheckedIOException(
+            new IOException("it is pruned, and no usable snapshot is stored"));
+      }
     } catch (UncheckedIOException e) {
       CompletableFuture<FinalBlock> requested = repair.get(height, () -> stored(height), e);
       repairing = requested;

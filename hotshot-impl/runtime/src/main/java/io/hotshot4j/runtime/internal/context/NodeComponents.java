@@ -158,16 +158,20 @@ public record NodeComponents(
         options.retrieval());
   }
 
-  /** Whether the application has either kind of snapshots. */
+  /** Whether the application has a kind of snapshots that the storage can hold. */
   public boolean supportsSnapshots() {
     return application instanceof SnapshotApplication
-        || application instanceof StreamingSnapshotApplication;
+        || application instanceof StreamingSnapshotApplication
+            && storage.snapshotStore().isPresent();
   }
 
   /** Why the node cannot continue its chain from a later snapshot, if so. */
   public Optional<String> objectionToSnapshots() {
-    if (!(application instanceof SnapshotApplication)) {
-      return Optional.of("its application does not support snapshots");
+    if (!supportsSnapshots()) {
+      return Optional.of(
+          application instanceof StreamingSnapshotApplication
+              ? "its storage does not support streamed snapshots"
+              : "its application does not support snapshots");
     }
     if (custody.isDispersed()) {
       return Optional.of("snapshots are not supported with dispersed payloads");
@@ -195,7 +199,10 @@ public record NodeComponents(
       throw new HotShotException(
           "NodeOptions.withSnapshotEvery is "
               + options.snapshotEvery()
-              + ", but the application is not a SnapshotApplication. Implement it, or use 0");
+              + (application instanceof StreamingSnapshotApplication
+                  ? ", but the storage cannot hold streamed snapshots. Use FileStorage, implement"
+                      + " ConsensusStorage.snapshotStore, or use 0"
+                  : ", but the application is not a SnapshotApplication. Implement it, or use 0"));
     }
     if (genesis.availability().isDispersed()) {
       checkDispersed();

@@ -88,6 +88,11 @@ public final class Answers {
     return Optional.empty();
   }
 
+  /** Whether a request is for a streamed snapshot of more than this length. Any thread. */
+  boolean isForStreamAbove(Message request, long bytes) {
+    return request instanceof SnapshotRequest wanted && snapshots.isForStreamAbove(wanted, bytes);
+  }
+
   private Optional<Answer> block(BlockRequest request) {
     Optional<BlockRecord> record = log.block(request.leaf());
     Optional<QuorumCertificate> justify = record.flatMap(this::justify);

@@ -29,6 +29,14 @@ public final class Serving {
 
   static final int STRANGER_RANGE_BYTES = 256 << 10;
 
+  /**
+   * The part of the members' rate that non-members together may use for large streamed snapshots.
+   */
+  static final long STREAM_BYTES_PER_SECOND = MEMBER_BYTES_PER_SECOND / 4;
+
+  /** A smaller snapshot arrives soon enough at the usual rate for non-members. */
+  private static final long LARGE_STREAM_BYTES = 16L << 20;
+
   /** What a request costs besides the answer. */
   static final long REQUEST_WORK = 4 << 10;
 
@@ -41,6 +49,8 @@ public final class Serving {
   private final TokenBucket allowance;
   private final Turns ofMembers;
   private final Turns ofStrangers = new Turns(Accounts.MOST, STRANGER_REQUESTS);
+  private final TokenBucket streamAllowance;
+  private final Turns ofStreams = new Turns(Accounts.MOST, MEMBER_REQUESTS);
   private final Loop loop;
 
   /** Begins with nobody waiting. */
@@ -55,6 +65,8 @@ public final class Serving {
     this.strangers = strangers;
     this.allowance =
         new TokenBucket(MEMBER_BURST_BYTES, MEMBER_BYTES_PER_SECOND, scheduling::nanoTime);
+    this.streamAllowance =
+        new TokenBucket(Strangers.BURST_BYTES, STREAM_BYTES_PER_SECOND, scheduling::nanoTime);
     this.ofMembers = new Turns(Integer.MAX_VALUE, MEMBER_REQUESTS);
     this.loop = scheduling.loop("serve", this::turn, onFailure);
     loop.start();
@@ -62,7 +74,10 @@ public final class Serving {
 
   /** Takes a request. Any thread. */
   public void onRequest(PeerId from, Message request) {
-    Turns turns = strangers.include(from) ? ofStrangers : ofMembers;
+    Turns turns = ofMembers;
+    if (strangers.include(from)) {
+      turns = answers.isForStreamAbove(request, LARGE_STREAM_BYTES) ? ofStreams : ofStrangers;
+    }
     if (turns.add(new Turns.Request(strangers.account(from), from, request))) {
       loop.wake();
     } else {
@@ -89,10 +104,24 @@ public final class Serving {
       ofMembers.next(member -> 0).ifPresent(next -> answer(next, MEMBER_RANGE_BYTES));
       return 0;
     }
-    return Math.min(untilStrangers, untilMembers);
+    long untilStreams =
+        ofStreams.nanosUntilNext(
+            account -> Math.max(allowance.nanosUntilOpen(), streamAllowance.nanosUntilOpen()));
+    if (untilStreams == 0) {
+      ofStreams.next(account -> 0).ifPresent(this::answerStream);
+    }
+    return Math.min(untilStreams, Math.min(untilStrangers, untilMembers));
   }
 
-  private void answer(Turns.Request request, int rangeBytes) {
+  private void answerStream(Turns.Request request) {
+    long bytes = send(request, STRANGER_RANGE_BYTES);
+    allowance.take(bytes);
+    streamAllowance.take(bytes);
+    ofStreams.onAnswered(request.account(), bytes);
+  }
+
+  /** Sends the answer, and returns its cost in bytes. */
+  private long send(Turns.Request request, int rangeBytes) {
     PeerId peer = request.from();
     Optional<Answers.Answer> answer;
     try {
@@ -106,6 +135,12 @@ public final class Serving {
       int sent = outbound.answer(peer, answer.get().message());
       bytes += answer.get().work() + Math.max(sent, answer.get().bytes());
     }
+    return bytes;
+  }
+
+  private void answer(Turns.Request request, int rangeBytes) {
+    PeerId peer = request.from();
+    long bytes = send(request, rangeBytes);
     if (strangers.include(peer)) {
       strangers.onAnswered(request.account(), bytes);
       ofStrangers.onAnswered(request.account(), bytes);

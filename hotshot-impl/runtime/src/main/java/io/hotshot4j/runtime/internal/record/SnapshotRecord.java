@@ -15,11 +15,24 @@ import java.util.Optional;
  *
  * @param block the block
  * @param proof why it is final; about this very block
- * @param content what goes over the wire: the block's payload, then the application's state
+ * @param content the block's payload, then the application's state unless that is streamed
+ * @param chunks the file with the state, if it is streamed
  */
-public record SnapshotRecord(Block block, CommitProof proof, Bytes content) {
+public record SnapshotRecord(
+    Block block, CommitProof proof, Bytes content, Optional<Chunks> chunks) {
   private static final int VERSION = 1;
+  private static final int STREAMED_VERSION = 2;
   private static final int LENGTH_BYTES = 4;
+
+  /** A complete file of chunks, and its length in bytes. */
+  public record Chunks(StreamName name, long length) {}
+
+  /** Returns the record of a streamed snapshot. */
+  public static SnapshotRecord streamed(
+      Block block, CommitProof proof, Bytes payload, Chunks chunks) {
+    return new SnapshotRecord(
+        block, proof, of(block, proof, payload, Bytes.EMPTY).content, Optional.of(chunks));
+  }
 
   /**
    * Of a state.
@@ -29,7 +42,10 @@ public record SnapshotRecord(Block block, CommitProof proof, Bytes content) {
   public static SnapshotRecord of(Block block, CommitProof proof, Bytes payload, Bytes state) {
     int length = Math.addExact(LENGTH_BYTES + payload.length(), state.length());
     return new SnapshotRecord(
-        block, proof, new CanonicalWriter(length).bytes(payload).raw(state).toBytes());
+        block,
+        proof,
+        new CanonicalWriter(length).bytes(payload).raw(state).toBytes(),
+        Optional.empty());
   }
 
   /** Most bytes of content in a network. */
@@ -44,6 +60,10 @@ public record SnapshotRecord(Block block, CommitProof proof, Bytes content) {
 
   /** The application's state. */
   public Bytes state() throws DecodeException {
+    if (chunks.isPresent()) {
+      throw new DecodeException(
+          "the snapshot is streamed, so its record does not contain the state");
+    }
     int from = LENGTH_BYTES + payload().length();
     return content.slice(from, content.length() - from);
   }
@@ -68,19 +88,41 @@ public record SnapshotRecord(Block block, CommitProof proof, Bytes content) {
 
   /** The stored form. */
   public Bytes encoded() {
-    CanonicalWriter writer = new CanonicalWriter(1024 + content.length()).u8(VERSION);
-    return proof.write(block.write(writer)).raw(content).toBytes();
+    CanonicalWriter writer =
+        new CanonicalWriter(1024 + content.length())
+            .u8(chunks.isPresent() ? STREAMED_VERSION : VERSION);
+    proof.write(block.write(writer));
+    chunks.ifPresent(
+        file ->
+            writer.u8(file.name().fetched() ? 1 : 0).i64(file.name().height()).i64(file.length()));
+    return writer.raw(content).toBytes();
   }
 
   /** Reads what {@link #encoded} gave. */
   public static SnapshotRecord decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
     int version = reader.u8();
-    if (version != VERSION) {
+    if (version != VERSION && version != STREAMED_VERSION) {
       throw new DecodeException(
-          "unsupported snapshot record version " + version + "; expected " + VERSION);
+          "unsupported snapshot record version " + version + "; expected 1 or 2");
     }
-    return new SnapshotRecord(
-        Block.read(reader), CommitProof.read(reader), reader.raw(reader.remaining()));
+    Block block = Block.read(reader);
+    CommitProof proof = CommitProof.read(reader);
+    if (version == VERSION) {
+      return new SnapshotRecord(block, proof, reader.raw(reader.remaining()), Optional.empty());
+    }
+    int origin = reader.u8();
+    if (origin > 1) {
+      throw new DecodeException("unknown snapshot origin " + origin + "; expected 0 or 1");
+    }
+    var name =
+        new StreamName(origin == 1, reader.counter("height"), block.header().stateCommitment());
+    Chunks chunks = new Chunks(name, reader.counter("length of a snapshot"));
+    Bytes payload = reader.bytes(reader.remaining(), "length of a payload");
+    reader.end();
+    if (payload.length() != block.header().payloadLength()) {
+      throw new DecodeException("the snapshot's payload does not have the length in its header");
+    }
+    return streamed(block, proof, payload, chunks);
   }
 }

@@ -16,6 +16,9 @@ final class Candidate {
   /** Bytes that were discarded because the member changed its offer. */
   long wastedBytes;
 
+  /** How many downloads have ended because the member changed its offer. */
+  int restarts;
+
   /** How many trials it has lost against the current main download. */
   int lostTrials;
 
@@ -30,5 +33,9 @@ final class Candidate {
 
   BlockHeight height() {
     return offer.block().height();
+  }
+
+  boolean hasContentOf(SnapshotResponse.Offer other) {
+    return other.hash().equals(offer.hash()) && other.length() == offer.length();
   }
 }

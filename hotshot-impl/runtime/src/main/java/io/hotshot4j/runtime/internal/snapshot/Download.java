@@ -1,102 +1,100 @@
 package io.hotshot4j.runtime.internal.snapshot;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.Sha256;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/**
- * The transfer of one snapshot from one member. Only chunks that have arrived take memory, whatever
- * length was offered. On the loop of {@link SnapshotFetch}.
- */
-final class Download {
+/** The transfer of one snapshot from one member. On the loop of {@link SnapshotFetch}. */
+abstract class Download {
   final Candidate candidate;
   final long begunNanos;
-  private final int chunkBytes;
-  private final long expectedNanos;
-  private final TreeMap<Integer, Bytes> chunks = new TreeMap<>();
-  private Window window;
-  private int received;
-  private long delivered;
-  private long progressNanos;
 
-  /** Starts on a link on which replies are expected to queue for so long. */
-  Download(Candidate candidate, int chunkBytes, long queueNanos, long now) {
+  /** The bytes of content in each reply but the last. */
+  final int pieceBytes;
+
+  /** The replies that are in memory, by index. */
+  final TreeMap<Integer, Bytes> pieces = new TreeMap<>();
+
+  Window window;
+
+  /** When the download began or last received a piece. */
+  long progressNanos;
+
+  private final long expectedNanos;
+  private long transferred;
+
+  Download(Candidate candidate, long length, int pieceBytes, long queueNanos, long now) {
     this.expectedNanos = candidate.roundTripNanos + queueNanos;
     this.candidate = candidate;
-    this.chunkBytes = chunkBytes;
+    this.pieceBytes = pieceBytes;
     this.begunNanos = now;
     this.progressNanos = now;
-    this.window = newWindow(now);
+    this.window = newWindow(length, now);
   }
 
-  private Window newWindow(long now) {
-    int count = (candidate.offer.length() - 1) / chunkBytes + 1;
-    return new Window(count, chunkBytes, expectedNanos, now);
-  }
-
-  /** Starts again, because the candidate's offer has changed. */
-  void restart(long now) {
-    candidate.wastedBytes += received;
-    chunks.clear();
-    received = 0;
-    window = newWindow(now);
+  final Window newWindow(long length, long now) {
+    return new Window((int) ((length - 1) / pieceBytes + 1), pieceBytes, expectedNanos, now);
   }
 
   /** Sends the requests that are due. */
   void request(long now, Consumer<SnapshotRequest> send) {
-    window.request(now, chunk -> send.accept(new SnapshotRequest(candidate.offer.hash(), chunk)));
+    window.request(now, piece -> send.accept(new SnapshotRequest(candidate.offer.hash(), piece)));
   }
 
-  int received() {
-    return received;
+  /** Keeps a piece if it is awaited, and returns whether it was. */
+  final boolean keep(SnapshotResponse response, long now, boolean isAlone) {
+    if (!window.onChunk(response.chunk(), now, isAlone)) {
+      return false;
+    }
+    pieces.put(response.chunk(), Bytes.wrap(response.bytes().toByteArray())); // Without the frame.
+    transferred += response.bytes().length();
+    progressNanos = now;
+    return true;
   }
 
-  int remaining() {
-    return candidate.offer.length() - received;
-  }
-
-  /** The bytes received, including those before a restart. */
-  long delivered() {
-    return delivered;
+  /** The bytes that this member has sent, useful or not. */
+  final long transferred() {
+    return transferred;
   }
 
   /** The bytes that are requested and have not arrived, at most. */
-  long outstanding() {
-    return (long) window.outstanding() * chunkBytes;
+  final long outstanding() {
+    return (long) window.outstanding() * pieceBytes;
   }
 
-  /** When the download began or last received a chunk. */
-  long progressNanos() {
-    return progressNanos;
+  /** The length that the member claims. */
+  abstract long length();
+
+  /** The bytes of the snapshot that this node has. */
+  abstract long received();
+
+  /** The bytes that count for this member in a comparison. */
+  abstract long delivered();
+
+  /** The bytes that are missing, for a comparison with another download. */
+  abstract long remaining(Download rival);
+
+  /** Takes a reply that belongs to the candidate's offer. */
+  abstract void add(SnapshotResponse response, long now, boolean isAlone);
+
+  /** Whether more replies are of no use. */
+  boolean hasAll() {
+    return false;
   }
 
-  /** Keeps a chunk if it is awaited and has the right length. */
-  void add(SnapshotResponse response, long now, boolean isAlone) {
-    Bytes bytes = response.bytes();
-    long from = (long) response.chunk() * chunkBytes;
-    if (bytes.length() == Math.min(chunkBytes, candidate.offer.length() - from)
-        && window.onChunk(response.chunk(), now, isAlone)) {
-      chunks.put(response.chunk(), Bytes.wrap(bytes.toByteArray())); // Without the frame.
-      received += bytes.length();
-      delivered += bytes.length();
-      progressNanos = now;
-    }
-  }
+  /** Switches to a later offer of the member, and returns whether this download can continue. */
+  abstract boolean follow(SnapshotResponse.Offer offer, long now);
 
-  /** Returns the complete snapshot if it has the offered hash, and frees the chunks. */
-  Optional<SnapshotRecord> finish() {
-    byte[] content = new byte[received];
-    chunks.forEach((index, chunk) -> chunk.copyTo(content, index * chunkBytes));
-    chunks.clear();
-    Bytes whole = Bytes.wrap(content);
-    SnapshotResponse.Offer offer = candidate.offer;
-    return Sha256.hash(whole).equals(offer.hash())
-        ? Optional.of(new SnapshotRecord(offer.block(), offer.proof(), whole))
-        : Optional.empty();
-  }
+  /**
+   * Processes what has arrived, and returns the snapshot once it is complete.
+   *
+   * @throws DecodeException if the member has sent wrong content
+   */
+  abstract Optional<SnapshotRecord> advance() throws IOException, DecodeException;
 }

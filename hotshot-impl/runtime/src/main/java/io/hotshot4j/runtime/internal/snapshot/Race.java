@@ -2,11 +2,14 @@ package io.hotshot4j.runtime.internal.snapshot;
 
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Chooses the members to download from. No time limit can tell a slow link from a faulty member, so
  * members are compared with each other: while the main download runs, one other member at a time
  * gets a trial, and takes over if it would finish in less than half the time. At most two downloads
- * hold memory. On the loop of {@link SnapshotFetch}.
+ * run. On the loop of {@link SnapshotFetch}.
  */
 final class Race {
   /** Most snapshots arrive before the first trial starts. */
@@ -41,17 +44,22 @@ final class Race {
   /** The link is assumed to be at least this fast, so slow members cannot delay the next trial. */
   private static final double SLOWEST_BYTES_PER_SECOND = 32 << 10;
 
+  /** A resumable download that is silent for this long gets a rival at once. */
+  private static final long STALL_NANOS = 2_000_000_000L;
+
   private static final Comparator<Candidate> HIGHEST_FIRST =
       Comparator.comparing(Candidate::height).reversed();
 
   private final Sources sources;
   private final int chunkBytes;
+  private final Downloads kind;
   private final Random random;
   private final Consumer<String> info;
 
   /** The members that have not failed, including those being downloaded from. */
   private final List<Candidate> candidates = new ArrayList<>();
 
+  private final Set<PeerId> removed = new HashSet<>();
   private @Nullable Download main;
   private @Nullable Download trial;
   private long nextTrialNanos;
@@ -60,10 +68,12 @@ final class Race {
   private long sinceNanos;
   private long mainBefore;
   private long trialBefore;
+  private long transferredBefore;
 
-  Race(Sources sources, int chunkBytes, long seed, Consumer<String> info) {
+  Race(Sources sources, Downloads kind, int chunkBytes, long seed, Consumer<String> info) {
     this.random = new Random(seed);
     this.sources = sources;
+    this.kind = kind;
     this.chunkBytes = chunkBytes;
     this.info = info;
   }
@@ -71,6 +81,18 @@ final class Race {
   /** Offers of the same height are tried in random order, so replying first is no advantage. */
   void add(Candidate candidate) {
     candidates.add(random.nextInt(candidates.size() + 1), candidate);
+  }
+
+  Optional<Candidate> candidate(PeerId peer) {
+    return candidates.stream().filter(each -> each.peer.equals(peer)).findFirst();
+  }
+
+  Optional<Download> download(PeerId peer) {
+    return downloads().stream().filter(each -> each.candidate.peer.equals(peer)).findFirst();
+  }
+
+  boolean isRemoved(PeerId peer) {
+    return removed.contains(peer);
   }
 
   /** The members that have not failed. */
@@ -84,12 +106,18 @@ final class Race {
 
   /** When a download last began or received a chunk. The two may share a slow link. */
   long progressNanos() {
-    return downloads().stream().mapToLong(Download::progressNanos).max().orElse(0);
+    return downloads().stream().mapToLong(each -> each.progressNanos).max().orElse(0);
   }
 
   /** Ends a download. Its member is not used again. */
   void remove(Download download, long now) {
     candidates.remove(download.candidate);
+    removed.add(download.candidate.peer);
+    end(download, now);
+  }
+
+  /** Ends a download. Its member remains a candidate. */
+  void end(Download download, long now) {
     if (download.equals(main)) {
       lead(trial, now);
     }
@@ -109,26 +137,37 @@ final class Race {
     Download second = trial;
     if (first == null) {
       if (!candidates.isEmpty()) {
-        lead(begin(candidates.get(0), now), now);
+        lead(begin(Collections.max(candidates, Comparator.comparingLong(kind::stored)), now), now);
       }
     } else if (second != null) {
       compare(first, second, now);
-    } else if (now >= nextTrialNanos) {
+    } else if (now >= nextTrialNanos || hasStalled(first, now)) {
       challenger(first.candidate).ifPresent(next -> beginTrial(first, begin(next, now), now));
     }
   }
 
+  private boolean hasStalled(Download download, long now) {
+    return kind.areResumable()
+        && now - download.progressNanos
+            >= Math.max(STALL_NANOS, queueNanos(download, download.progressNanos));
+  }
+
+  /** How long a few chunks have taken on average. */
+  private long queueNanos(Download download, long now) {
+    return (now - download.begunNanos) / (1 + download.delivered() / chunkBytes) * TRIAL_CHUNKS;
+  }
+
   private Download begin(Candidate candidate, long now) {
-    info.accept(
-        "fetching the snapshot at height %s (%d bytes) from %s"
-            .formatted(candidate.height(), candidate.offer.length(), candidate.peer));
     // If the node's own link is what limits the main download, it delays this one as much.
     Download first = main;
-    long queueNanos =
-        first == null
-            ? 0
-            : (now - first.begunNanos) / (1 + first.delivered() / chunkBytes) * TRIAL_CHUNKS;
-    return new Download(candidate, chunkBytes, queueNanos, now);
+    Download next = kind.begin(candidate, first == null ? 0 : queueNanos(first, now), now);
+    if (first != null && kind.areResumable()) {
+      next.progressNanos = first.progressNanos; // Short trials must not hide that all are silent.
+    }
+    info.accept(
+        "fetching the snapshot at height %s (%d bytes) from %s"
+            .formatted(candidate.height(), next.length(), candidate.peer));
+    return next;
   }
 
   private void lead(@Nullable Download download, long now) {
@@ -141,7 +180,8 @@ final class Race {
   /**
    * Only the highest offers compete, down to the height at which they include an honest member.
    * Otherwise a faulty member could win with an old snapshot. The lowest of them is tried first,
-   * because faulty members attract a node by offering the highest.
+   * because faulty members attract a node by offering the highest. Members that can continue a
+   * stored download also compete, and come first.
    */
   private Optional<Candidate> challenger(Candidate leader) {
     List<Candidate> contenders = new ArrayList<>();
@@ -154,10 +194,14 @@ final class Race {
       contenders.add(next);
       stake += sources.stake(next.peer);
     }
+    candidates.stream()
+        .filter(each -> kind.stored(each) > 0 && !contenders.contains(each))
+        .forEach(contenders::add);
     contenders.remove(leader);
     return contenders.stream()
         .min(
             Comparator.comparingInt((Candidate each) -> each.lostTrials)
+                .thenComparingLong(each -> -kind.stored(each))
                 .thenComparing(each -> each.hasDisplaced)
                 .thenComparing(Candidate::height));
   }
@@ -167,6 +211,7 @@ final class Race {
     sinceNanos = now;
     mainBefore = first.delivered();
     trialBefore = second.delivered();
+    transferredBefore = second.transferred();
   }
 
   private void compare(Download first, Download second, long now) {
@@ -174,28 +219,42 @@ final class Race {
     long ofTrial = second.delivered() - trialBefore;
     long roundTrip = Math.min(MAX_ROUND_TRIP_NANOS, second.candidate.roundTripNanos);
     long elapsed = now - sinceNanos;
+    long transferred = second.transferred() - transferredBefore;
     if (elapsed < TRIAL_NANOS + TRIAL_ROUND_TRIPS * roundTrip
-        || elapsed < MAX_TRIAL_NANOS && ofMain + ofTrial < (long) TRIAL_CHUNKS * chunkBytes) {
+        || elapsed < longestTrialNanos(second)
+            && ofMain + ofTrial < (long) TRIAL_CHUNKS * chunkBytes) {
       return;
     }
     // Each one's time to finish is its remaining bytes divided by its bytes in the same interval.
-    if (2.0 * second.remaining() * ofMain >= (double) first.remaining() * ofTrial) {
+    if (2.0 * second.remaining(first) * ofMain >= (double) first.remaining(second) * ofTrial) {
       second.candidate.lostTrials++;
       trial = null;
-      long wasted = ofTrial + Math.min(ofTrial, second.outstanding());
+      long wasted = transferred + Math.min(transferred, second.outstanding());
       double bytesPerSecond =
-          Math.max(SLOWEST_BYTES_PER_SECOND, (ofMain + ofTrial) * 1e9 / elapsed);
+          Math.max(SLOWEST_BYTES_PER_SECOND, (ofMain + transferred) * 1e9 / elapsed);
       double costNanos = wasted * 1e9 / bytesPerSecond;
       nextTrialNanos = now + (long) ((TRIAL_SHARE - 1) * costNanos);
-    } else if (second.candidate.hasDisplaced) {
+    } else if (second.candidate.hasDisplaced && !sharesFile(first, second)) {
       // Both continue. A member that is quick only at first must not undo progress repeatedly.
       beginTrial(first, second, now);
     } else {
       info.accept(
           "%s sends its snapshot faster than %s"
               .formatted(second.candidate.peer, first.candidate.peer));
-      second.candidate.hasDisplaced = true;
+      second.candidate.hasDisplaced |= !sharesFile(first, second);
       lead(second, now);
     }
+  }
+
+  private boolean sharesFile(Download first, Download second) {
+    return kind.areResumable()
+        && first.candidate.offer.hash().equals(second.candidate.offer.hash());
+  }
+
+  /** Resumable trials start short, to get past silent members, and double for slow links. */
+  private long longestTrialNanos(Download download) {
+    return kind.areResumable()
+        ? Math.min(MAX_TRIAL_NANOS, TRIAL_NANOS << Math.min(download.candidate.lostTrials, 5))
+        : MAX_TRIAL_NANOS;
   }
 }

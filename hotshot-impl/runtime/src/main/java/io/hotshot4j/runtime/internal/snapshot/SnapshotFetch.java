@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.snapshot;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
@@ -12,7 +13,12 @@ import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -53,7 +59,7 @@ public final class SnapshotFetch {
   private final BiConsumer<PeerId, SnapshotRequest> outbound;
   private final Predicate<CommitProof> proofs;
   private volatile BooleanSupplier abandoned = () -> false;
-  private final long maxBytes;
+  private final Downloads kind;
   private final Scheduling scheduling;
   private final Consumer<String> info;
   private final Loop loop;
@@ -65,6 +71,13 @@ public final class SnapshotFetch {
   private final Set<PeerId> answered = new HashSet<>();
   private final Set<PeerId> without = new HashSet<>();
   private long askNanos;
+  private long reported;
+
+  /** The members that may update their offer, because they have been asked again. */
+  private final Set<PeerId> polled = new HashSet<>();
+
+  private final Map<PeerId, Block> lastOffered = new HashMap<>();
+  private long pollNanos;
 
   /** The search has its own clock, which stands still while nobody waits for a snapshot. */
   private long now;
@@ -94,7 +107,7 @@ public final class SnapshotFetch {
         codec,
         outbound,
         proofs,
-        maxBytes,
+        Downloads.whole(codec.limits().chunkBytes(), maxBytes),
         scheduling,
         info);
   }
@@ -105,7 +118,6 @@ public final class SnapshotFetch {
    * @param optional whether the node can continue without a snapshot
    * @param above only snapshots of later blocks are wanted
    * @param outbound sends a request to a peer
-   * @param maxBytes longest content to take
    */
   public SnapshotFetch(
       Sources sources,
@@ -114,7 +126,7 @@ public final class SnapshotFetch {
       WireCodec codec,
       BiConsumer<PeerId, SnapshotRequest> outbound,
       Predicate<CommitProof> proofs,
-      long maxBytes,
+      Downloads kind,
       Scheduling scheduling,
       Consumer<String> info) {
     this.sources = sources;
@@ -123,11 +135,12 @@ public final class SnapshotFetch {
     this.codec = codec;
     this.outbound = outbound;
     this.proofs = proofs;
-    this.maxBytes = maxBytes;
+    this.kind = kind;
     this.scheduling = scheduling;
     this.info = info;
     this.replies = new Replies(sources.members(), codec.limits());
-    this.race = new Race(sources, codec.limits().chunkBytes(), scheduling.nonce().hashCode(), info);
+    this.race =
+        new Race(sources, kind, codec.limits().chunkBytes(), scheduling.nonce().hashCode(), info);
     this.loop = scheduling.loop("snapshot", this::turn, this::fail);
   }
 
@@ -141,6 +154,7 @@ public final class SnapshotFetch {
     loop.close();
     replies.close();
     race.clear();
+    kind.close();
     fail(new IllegalStateException("closed"));
   }
 
@@ -177,6 +191,14 @@ public final class SnapshotFetch {
   }
 
   private long turn() {
+    try {
+      return search();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private long search() throws IOException {
     CompletableFuture<Optional<SnapshotRecord>> waiting = wanted;
     if (waiting == null || waiting.isDone()) {
       return Turn.IDLE;
@@ -186,11 +208,19 @@ public final class SnapshotFetch {
       return Turn.IDLE;
     }
     long nanos = scheduling.nanoTime();
+    boolean preparing = kind.prepare();
+    if (kind.areResumable() && nanos >= pollNanos) {
+      pollNanos = nanos + ASK_AGAIN_NANOS;
+      poll();
+    }
+    if (preparing) {
+      return 0;
+    }
     now += lastTurnNanos < 0 ? 0 : nanos - lastTurnNanos;
     lastTurnNanos = nanos;
     replies.drain(this::take);
     boolean allAnswered = answered.size() == sources.members().size();
-    if (!allAnswered && now < LATE_OFFERS_NANOS) {
+    if (!allAnswered && now < LATE_OFFERS_NANOS && !kind.areResumable()) {
       askForOffers();
     }
     if (!allAnswered && now < OFFERS_NANOS) {
@@ -217,17 +247,37 @@ public final class SnapshotFetch {
     }
   }
 
+  /** Asks idle members for the state that is being downloaded, which also makes them keep it. */
+  private void poll() {
+    Optional<Candidate> leader = race.downloads().stream().map(each -> each.candidate).findFirst();
+    for (PeerId member : sources.members()) {
+      if (race.download(member).isEmpty() && !race.isRemoved(member)) {
+        polled.add(member);
+        outbound.accept(
+            member,
+            race.candidate(member)
+                .filter(each -> kind.stored(each) > 0)
+                .or(() -> leader)
+                .map(each -> new SnapshotRequest(each.offer.hash(), StreamOffers.NO_PIECE))
+                .orElseGet(kind::inquiry));
+      }
+    }
+  }
+
   /** Advances the downloads, and returns a snapshot that is complete. */
-  private Optional<SnapshotRecord> download() {
+  private Optional<SnapshotRecord> download() throws IOException {
     for (Download each : race.downloads()) {
-      if (each.remaining() == 0) {
+      Optional<SnapshotRecord> record;
+      try {
+        record = each.advance();
+      } catch (DecodeException e) {
+        info.accept("the snapshot from " + each.candidate.peer + " " + e.getMessage());
         race.remove(each, now);
-        Optional<SnapshotRecord> record = each.finish();
-        if (record.isPresent()) {
-          return record;
-        }
-        info.accept(
-            "the snapshot from " + each.candidate.peer + " does not match the offered hash");
+        continue;
+      }
+      if (record.isPresent()) {
+        race.remove(each, now);
+        return record;
       } else if (now - race.progressNanos() >= SILENCE_NANOS) {
         leave(each, "stopped responding");
       } else if (isDispensable()
@@ -236,11 +286,25 @@ public final class SnapshotFetch {
       }
     }
     race.advance(now);
+    kind.retain(race.downloads());
+    race.downloads().stream()
+        .max(Comparator.comparingLong(Download::received))
+        .ifPresent(this::report);
     replies.expectChunks(race.downloads().stream().map(each -> each.candidate.peer).toList());
     for (Download each : race.downloads()) {
       each.request(now, request -> outbound.accept(each.candidate.peer, request));
     }
     return Optional.empty();
+  }
+
+  private void report(Download download) {
+    long step = download.received() / REPORT_BYTES;
+    if (step > reported) {
+      info.accept(
+          "received %d of %d bytes of the snapshot"
+              .formatted(download.received(), download.length()));
+    }
+    reported = step;
   }
 
   /**
@@ -255,14 +319,14 @@ public final class SnapshotFetch {
     Candidate from = download.candidate;
     info.accept(
         "%s %s after %d of %d bytes of its snapshot"
-            .formatted(from.peer, why, download.received(), from.offer.length()));
+            .formatted(from.peer, why, download.received(), download.length()));
     race.remove(download, now);
   }
 
   private void take(PeerId peer, Bytes frame) {
-    Optional<Download> running =
-        race.downloads().stream().filter(each -> each.candidate.peer.equals(peer)).findFirst();
-    if (running.isEmpty() && !answered.add(peer)) {
+    Optional<Download> running = race.download(peer);
+    boolean isAwaited = answered.add(peer) | polled.remove(peer);
+    if (running.isEmpty() && (!isAwaited || race.isRemoved(peer))) {
       return;
     }
     try {
@@ -278,13 +342,20 @@ public final class SnapshotFetch {
   private void takeOffer(PeerId peer, SnapshotResponse response) {
     if (response.offer().isEmpty()) {
       without.add(peer);
-    } else if (isGood(peer, response.offer().get())) {
-      race.add(new Candidate(peer, response.offer().get(), now));
+      return;
+    }
+    without.remove(peer);
+    SnapshotResponse.Offer offer = response.offer().get();
+    if (!offer.block().equals(lastOffered.put(peer, offer.block())) && isGood(peer, offer)) {
+      long roundTrip = kind.areResumable() ? Math.min(now, ASK_AGAIN_NANOS) : now;
+      race.candidate(peer)
+          .ifPresentOrElse(
+              known -> known.offer = offer, () -> race.add(new Candidate(peer, offer, roundTrip)));
     }
   }
 
   private void take(Download download, SnapshotResponse response) {
-    if (download.remaining() == 0) {
+    if (download.hasAll() || response.chunk() == StreamOffers.NO_PIECE) {
       return;
     }
     if (response.offer().isEmpty()) {
@@ -293,34 +364,30 @@ public final class SnapshotFetch {
     }
     SnapshotResponse.Offer offer = response.offer().get();
     Candidate from = download.candidate;
-    boolean sameContent =
-        offer.hash().equals(from.offer.hash()) && offer.length() == from.offer.length();
+    boolean sameContent = from.hasContentOf(offer);
     if (offer.block().height().isAfter(from.height())) {
       if (from.wastedBytes >= (long) MAX_WASTED * from.offer.length()
+          || from.restarts >= MAX_WASTED
           || !isGood(from.peer, offer)) {
         leave(download, "changed its offer");
         return;
       }
-      from.offer = offer;
-      if (!sameContent) {
-        download.restart(now);
+      lastOffered.put(from.peer, offer.block());
+      if (!download.follow(offer, now)) {
+        race.end(download, now);
+        return;
       }
     }
     if (sameContent) {
-      int before = download.received() / REPORT_BYTES;
       download.add(response, now, race.downloads().size() == 1);
-      if (download.received() / REPORT_BYTES > before) {
-        info.accept(
-            "received %d of %d bytes of the snapshot"
-                .formatted(download.received(), offer.length()));
-      }
     }
   }
 
   private boolean isGood(PeerId peer, SnapshotResponse.Offer offer) {
     String objection = null;
-    if (offer.length() > maxBytes) {
-      objection = "it has " + offer.length() + " bytes, but at most " + maxBytes + " are allowed";
+    Optional<String> ofKind = kind.objectionTo(offer);
+    if (ofKind.isPresent()) {
+      objection = ofKind.get();
     } else if (offer.length() == 0 || !offer.block().height().isAfter(BlockHeight.GENESIS)) {
       objection = "it is empty or at the genesis height";
     } else if (!offer.block().height().isAfter(above)) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes snapshots of the application, keeps the latest one in the storage, and serves it. The
  * snapshot being served stays the same, and in memory, for long enough that a peer can get all of
- * it.
+ * it. The content of streamed snapshots is left to {@link Streams}.
  */
 public final class Snapshots {
   /** A snapshot that a peer has asked for is served this long at least, even if one is newer. */
@@ -54,6 +54,7 @@ public final class Snapshots {
   private final Lane ioLane;
   private final LongSupplier nanoTime;
   private final Consumer<String> trouble;
+  private volatile @Nullable Streams streams;
   private volatile long keptHeight = NONE;
   private volatile boolean writing;
   private volatile boolean unreadable;
@@ -108,21 +109,27 @@ public final class Snapshots {
     this.trouble = trouble;
   }
 
+  /** Makes snapshots streamed. Call it before any other method. */
+  public void streamWith(Streams streamed) {
+    streams = streamed;
+  }
+
   /** How long a snapshot of this length is served without an extension. */
   static long holdNanos(long length) {
-    return HOLD_NANOS + length * 1_000_000_000L / USUAL_BYTES_PER_SECOND;
+    return HOLD_NANOS + (long) (length * 1e9 / USUAL_BYTES_PER_SECOND);
   }
 
   /** The latest one in the storage, unless it is of no use. Any thread. */
   public synchronized Optional<SnapshotRecord> load() {
     Optional<SnapshotRecord> loaded = Optional.empty();
     unreadable = false;
-    if (application != null) {
+    if (application != null || streams != null) {
       try {
         Optional<Bytes> stored = storage.snapshot();
         if (stored.isPresent()) {
-          loaded = Optional.of(SnapshotRecord.decode(stored.get()));
+          loaded = Optional.of(complete(SnapshotRecord.decode(stored.get())));
         }
+        onStored(loaded);
       } catch (IOException | DecodeException e) {
         unreadable = true;
         trouble.accept("ignoring the unreadable stored snapshot: " + e.getMessage());
@@ -130,6 +137,32 @@ public final class Snapshots {
     }
     keptHeight = heightOf(loaded);
     return loaded;
+  }
+
+  private SnapshotRecord complete(SnapshotRecord record) throws IOException {
+    if (record.chunks().isPresent()) {
+      SnapshotRecord.Chunks file = record.chunks().get();
+      if (streams == null) {
+        throw new IOException("it is streamed, but this application's snapshots are not");
+      }
+      if (streams.files.store.length(file.name().toString()) < file.length()) {
+        throw new IOException("its file " + file.name() + " is missing or truncated");
+      }
+    }
+    return record;
+  }
+
+  private void store(SnapshotRecord record) throws IOException {
+    if (streams != null) {
+      streams.files.onRecord(Optional.of(record));
+    }
+    storage.keepSnapshot(record.encoded());
+  }
+
+  private void onStored(Optional<SnapshotRecord> record) {
+    if (streams != null) {
+      streams.onStored(record);
+    }
   }
 
   /** Whether the last {@link #load} found one that cannot be read. Any thread. */
@@ -146,7 +179,7 @@ public final class Snapshots {
    */
   public synchronized Optional<SnapshotRecord> replaceBy(SnapshotRecord record) throws IOException {
     Optional<SnapshotRecord> before = load();
-    storage.keepSnapshot(record.encoded());
+    store(record);
     if (storage.snapshot().isEmpty()) {
       throw new IOException("the storage does not support snapshots");
     }
@@ -156,6 +189,11 @@ public final class Snapshots {
 
   /** The chain has begun with the block of that snapshot, so it is offered from now on. */
   public synchronized void onBegun(BlockHeight height) {
+    if (streams != null) {
+      streams.onApplied(height);
+      streams.offers.release();
+      load();
+    }
     keptHeight = height.value();
     held = null;
   }
@@ -171,7 +209,7 @@ public final class Snapshots {
     replacedBy = NONE;
     keptHeight = heightOf(before);
     if (before.isPresent()) {
-      storage.keepSnapshot(before.get().encoded());
+      store(before.get());
     }
   }
 
@@ -204,11 +242,21 @@ public final class Snapshots {
   public CompletionStage<Void> onApplied(DecidedBlock block, BlockHeight decided) {
     CompletableFuture<Void> taken = new CompletableFuture<>();
     SnapshotApplication able = application;
-    if (able == null || !isDue(block, decided)) {
+    Streams streamed = streams;
+    boolean isDue = isDue(block, decided);
+    if (isDue) {
+      due = (block.height().value() / every + 1) * every;
+    }
+    if (streamed != null) {
+      streamed.onApplied(block.height());
+      if (isDue && block.height().value() > keptHeight) {
+        streamed.take(block, this::write);
+      }
+    }
+    if (streamed != null || able == null || !isDue) {
       taken.complete(null);
       return taken;
     }
-    due = (block.height().value() / every + 1) * every;
     Stages.then(
         Stages.called(() -> able.snapshot(block)),
         applicationLane::execute,
@@ -250,7 +298,8 @@ public final class Snapshots {
       return;
     }
     try {
-      storage.keepSnapshot(record.encoded());
+      store(record);
+      onStored(Optional.of(record));
       keptHeight = record.block().height().value();
     } catch (IOException e) {
       trouble.accept(
@@ -267,7 +316,41 @@ public final class Snapshots {
   // ---------------------------------------------------------------- serve, any thread
 
   /** The answer to a peer. */
-  public synchronized SnapshotResponse answer(SnapshotRequest request, BlockLog log) {
+  public SnapshotResponse answer(SnapshotRequest request, BlockLog log) {
+    Streams streamed = streams;
+    return streamed == null ? answerWhole(request, log) : answer(streamed.offers, request, log);
+  }
+
+  /** Whether a request is for a streamed snapshot of more than this length. */
+  public boolean isForStreamAbove(SnapshotRequest request, long bytes) {
+    Streams streamed = streams;
+    return streamed != null
+        && streamed.offers.available().stream()
+            .anyMatch(
+                each ->
+                    StreamOffers.length(each) > bytes
+                        && StreamOffers.id(each.block()).equals(request.snapshot()));
+  }
+
+  private SnapshotResponse answer(StreamOffers offers, SnapshotRequest request, BlockLog log) {
+    Optional<SnapshotRecord> record = offers.hold(request.snapshot());
+    if (record.isEmpty() || !log.keeps(record.get().block().height())) {
+      return SnapshotResponse.NONE;
+    }
+    // A restore takes time in proportion to the length, too.
+    handedOut.put(
+        heightOf(record),
+        nanoTime.getAsLong() + HOLD_NANOS + holdNanos(StreamOffers.length(record.get())));
+    try {
+      return offers.answer(record.get(), request);
+    } catch (IOException e) {
+      trouble.accept(
+          "cannot serve the snapshot at height " + heightOf(record) + ": " + e.getMessage());
+      return SnapshotResponse.NONE;
+    }
+  }
+
+  private synchronized SnapshotResponse answerWhole(SnapshotRequest request, BlockLog log) {
     Held current = current();
     if (current == null || !log.keeps(current.offer().block().height())) {
       // Without the blocks above it a snapshot leads nowhere.

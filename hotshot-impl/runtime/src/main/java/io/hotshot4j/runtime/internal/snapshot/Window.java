@@ -36,6 +36,7 @@ final class Window {
   private final ArrayDeque<Long> arrivals = new ArrayDeque<>();
 
   private int next;
+  private int limit;
   private int size = MIN_REQUESTS;
   private long shortestNanos = MAX_TIMEOUT_NANOS;
   private long timeoutNanos;
@@ -50,6 +51,7 @@ final class Window {
   /** Starts with a timeout based on the expected round-trip time of a chunk. */
   Window(int chunks, int chunkBytes, long expectedNanos, long now) {
     this.chunks = chunks;
+    this.limit = chunks;
     this.maxSize = Math.min(MAX_REQUESTS, MAX_BYTES / chunkBytes);
     this.timeoutNanos = timeout(2 * MIN_TIMEOUT_NANOS + expectedNanos);
     this.quietSinceNanos = now;
@@ -57,6 +59,13 @@ final class Window {
 
   private static long timeout(long roundTripNanos) {
     return Math.min(MAX_TIMEOUT_NANOS, Math.max(MIN_TIMEOUT_NANOS, 2 * roundTripNanos));
+  }
+
+  /** Makes no new request below this chunk, or more than a full window above it. */
+  void slideTo(int first) {
+    next = Math.max(next, first);
+    limit = Math.min(chunks, first + maxSize);
+    lost.removeIf(chunk -> chunk < first);
   }
 
   /** Requests the chunks that are due. */
@@ -70,7 +79,7 @@ final class Window {
       timeoutNanos = timeout(timeoutNanos);
       quietSinceNanos = now;
     }
-    while (outstanding.size() < size && (!lost.isEmpty() || next < chunks)) {
+    while (outstanding.size() < size && (!lost.isEmpty() || next < limit)) {
       boolean repeated = !lost.isEmpty();
       int chunk = repeated ? lost.remove() : next++;
       outstanding.put(chunk, new Request(now, repeated));

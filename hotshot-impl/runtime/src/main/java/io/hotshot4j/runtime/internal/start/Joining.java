@@ -54,7 +54,7 @@ final class Joining {
     Optional<BlockHeight> stored = snapshots.load().map(record -> record.block().height());
     boolean storesFirst =
         !isGenesis() && !snapshots.isUnreadable() && !stored.orElse(height).isAfter(height);
-    Optional<SnapshotRecord> next = node.scheduling.await(fetch.next());
+    Optional<SnapshotRecord> next = node.await(fetch.next(), "Cannot fetch a snapshot");
     while (next.isPresent()) {
       requireNoFork(next.get());
       if (storesFirst
@@ -62,7 +62,7 @@ final class Joining {
           : restorer.restore(next.get())) {
         return Optional.of(install(next.get()));
       }
-      next = node.scheduling.await(fetch.next());
+      next = node.await(fetch.next(), "Cannot fetch a snapshot");
     }
     Optional<SnapshotRecord> own =
         snapshots

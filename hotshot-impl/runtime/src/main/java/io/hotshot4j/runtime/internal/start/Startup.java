@@ -3,22 +3,26 @@ package io.hotshot4j.runtime.internal.start;
 import io.hotshot4j.api.ForkEvidence;
 import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.storage.SnapshotStore;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.verify.MessageVerifier;
+import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.repair.LastBlockRepair;
+import io.hotshot4j.runtime.internal.snapshot.Downloads;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.Streams;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.transport.InboundHandler;
@@ -28,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +45,7 @@ public final class Startup {
   private final NodeComponents components;
 
   private final Lane applicationLane;
+  private final @Nullable Streams streams;
   private @Nullable SnapshotBootstrap bootstrap;
   private volatile @Nullable SnapshotFetch fetching;
   private volatile @Nullable LastBlockRepair repairing;
@@ -49,23 +55,49 @@ public final class Startup {
   /** What the application has said, unless it was given another state since. */
   private Optional<BlockHeight> kept = Optional.empty();
 
-  public Startup(NodeContext node, Lane applicationLane) {
+  public Startup(NodeContext node, Lane applicationLane, Consumer<Throwable> onFailure) {
     this.node = node;
     this.components = node.components;
     this.applicationLane = applicationLane;
+    Optional<SnapshotStore> store = components.storage().snapshotStore();
+    if (components.application() instanceof StreamingSnapshotApplication able
+        && store.isPresent()) {
+      streams =
+          new Streams(
+              able,
+              store.get(),
+              node.codec.limits().chunkBytes(),
+              node.scheduling,
+              node.reports::info,
+              node.reports::trouble,
+              onFailure);
+      node.closers.add(streams::close);
+    } else {
+      streams = null;
+    }
+  }
+
+  /** Whether the node fetches a snapshot if its own is unusable and the blocks below are pruned. */
+  public boolean replacesLostSnapshot() {
+    return streams != null && components.objectionToSnapshots().isEmpty();
   }
 
   /** Snapshots of the application, kept and read on a lane. */
   public Snapshots snapshots(Lane io) {
-    return new Snapshots(
-        components.storage(),
-        components.application(),
-        components.options(),
-        node.codec.limits().chunkBytes(),
-        applicationLane,
-        io,
-        node.scheduling::nanoTime,
-        node.reports::trouble);
+    Snapshots snapshots =
+        new Snapshots(
+            components.storage(),
+            components.application(),
+            components.options(),
+            node.codec.limits().chunkBytes(),
+            applicationLane,
+            io,
+            node.scheduling::nanoTime,
+            node.reports::trouble);
+    if (streams != null) {
+      snapshots.streamWith(streams);
+    }
+    return snapshots;
   }
 
   /**
@@ -102,6 +134,9 @@ public final class Startup {
     Snapshots snapshots = snapshots(applicationLane);
     // One that is stored may be in the application already, which then does not go back.
     long stored = snapshots.load().map(record -> record.block().height().value()).orElse(0L);
+    if (streams != null) {
+      stored--; // If members still offer the same one, its stored chunks are used.
+    }
     long reached = kept.map(BlockHeight::value).orElse(0L) - 1;
     SnapshotFetch fetch =
         fetch(new BlockHeight(Math.max(Math.max(stored, reached), last.value())), optional);
@@ -218,8 +253,7 @@ public final class Startup {
    * read any more, the application may have taken it over before.
    */
   boolean isOnTheWay(BlockHeight last) {
-    if (!(components.application() instanceof SnapshotApplication)
-        || !components.storage().canBeginAnew()) {
+    if (!components.supportsSnapshots() || !components.storage().canBeginAnew()) {
       return false;
     }
     Snapshots snapshots = snapshots(applicationLane);
@@ -253,19 +287,28 @@ public final class Startup {
         node.codec,
         (peer, request) -> node.outbound.send(Recipients.only(peer), request),
         node.epochs::mayBeginAt,
-        SnapshotRecord.maxContentBytes(
-            components.genesis().maxBlockBytes(), components.options().maxSnapshotBytes()),
+        streams != null
+            ? streams.downloads(above, payloads())
+            : Downloads.whole(
+                node.codec.limits().chunkBytes(),
+                SnapshotRecord.maxContentBytes(
+                    components.genesis().maxBlockBytes(), components.options().maxSnapshotBytes())),
         node.scheduling,
         node.reports::info);
   }
 
+  private PayloadCheck payloads() {
+    return CommitmentCheck.of(components.application(), components.genesis(), components.custody());
+  }
+
   /** Hands snapshots to the application, if it takes any. */
   public Optional<Restorer> restorer() {
-    return components.application() instanceof SnapshotApplication able
+    return components.supportsSnapshots()
         ? Optional.of(
             new Restorer(
-                able,
-                CommitmentCheck.of(able, components.genesis(), components.custody()),
+                components.application(),
+                streams,
+                payloads(),
                 applicationLane,
                 node.scheduling,
                 node.reports::warn))
@@ -288,7 +331,11 @@ public final class Startup {
                   : ": they do not match. Restore the storage or reset the application"));
     }
     boolean isMissing = lastDecided.isAfter(kept) && !log.keeps(kept.next());
-    return isMissing ? restored(snapshots, kept, lastDecided) : kept;
+    BlockHeight applied = isMissing ? restored(snapshots, kept, lastDecided) : kept;
+    if (streams != null) {
+      streams.start(applied);
+    }
+    return applied;
   }
 
   /**

@@ -1,0 +1,103 @@
+package io.hotshot4j.runtime.internal.snapshot;
+
+import io.hotshot4j.api.app.SnapshotVerifier;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.storage.SnapshotStore;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.StreamName;
+import java.io.IOException;
+
+/**
+ * One pass over a file of chunks, each of which follows its length. Every chunk that is read or
+ * appended goes through the application's verifier. One thread at a time.
+ */
+final class ChunkFile {
+  static final int PREFIX_BYTES = Integer.BYTES;
+
+  /** One large sync at the end would delay the syncs of votes. */
+  private static final int SYNC_BYTES = 8 << 20;
+
+  final StreamName name;
+  private final SnapshotStore store;
+  private final SnapshotVerifier verifier;
+  private long position;
+  private long synced;
+  private boolean complete;
+
+  ChunkFile(SnapshotStore store, StreamName name, SnapshotVerifier verifier) {
+    this.store = store;
+    this.name = name;
+    this.verifier = verifier;
+  }
+
+  /** The number of bytes that are verified. */
+  long position() {
+    return position;
+  }
+
+  boolean isComplete() {
+    return complete;
+  }
+
+  static int chunkLength(Bytes prefix) throws DecodeException {
+    return checked(new CanonicalReader(prefix).i32());
+  }
+
+  private static int checked(int length) throws DecodeException {
+    if (length < 1 || length > StreamingSnapshotApplication.MAX_CHUNK_BYTES) {
+      throw new DecodeException(
+          "a chunk has %d bytes, but must have 1 to %d"
+              .formatted(length, StreamingSnapshotApplication.MAX_CHUNK_BYTES));
+    }
+    return length;
+  }
+
+  /** Reads the next chunk. After a failure, that chunk can be appended instead. */
+  Bytes read() throws IOException {
+    try {
+      int length = chunkLength(store.read(name.toString(), position, PREFIX_BYTES));
+      Bytes chunk = store.read(name.toString(), position + PREFIX_BYTES, length);
+      verify(chunk);
+      return chunk;
+    } catch (DecodeException e) {
+      throw new IOException(
+          "the snapshot %s is damaged at offset %d: %s".formatted(name, position, e.getMessage()),
+          e);
+    }
+  }
+
+  /** Writes the next chunk. Nothing changes if the verifier rejects it. */
+  void append(Bytes chunk) throws IOException, DecodeException {
+    long at = position;
+    int length = PREFIX_BYTES + checked(chunk.length());
+    verify(chunk);
+    store.write(name.toString(), at, new CanonicalWriter(length).bytes(chunk).toBytes());
+    if (position - synced >= SYNC_BYTES) {
+      store.sync(name.toString());
+      synced = position;
+    }
+  }
+
+  private void verify(Bytes chunk) throws DecodeException {
+    try {
+      complete = verifier.accept(chunk);
+    } catch (RuntimeException e) {
+      // Failure policy: otherwise whoever sends such a chunk could end the search.
+      throw new DecodeException("the verifier failed: " + e);
+    }
+    position += PREFIX_BYTES + chunk.length();
+  }
+
+  /** Syncs the complete file, and returns a record that refers to it. */
+  SnapshotRecord finish(Block block, CommitProof proof, Bytes payload) throws IOException {
+    store.sync(name.toString());
+    return SnapshotRecord.streamed(
+        block, proof, payload, new SnapshotRecord.Chunks(name, position));
+  }
+}

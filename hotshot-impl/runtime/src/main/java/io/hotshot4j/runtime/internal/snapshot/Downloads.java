@@ -1,0 +1,66 @@
+package io.hotshot4j.runtime.internal.snapshot;
+
+import io.hotshot4j.core.message.SnapshotRequest;
+import io.hotshot4j.core.message.SnapshotResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The part of a search that depends on the kind of snapshot. On the loop of {@link SnapshotFetch}.
+ */
+public abstract class Downloads {
+  Downloads() {}
+
+  /** Returns downloads into memory, of at most this length each. */
+  public static Downloads whole(int chunkBytes, long maxBytes) {
+    return new Downloads() {
+      @Override
+      Optional<String> objectionTo(SnapshotResponse.Offer offer) {
+        if (offer.hash().equals(StreamOffers.id(offer.block()))) {
+          return Optional.of("it is streamed, but this application's snapshots are not");
+        }
+        return offer.length() > maxBytes
+            ? Optional.of(
+                "it has " + offer.length() + " bytes, but at most " + maxBytes + " are allowed")
+            : Optional.empty();
+      }
+
+      @Override
+      Download begin(Candidate candidate, long queueNanos, long now) {
+        return new WholeDownload(candidate, chunkBytes, queueNanos, now);
+      }
+    };
+  }
+
+  abstract Optional<String> objectionTo(SnapshotResponse.Offer offer);
+
+  /** Starts a download on a link on which replies are expected to queue for so long. */
+  abstract Download begin(Candidate candidate, long queueNanos, long now);
+
+  /** Whether one member can continue what another has sent. */
+  boolean areResumable() {
+    return false;
+  }
+
+  /** Does a short step of the work that precedes the search, and returns whether more remains. */
+  boolean prepare() throws IOException {
+    return false;
+  }
+
+  /** The request for an offer while nothing is being downloaded. */
+  SnapshotRequest inquiry() {
+    return SnapshotRequest.OFFER;
+  }
+
+  /** The number of bytes that a download from this candidate would start with. */
+  long stored(Candidate candidate) {
+    return 0;
+  }
+
+  /** Frees what downloads other than these have left. */
+  void retain(List<Download> running) throws IOException {}
+
+  /** Ends the search, once its loop has ended. Idempotent. */
+  void close() {}
+}

@@ -1,0 +1,149 @@
+package io.hotshot4j.runtime.internal.snapshot;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.core.message.SnapshotRequest;
+import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.core.verify.PayloadCheck;
+import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * A download into a file, which another member's download may extend too. Each chunk is put
+ * together from the pieces of one member, so a wrong one shows who sent it. Memory holds one chunk,
+ * or the payload, and one window of pieces.
+ */
+final class StreamDownload extends Download {
+  private final ChunkFile file;
+  private final PayloadCheck payloads;
+  private long delivered;
+
+  StreamDownload(
+      Candidate candidate,
+      ChunkFile file,
+      PayloadCheck payloads,
+      int pieceBytes,
+      long queueNanos,
+      long now) {
+    super(
+        candidate,
+        candidate.offer.length() * StreamOffers.LENGTH_UNIT,
+        pieceBytes,
+        queueNanos,
+        now);
+    this.file = file;
+    this.payloads = payloads;
+  }
+
+  @Override
+  long length() {
+    return candidate.offer.length() * StreamOffers.LENGTH_UNIT;
+  }
+
+  @Override
+  long received() {
+    return file.position();
+  }
+
+  /** Only verified chunks count, for the member that delivered them first. */
+  @Override
+  long delivered() {
+    return delivered;
+  }
+
+  /** Both downloads use the larger claim, so neither gains by understating its length. */
+  @Override
+  long remaining(Download rival) {
+    return Math.max(pieceBytes, Math.max(length(), rival.length()) - received());
+  }
+
+  @Override
+  boolean follow(SnapshotResponse.Offer offer, long now) {
+    candidate.offer = offer;
+    candidate.restarts++;
+    return false;
+  }
+
+  @Override
+  void request(long now, Consumer<SnapshotRequest> send) {
+    int missing = index(file.position());
+    pieces.headMap(missing).clear();
+    while (pieces.containsKey(missing)) {
+      missing++;
+    }
+    window.slideTo(missing);
+    super.request(now, send);
+  }
+
+  @Override
+  void add(SnapshotResponse response, long now, boolean isAlone) {
+    if (!response.bytes().isEmpty()
+        && response.offer().orElseThrow().block().equals(candidate.offer.block())) {
+      keep(response, now, isAlone);
+    }
+  }
+
+  @Override
+  Optional<SnapshotRecord> advance() throws IOException, DecodeException {
+    try {
+      appendChunks();
+      return file.isComplete() ? finish() : Optional.empty();
+    } catch (DecodeException e) {
+      throw new DecodeException("is invalid at offset " + file.position() + ": " + e.getMessage());
+    }
+  }
+
+  private void appendChunks() throws IOException, DecodeException {
+    while (!file.isComplete() && has(file.position(), ChunkFile.PREFIX_BYTES)) {
+      int length = ChunkFile.chunkLength(read(file.position(), ChunkFile.PREFIX_BYTES));
+      long from = file.position() + ChunkFile.PREFIX_BYTES;
+      if (!has(from, length)) {
+        return;
+      }
+      file.append(read(from, length));
+      delivered += ChunkFile.PREFIX_BYTES + length;
+    }
+  }
+
+  private Optional<SnapshotRecord> finish() throws IOException, DecodeException {
+    Block block = candidate.offer.block();
+    if (!has(file.position(), block.header().payloadLength())) {
+      return Optional.empty();
+    }
+    Bytes payload = read(file.position(), block.header().payloadLength());
+    if (!payloads.matches(block.header(), payload)) {
+      throw new DecodeException("the payload does not match the block");
+    }
+    return Optional.of(file.finish(block, candidate.offer.proof(), payload));
+  }
+
+  private int index(long position) {
+    return (int) (position / pieceBytes);
+  }
+
+  private boolean has(long from, int length) {
+    return length == 0
+        || IntStream.rangeClosed(index(from), index(from + length - 1))
+            .allMatch(pieces::containsKey);
+  }
+
+  private Bytes read(long from, int length) throws DecodeException {
+    byte[] bytes = new byte[length];
+    for (int done = 0; done < length; ) {
+      Bytes piece = Objects.requireNonNull(pieces.get(index(from + done)));
+      int offset = (int) ((from + done) % pieceBytes);
+      int count = Math.min(length - done, pieceBytes - offset);
+      if (piece.length() < offset + count) {
+        throw new DecodeException("the content ends early");
+      }
+      piece.slice(offset, count).copyTo(bytes, done);
+      done += count;
+    }
+    return Bytes.wrap(bytes);
+  }
+}

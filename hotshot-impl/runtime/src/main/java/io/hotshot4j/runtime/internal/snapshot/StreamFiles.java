@@ -1,0 +1,74 @@
+package io.hotshot4j.runtime.internal.snapshot;
+
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.storage.SnapshotStore;
+import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.StreamName;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens a node's files of chunks, and deletes those that nothing needs. A download is kept until
+ * the application has reached its height, so that it can be resumed. Any thread.
+ */
+final class StreamFiles {
+  final SnapshotStore store;
+  private final StreamingSnapshotApplication application;
+  private final StreamOffers offers;
+
+  /** The files that the stored record may refer to; null while that is unknown. */
+  private volatile @Nullable List<StreamName> recorded;
+
+  private boolean searching;
+
+  StreamFiles(SnapshotStore store, StreamingSnapshotApplication application, StreamOffers offers) {
+    this.store = store;
+    this.application = application;
+    this.offers = offers;
+  }
+
+  ChunkFile open(StreamName name) {
+    return new ChunkFile(store, name, application.snapshotVerifier(name.state()));
+  }
+
+  /** This record is stored, or will be unless the write fails. */
+  void onRecord(Optional<SnapshotRecord> record) {
+    recorded =
+        record.flatMap(SnapshotRecord::chunks).map(SnapshotRecord.Chunks::name).stream().toList();
+  }
+
+  /** While a search runs, it alone deletes downloads. */
+  synchronized void setSearching(boolean isSearching) {
+    searching = isSearching;
+  }
+
+  /** Deletes a file unless it is stored as the latest snapshot or served. */
+  void discard(StreamName name) throws IOException {
+    List<StreamName> known = recorded;
+    if ((known == null || !known.contains(name))
+        && offers.available().stream()
+            .noneMatch(record -> record.chunks().orElseThrow().name().equals(name))) {
+      store.delete(name.toString());
+    }
+  }
+
+  /**
+   * Deletes unused files. No snapshot may be in the process of being taken.
+   *
+   * @return whether files remain that will become unused
+   */
+  synchronized boolean sweep(long applied) throws IOException {
+    List<StreamName> known = recorded;
+    if (known == null) {
+      return false;
+    }
+    for (StreamName name : StreamName.list(store)) {
+      if (!name.fetched() || !searching && name.height() <= applied) {
+        discard(name);
+      }
+    }
+    return !known.containsAll(StreamName.list(store));
+  }
+}
