@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Real nodes with real threads. */
-@Timeout(120)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ReplicatedStateTest {
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<ReplicatedState<String>> nodes = new ArrayList<>();
@@ -89,9 +90,15 @@ class ReplicatedStateTest {
       execute(0, "add a 1");
       assertEquals(100 + i, read(1 + i % 3, "a"));
     }
-    var nested =
-        nodes.get(0).execute(Transaction.ofUtf8("add a 1")).thenApply(done -> read(0, "a"));
-    assertEquals(121, nested.join());
+    Transaction add = Transaction.ofUtf8("add a 1");
+    List<CompletableFuture<?>> blocking = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      var first = nodes.get(0).execute(add);
+      var sameBatch = nodes.get(0).execute(add);
+      blocking.add(first.thenRun(sameBatch::join).thenRun(() -> execute(0, "add a 1")));
+    }
+    blocking.forEach(CompletableFuture::join);
+    assertEquals(180, read(1, "a"));
   }
 
   @Test

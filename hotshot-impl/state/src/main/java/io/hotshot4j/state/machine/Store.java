@@ -12,6 +12,12 @@ public interface Store extends StateView {
   int MAX_VALUE_BYTES = 1 << 20;
 
   /**
+   * A transaction's further writes throw once it has written 16 MiB. Each put or delete counts 129
+   * bytes more than its key and value.
+   */
+  int MAX_WRITTEN_BYTES = 16 << 20;
+
+  /**
    * Sets the value of a key. Both may be empty.
    *
    * @throws IllegalArgumentException if the key or the value is too large
@@ -59,9 +65,12 @@ public interface Store extends StateView {
   /**
    * Records that the {@linkplain BlockInfo#client client}, a current member, approves a committee,
    * and names it once a quorum has. A member's approval replaces its earlier one, and lapses when
-   * the epoch ends.
+   * the epoch ends or a committee is named.
    *
-   * @return whether a quorum has approved it
+   * <p>A node signs everything that is passed to its {@code execute}, so outsiders must not be able
+   * to choose a transaction that leads here.
+   *
+   * @return whether that committee is named now
    * @throws IllegalArgumentException if the client is not a member, or a key is not valid
    */
   boolean approveCommittee(Committee next);

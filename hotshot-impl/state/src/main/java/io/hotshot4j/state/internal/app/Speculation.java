@@ -10,7 +10,6 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.exec.BlockRun;
 import io.hotshot4j.state.internal.exec.Executed;
-import io.hotshot4j.state.internal.exec.JvmFailure;
 import io.hotshot4j.state.internal.exec.Layer;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.store.Version;
@@ -18,7 +17,7 @@ import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.state.machine.StateMachine;
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,50 +28,29 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds and executes blocks, each once, and keeps their layers until a block is decided. */
 final class Speculation<R> {
-  /** A leader ends its block once it has written this much, which bounds the layers' memory. */
-  private static final long MAX_BYTES_WRITTEN = 8 << 20;
-
   final Quarantine quarantine = new Quarantine();
   private final StateMachine<R> machine;
   private final Versions versions;
   private final Signatures signatures;
+  private final Drafting<R> drafting;
   private final Map<Hash, Layer<R>> byLeaf = new HashMap<>();
 
   /** This node's latest draft, which comes back as a proposal. */
-  private @Nullable Draft<R> draft;
-
-  private record Draft<R>(Payload payload, Layer<R> layer) {}
+  private Drafting.@Nullable Draft<R> draft;
 
   Speculation(StateMachine<R> machine, Versions versions, Signatures signatures) {
     this.machine = machine;
     this.versions = versions;
     this.signatures = signatures;
+    this.drafting = new Drafting<>(signatures, quarantine);
   }
 
   /** Builds a block from those of the pending requests that can run. */
   BlockDraft build(Slot slot, List<Transaction> pending, BooleanSupplier isTimeUp)
       throws DecodeException {
-    BlockRun<R> run = begin(slot);
-    List<Transaction> taken = new ArrayList<>();
-    for (Transaction each : pending) {
-      Envelope request = signatures.open(each);
-      try {
-        if (quarantine.admits(request, slot.height()) && run.add(request).isEmpty()) {
-          taken.add(each);
-          quarantine.onProposed(request);
-        }
-      } catch (JvmFailure e) {
-        quarantine.onFailure(request, e);
-        run = run(slot, taken); // The failure may have interrupted a write.
-      }
-      if (!taken.isEmpty()
-          && (run.bytesWritten() >= MAX_BYTES_WRITTEN || isTimeUp.getAsBoolean())) {
-        break;
-      }
-    }
-    Draft<R> built = new Draft<>(Payload.of(taken), run.finish());
+    Drafting.Draft<R> built = drafting.draft(() -> begin(slot), pending, isTimeUp);
     draft = built;
-    return new BlockDraft(built.payload(), built.layer().trie().commitment(), Bytes.EMPTY);
+    return new BlockDraft(built.payload(), built.layer().trie().commitment(), built.skipped());
   }
 
   /**
@@ -85,12 +63,15 @@ final class Speculation<R> {
     if (layer != null) {
       return layer;
     }
-    if (!block.header().application().isEmpty()) {
-      throw new DecodeException("the header's application data must be empty");
-    }
-    Draft<R> own = draft;
-    boolean isOwn = own != null && own.layer().slot().equals(slot) && own.payload().equals(payload);
-    layer = own != null && isOwn ? own.layer() : run(slot, payload.transactions()).finish();
+    Bytes skipped = block.header().application();
+    Drafting.Draft<R> own = draft;
+    layer =
+        own != null
+                && own.layer().slot().equals(slot)
+                && own.payload().equals(payload)
+                && own.skipped().equals(skipped)
+            ? own.layer()
+            : run(slot, payload.transactions(), skipped);
     Hash claimed = block.header().stateCommitment();
     Hash computed = layer.trie().commitment();
     if (computed.equals(claimed)) {
@@ -104,17 +85,22 @@ final class Speculation<R> {
     return layer;
   }
 
-  private BlockRun<R> run(Slot slot, List<Transaction> requests) throws DecodeException {
+  private Layer<R> run(Slot slot, List<Transaction> requests, Bytes header) throws DecodeException {
+    if (header.length() > Envelope.MAX_CALLS / Byte.SIZE) {
+      throw new DecodeException("the header skips more calls than a request can have");
+    }
     BlockRun<R> run = begin(slot);
-    for (Transaction each : requests) {
-      Envelope request = signatures.open(each);
-      Optional<String> objection = run.add(request).map(why -> request + " " + why);
+    for (int i = 0; i < requests.size(); i++) {
+      Envelope request = signatures.open(requests.get(i));
+      BitSet skipped =
+          i == requests.size() - 1 ? BitSet.valueOf(header.toByteArray()) : new BitSet();
+      Optional<String> objection = run.add(request, skipped::get).map(why -> request + " " + why);
       if (objection.isPresent()) {
         quarantine.onMismatch(slot.height(), List.of(request.id()), objection.get());
         throw new DecodeException(objection.get());
       }
     }
-    return run;
+    return run.finish();
   }
 
   private BlockRun<R> begin(Slot slot) {

@@ -59,10 +59,16 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   /** Validation waits while more decided blocks are unapplied, so that layers do not pile up. */
   static final int MAX_UNAPPLIED = 8;
 
+  /** A leader begins no further call after this time. */
+  private static final long BUILD_NANOS = 200_000_000;
+
   /** The running node. */
   public interface Host<R> {
     /** Returns the height up to which blocks are decided. */
     BlockHeight decidedHeight();
+
+    /** Estimates the time of the next block. */
+    long nowMillis();
 
     /** Reports an applied block. Must not block. */
     void onApplied(Block block, List<Executed<R>> executed);
@@ -182,6 +188,11 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       if (request.isExpiredAt(decided.millis())) {
         return Optional.of(request + " has expired");
       }
+      Host<R> node = host;
+      // It becomes valid one day, but must not occupy the pool until then.
+      if (node != null && request.isPrematureAt(node.nowMillis() + Envelope.MAX_LIFETIME_MILLIS)) {
+        return Optional.of(request + " expires too far in the future");
+      }
       return hasRun.test(request) ? Optional.of(request + " has been executed") : Optional.empty();
     } catch (DecodeException e) {
       return Optional.of("not a valid request: " + e.getMessage());
@@ -191,7 +202,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   @Override
   public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
     // The rest of the time is for the commitment.
-    long deadline = nanoTime.getAsLong() + context.timeLeft().toNanos() / 4;
+    long deadline = nanoTime.getAsLong() + Math.min(BUILD_NANOS, context.timeLeft().toNanos() / 4);
     Block parent = context.parent();
     Epoch epoch = parent.leaf().epoch();
     Membership members = membership(parent.header().end().isPresent() ? epoch.next() : epoch);

@@ -21,11 +21,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** Executes the requests of one block. The caller has verified their signatures. */
 public final class BlockRun<R> {
   /** A block prunes this many expired requests, and 2 more for each that it adds. */
   private static final int PRUNED_AT_LEAST = 64;
+
+  /** No call begins once a block has written this much, which bounds the memory of its layer. */
+  private static final long FULL_BYTES = 8 << 20;
 
   private final StateMachine<R> machine;
   private final Slot slot;
@@ -57,9 +61,10 @@ public final class BlockRun<R> {
   /**
    * Executes a request, or returns why it cannot come next in this block and changes nothing.
    *
+   * @param skips asked before each call, by its index, whether to postpone it
    * @throws JvmFailure if the JVM fails to execute it. After any exception, this run is unusable
    */
-  public Optional<String> add(Envelope request) {
+  public Optional<String> add(Envelope request, IntPredicate skips) {
     Optional<String> objection = objection(request);
     if (objection.isPresent()) {
       return objection;
@@ -71,7 +76,10 @@ public final class BlockRun<R> {
     List<CallResult<R>> results = new ArrayList<>(request.calls().size());
     boolean isSettled = request.calls().isEmpty();
     for (Transaction call : request.calls()) {
-      CallResult<R> result = execute(request, call, store, info);
+      CallResult<R> result =
+          isFull() || skips.test(results.size())
+              ? CallResult.of(CallResult.Status.LATER)
+              : execute(request, call, store, info);
       results.add(result);
       isSettled |= result.status() != CallResult.Status.LATER;
     }
@@ -92,8 +100,8 @@ public final class BlockRun<R> {
     if (request.isPrematureAt(slot.millis())) {
       return Optional.of("expires too far in the future");
     }
-    if (request.calls().size() > callsLeft) {
-      return Optional.of("exceeds the block's limit on transactions");
+    if (!hasRoomFor(request)) {
+      return Optional.of("exceeds the block's limit on transactions or writes");
     }
     return state.get(RequestTable.key(request)).map(known -> "has been executed before");
   }
@@ -117,9 +125,17 @@ public final class BlockRun<R> {
     return result;
   }
 
-  /** Returns the total length of the keys and values that have been written. */
-  public long bytesWritten() {
-    return state.bytesWritten();
+  public BlockHeight height() {
+    return slot.height();
+  }
+
+  /** Returns whether the block's limits allow a request to begin. */
+  public boolean hasRoomFor(Envelope request) {
+    return request.calls().size() <= callsLeft && !isFull();
+  }
+
+  private boolean isFull() {
+    return state.bytesWritten() >= FULL_BYTES;
   }
 
   /** Ends the block. One without requests leaves the state unchanged. */

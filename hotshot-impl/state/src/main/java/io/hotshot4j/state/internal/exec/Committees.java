@@ -51,6 +51,9 @@ public final class Committees {
 
   void name(Committee next) {
     state.set(Space.COMMITTEE.prefix(), Optional.of(encode(next)));
+    state
+        .scan(Space.APPROVALS.prefix(), Bytes.EMPTY)
+        .forEach(approval -> state.set(approval.getKey(), Optional.empty()));
   }
 
   /** Approvals are keyed by the member's index, so those of past epochs do not pile up. */
@@ -69,11 +72,10 @@ public final class Committees {
             .filter(each -> state.get(approvalOf(each)).equals(approval))
             .mapToLong(each -> members.member(each).stake())
             .sum();
-    boolean isApproved = stake >= members.quorum();
-    if (isApproved) {
+    if (stake >= members.quorum()) {
       name(next);
     }
-    return isApproved;
+    return state.get(Space.COMMITTEE.prefix()).equals(Optional.of(encode(next)));
   }
 
   private static Bytes approvalOf(int member) {

@@ -21,7 +21,8 @@ public final class JvmFailure extends HotShotException {
           || cause instanceof LinkageError
           || cause instanceof InterruptedException) {
         throw new JvmFailure(
-            "the JVM failed to execute %s at height %s: %s".formatted(request, height, cause),
+            "the JVM failed to execute %s at height %s: %s; check -Xss, -Xmx and the class path"
+                .formatted(request, height, cause),
             thrown);
       }
     }

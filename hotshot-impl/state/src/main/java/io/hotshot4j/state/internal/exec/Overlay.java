@@ -19,10 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes on top of a trie, the latest of which can be undone. */
 final class Overlay {
+  /** What a write counts beside its key and value. */
+  private static final int WRITE_OVERHEAD = 128;
+
   private final Trie base;
   private final TreeMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
   private final List<Undo> undo = new ArrayList<>();
   private long bytesWritten;
+  private long bytesAtBegin;
   private @Nullable Throwable fault;
   private volatile @Nullable Thread user = Thread.currentThread();
 
@@ -42,7 +46,7 @@ final class Overlay {
   void set(Bytes key, Optional<Bytes> value) {
     requireOpen();
     undo.add(new Undo(key, writes.put(key, value)));
-    bytesWritten += key.length() + value.orElse(Bytes.EMPTY).length();
+    bytesWritten += WRITE_OVERHEAD + key.length() + value.orElse(Bytes.EMPTY).length();
   }
 
   Stream<Map.Entry<Bytes, Bytes>> scan(Bytes prefix, Bytes from) {
@@ -54,9 +58,11 @@ final class Overlay {
   /** Sets the point to roll back to. */
   void begin() {
     undo.clear();
+    bytesAtBegin = bytesWritten;
   }
 
   void rollBack() {
+    bytesWritten = bytesAtBegin;
     while (!undo.isEmpty()) {
       Undo last = undo.remove(undo.size() - 1);
       Optional<Bytes> before = last.before();
@@ -66,6 +72,10 @@ final class Overlay {
         writes.put(last.key(), before);
       }
     }
+  }
+
+  long bytesSinceBegin() {
+    return bytesWritten - bytesAtBegin;
   }
 
   long bytesWritten() {

@@ -23,13 +23,13 @@ final class Writing extends Reading implements Store {
     requireAtMost("key", key, MAX_KEY_BYTES);
     requireAtMost("value", value, MAX_VALUE_BYTES);
     // The value may be a slice, which would keep its whole block in memory.
-    overlay.set(Space.APPLICATION.key(key), Optional.of(Bytes.wrap(value.toByteArray())));
+    set(key, Optional.of(Bytes.wrap(value.toByteArray())));
   }
 
   @Override
   public void delete(Bytes key) {
     if (key.length() <= MAX_KEY_BYTES) {
-      overlay.set(Space.APPLICATION.key(key), Optional.empty());
+      set(key, Optional.empty());
     }
   }
 
@@ -42,6 +42,14 @@ final class Writing extends Reading implements Store {
   public boolean approveCommittee(Committee next) {
     return committees.approve(
         client.orElseThrow(() -> new IllegalArgumentException("the genesis has no client")), next);
+  }
+
+  private void set(Bytes key, Optional<Bytes> value) {
+    if (client.isPresent() && overlay.bytesSinceBegin() >= MAX_WRITTEN_BYTES) {
+      throw new IllegalStateException(
+          "a transaction cannot write any more after " + MAX_WRITTEN_BYTES + " bytes; split it");
+    }
+    overlay.set(Space.APPLICATION.key(key), value);
   }
 
   private static void requireAtMost(String what, Bytes bytes, int limit) {

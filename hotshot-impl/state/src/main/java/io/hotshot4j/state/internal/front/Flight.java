@@ -13,7 +13,7 @@ final class Flight<R> {
   /** In block time. */
   final long expiry;
 
-  /** When that should be, on this node's monotonic clock. */
+  /** When that should be, or the callers have waited a lifetime, on the monotonic clock. */
   final long dueNanos;
 
   /** Null until it is signed. */

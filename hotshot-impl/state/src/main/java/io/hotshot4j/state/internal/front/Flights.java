@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /** Signs and submits requests, and follows each until it has run or cannot run any more. */
 final class Flights<R> {
@@ -52,7 +54,8 @@ final class Flights<R> {
 
   private Flight<R> flight(List<Call<R>> calls, long expiry) {
     long left = TimeUnit.MILLISECONDS.toNanos(Math.max(0, expiry - node.now()));
-    return new Flight<>(calls, expiry, node.scheduler().nanoTime() + left);
+    return new Flight<>(
+        calls, expiry, node.scheduler().nanoTime() + Math.min(left, node.lifetime().toNanos()));
   }
 
   private void sign(Flight<R> flight, List<Transaction> transactions) {
@@ -158,13 +161,7 @@ final class Flights<R> {
         capacity.release(calls.get(i).length());
       }
     }
-    node.scheduler()
-        .callBack(
-            () -> {
-              for (int i = 0; i < calls.size(); i++) {
-                calls.get(i).complete(executed.height(), results.get(i));
-              }
-            });
+    answerEach(calls.size(), i -> calls.get(i).complete(executed.height(), results.get(i)));
     if (!postponed.isEmpty()) {
       Flight<R> next = new Flight<>(postponed, flight.expiry, flight.dueNanos);
       sign(next, next.transactions());
@@ -223,8 +220,14 @@ final class Flights<R> {
 
   void fail(List<Call<R>> calls, RequestException failure) {
     calls.forEach(call -> capacity.release(call.length()));
-    node.scheduler()
-        .callBack(() -> calls.forEach(call -> call.answer().completeExceptionally(failure)));
+    answerEach(calls.size(), i -> calls.get(i).answer().completeExceptionally(failure));
+  }
+
+  /** Each answer is a task of its own, because one caller's code may wait for another's answer. */
+  private void answerEach(int count, IntConsumer answer) {
+    Scheduler scheduler = node.scheduler();
+    scheduler.callBack(
+        () -> IntStream.range(0, count).forEach(i -> scheduler.callBack(() -> answer.accept(i))));
   }
 
   private boolean close(Flight<R> flight) {

@@ -79,7 +79,8 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     try {
       request = node.application().signatures().open(Transaction.of(signed.encoded()));
     } catch (DecodeException e) {
-      return failed(Reason.INVALID, false, String.valueOf(e.getMessage()));
+      // An intact copy may have run.
+      return failed(Reason.INVALID, true, String.valueOf(e.getMessage()));
     }
     if (request.isPrematureAt(node.now())) {
       String why = "the request expires at %s, but may expire at most 1 hour from now";
@@ -101,8 +102,9 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   }
 
   private synchronized CompletableFuture<Void> reach(BlockHeight height) {
-    if (stopped != null) {
-      return failed(Reason.UNAVAILABLE, false, stopped);
+    Optional<String> unavailable = unavailable();
+    if (unavailable.isPresent()) {
+      return failed(Reason.UNAVAILABLE, false, unavailable.get());
     }
     CompletableFuture<Void> reached = new CompletableFuture<>();
     if (height.isAfter(node.application().decided().height())) {
@@ -134,8 +136,9 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   private synchronized CompletableFuture<Applied<R>> admit(
       Transaction transaction, boolean isShared, Consumer<Call<R>> next) {
     Call<R> call = new Call<>(transaction, new CompletableFuture<>());
-    if (stopped != null) {
-      return failed(Reason.UNAVAILABLE, isShared, stopped);
+    Optional<String> unavailable = unavailable();
+    if (unavailable.isPresent()) {
+      return failed(Reason.UNAVAILABLE, isShared, unavailable.get());
     }
     if (call.length() > node.maxCallBytes()) {
       String why = "a transaction may have at most %d bytes, not %d";
@@ -147,6 +150,10 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     }
     next.accept(call);
     return call.answer();
+  }
+
+  private Optional<String> unavailable() {
+    return stopped != null ? Optional.of(stopped) : node.application().doubt();
   }
 
   private void enqueue(List<Call<R>> queue, Call<R> call) {
@@ -233,6 +240,11 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   @Override
   public BlockHeight decidedHeight() {
     return node.engine().status().decidedHeight();
+  }
+
+  @Override
+  public long nowMillis() {
+    return node.now();
   }
 
   @Override

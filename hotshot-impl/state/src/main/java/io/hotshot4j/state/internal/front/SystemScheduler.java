@@ -4,16 +4,16 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Real threads and clocks. */
 public final class SystemScheduler implements Scheduler, AutoCloseable {
-  private static final int CALLBACK_THREADS = 8;
+  private static final int CALLBACK_THREADS = 4;
   private static final long CLOSE_SECONDS = 5;
 
   private final SecureRandom random = new SecureRandom();
@@ -25,18 +25,25 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   public SystemScheduler(String node) {
     main =
         new ScheduledThreadPoolExecutor(
-            1, named("hotshot-requests-" + node), new ThreadPoolExecutor.DiscardPolicy());
+            1,
+            task -> adopt(new Thread(task), "hotshot-requests-" + node),
+            new ThreadPoolExecutor.DiscardPolicy());
     main.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    callbacks = Executors.newFixedThreadPool(CALLBACK_THREADS, named("hotshot-results-" + node));
+    // This kind of pool adds a thread while a caller's code waits for another future.
+    callbacks =
+        new ForkJoinPool(
+            CALLBACK_THREADS,
+            pool -> adopt(new ForkJoinWorkerThread(pool) {}, "hotshot-results-" + node),
+            null,
+            true);
   }
 
-  private ThreadFactory named(String name) {
-    return task -> {
-      Thread thread = new Thread(task, name);
-      thread.setDaemon(true);
-      threads.add(thread);
-      return thread;
-    };
+  private <T extends Thread> T adopt(T thread, String name) {
+    thread.setName(name);
+    thread.setDaemon(true);
+    threads.removeIf(each -> each.getState() == Thread.State.TERMINATED);
+    threads.add(thread);
+    return thread;
   }
 
   @Override
@@ -73,17 +80,19 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
     return random.nextLong();
   }
 
-  /** Finishes the tasks that are due, and waits up to 5 s for the other threads to end. */
+  /** Finishes the tasks that are due, and waits up to 5 s for that unless one of them calls it. */
   @Override
   public void close() {
     long deadline = nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
     main.execute(callbacks::shutdown);
     main.shutdown();
+    if (threads.contains(Thread.currentThread())) {
+      return;
+    }
     try {
-      for (int i = 0; i < threads.size(); i++) {
-        if (!threads.get(i).equals(Thread.currentThread())) {
-          TimeUnit.NANOSECONDS.timedJoin(threads.get(i), deadline - nanoTime());
-        }
+      callbacks.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+      for (Thread thread : threads) {
+        TimeUnit.NANOSECONDS.timedJoin(thread, deadline - nanoTime());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -54,6 +54,9 @@ public final class Driver {
   /** The last decided block. */
   public Block tip = GENESIS.block();
 
+  /** How long each call takes. */
+  public long nanosPerCall;
+
   private long view;
   private long sequence;
 
@@ -65,7 +68,9 @@ public final class Driver {
     this.machine = new Script(member);
     this.backend = backend;
     CryptoSuite crypto = Ed25519.suite(Ed25519.insecureKeyPair(member));
-    this.application = new StateApplication<>(machine, backend, genesis, crypto, 0, () -> 0);
+    this.application =
+        new StateApplication<>(
+            machine, backend, genesis, crypto, 0, () -> nanosPerCall * machine.executions.get());
     application.setEpochHistory(new Epochs(genesis, crypto.quorums()));
   }
 
@@ -109,14 +114,24 @@ public final class Driver {
     View next = new View(view + 1);
     var context =
         new BuildContext(
-            next, parent, StateRef.of(Hash.ZERO), List.of(pending), 100, 1 << 20, Duration.ZERO);
+            next,
+            parent,
+            StateRef.of(Hash.ZERO),
+            List.of(pending),
+            100,
+            1 << 20,
+            Duration.ofSeconds(15));
     BlockDraft draft =
         join(
             application.build(context, BlockStamp.of(millis, Membership.of(GENESIS).leader(next))));
-    return block(parent, draft.payload(), draft.stateCommitment());
+    return block(parent, draft.payload(), draft.stateCommitment(), draft.header());
   }
 
   DecidedBlock block(Block parent, Payload payload, Hash state) {
+    return block(parent, payload, state, Bytes.EMPTY);
+  }
+
+  DecidedBlock block(Block parent, Payload payload, Hash state, Bytes skipped) {
     int count = payload.transactions().size();
     var header =
         new BlockHeader(
@@ -126,7 +141,7 @@ public final class Driver {
             Hash.ZERO,
             millis,
             state,
-            Bytes.EMPTY);
+            skipped);
     Block block = Block.extending(parent.leaf(), new View(++view), Epoch.FIRST, header);
     var proof = new CommitProof(List.of(block.leaf()), block.leaf(), GENESIS.quorumCertificate());
     return new DecidedBlock(block, payload, proof);

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -189,6 +190,42 @@ class ExecutionTest {
     join(other.restore(node));
     assertEquals(
         Optional.of(Driver.committee(5)), other.application.committee(StateRef.of(Hash.ZERO)));
+  }
+
+  @Test
+  void approvalsDoNotOutliveAWithdrawal() {
+    IntStream.range(0, 3).forEach(member -> node.run(member, "approve 5"));
+    assertEquals("true", node.run(3, "approve 5").result());
+    node.run(9, "name 4");
+    assertEquals("false", node.run(0, "approve 5").result());
+  }
+
+  @Test
+  void aLeaderCannotSkipAWholeRequest() {
+    Payload payload = Payload.of(List.of(node.request("add a 1", "add a 1")));
+    mentions(
+        join(node.validate(node.block(node.tip, payload, Hash.ZERO, Bytes.ofHex("03")))),
+        "Rejected",
+        "postponed");
+  }
+
+  @Test
+  void slowPostponedRequestsDoNotCrowdOutOthers() {
+    node.nanosPerCall = 300_000_000;
+    Transaction[] pending = {node.request("await b"), node.request("add a 1")};
+    assertEquals(List.of(), node.next(pending).transactions());
+    assertEquals(List.of(pending[1]), node.next(pending).transactions());
+  }
+
+  @Test
+  void theWritesOfATransactionAndOfABlockAreLimited() {
+    String megabyte = "fill k 1048576; ";
+    mentions(node.run(9, megabyte.repeat(17)), "THREW", "split it");
+    requireExcluded(
+        "or writes",
+        node.request(megabyte.repeat(9) + "never"),
+        node.request(megabyte.repeat(16)),
+        node.request("add a 1"));
   }
 
   @Test

@@ -68,6 +68,10 @@ public final class Script implements StateMachine<String> {
       case "info" ->
           List.of(block.height(), block.time(), block.proposer().index(), block.client());
       case "approve" -> state.approveCommittee(Driver.committee(Integer.parseInt(words[1])));
+      case "name" -> {
+        state.nameCommittee(Driver.committee(Integer.parseInt(words[1])));
+        yield "";
+      }
       case "overflow" -> throw new IllegalStateException(new StackOverflowError());
       case "assert" -> throw new AssertionError("as asked");
       default -> throw new IOException("unknown command " + words[0]);

@@ -193,6 +193,11 @@ class StoredStateTest {
           }
 
           @Override
+          public long nowMillis() {
+            return node.millis;
+          }
+
+          @Override
           public void onApplied(Block block, List<Executed<String>> executed) {}
 
           @Override

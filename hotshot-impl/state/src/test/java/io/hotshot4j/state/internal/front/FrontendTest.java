@@ -53,7 +53,7 @@ class FrontendTest {
   }
 
   private void decide() {
-    node.next(engine.sent());
+    other.decide(node.next(engine.sent()));
     engine.advance(0);
   }
 
@@ -99,6 +99,67 @@ class FrontendTest {
     var all = Stream.generate(() -> execute("add a 1")).limit(250).toList();
     IntStream.range(0, 3).forEach(i -> decide());
     assertEquals("250 at height 3", answer(all.get(249)).toString());
+  }
+
+  @Test
+  void aSlowBatchIsSpreadOverBlocks() {
+    node.nanosPerCall = 30_000_000;
+    var all = Stream.generate(() -> execute("add a 1")).limit(20).toList();
+    IntStream.range(0, 3).forEach(i -> decide());
+    assertEquals("7 at height 1", answer(all.get(6)).toString());
+    assertEquals("20 at height 3", answer(all.get(19)).toString());
+  }
+
+  @Test
+  void largeWritesAreSpreadOverBlocks() {
+    var all = Stream.generate(() -> execute("fill k 1048576; add a 1")).limit(9).toList();
+    decide();
+    decide();
+    assertEquals("8 at height 1", answer(all.get(7)).toString());
+    assertEquals("9 at height 2", answer(all.get(8)).toString());
+  }
+
+  @Test
+  void aCallThatTheJvmFailsOnExpiresAlone() {
+    var poison = execute("overflow");
+    execute("add a 1");
+    execute("add a 10; overflow");
+    var last = execute("add a 1");
+    decide();
+    assertEquals("2 at height 1", answer(last).toString());
+    decide();
+    node.millis = EXPIRY;
+    decide();
+    requireFailed(poison, Reason.EXPIRED, false, "StackOverflowError", "height 2");
+  }
+
+  @Test
+  void aLongLivedRequestHoldsNoCallerAndNoPoolForLong() {
+    Transaction call = Transaction.ofUtf8("await b");
+    var waiting =
+        front.execute(
+            Request.sign(GENESIS, Driver.signer(9), 0, Instant.ofEpochSecond(3_000), call));
+    engine.advance(EXPIRY + 10_000);
+    requireFailed(waiting, Reason.UNAVAILABLE, true);
+    Request distant =
+        Request.sign(GENESIS, Driver.signer(9), 0, Instant.ofEpochSecond(8_000), call);
+    Driver.mentions(node.application.objectionTo(Transaction.of(distant.encoded())), "too far");
+  }
+
+  @Test
+  void aStateThatTheChainHasNotConfirmedIsNotServed() {
+    node.next();
+    node.application.onStart(BlockHeight.GENESIS);
+    requireFailed(
+        front.readAtLeast(BlockHeight.GENESIS, StateView::height),
+        Reason.UNAVAILABLE,
+        false,
+        "ahead");
+    requireFailed(
+        front.execute(front.prepare(Transaction.ofUtf8("add a 1"))),
+        Reason.UNAVAILABLE,
+        true,
+        "ahead");
   }
 
   @Test
@@ -171,7 +232,7 @@ class FrontendTest {
     assertEquals(1, barrier.length);
     var later = front.readLinearizable(StateView::height);
     var atTwo = front.readAtLeast(new BlockHeight(2), StateView::height);
-    node.next(barrier);
+    other.decide(node.next(barrier));
     assertEquals(List.of(1L, 1L), List.of(answer(first).value(), answer(concurrent).value()));
     assertFalse(later.isDone() || atTwo.isDone());
     decide();
@@ -185,7 +246,7 @@ class FrontendTest {
     Instant soon = Instant.ofEpochMilli(EXPIRY);
     Request foreign = Request.sign(GENESIS.withChainId(1), Driver.signer(9), 0, soon, call);
     Request distant = Request.sign(GENESIS, Driver.signer(9), 0, soon.plusSeconds(3_600), call);
-    requireFailed(front.execute(foreign), Reason.INVALID, false, "not signed");
+    requireFailed(front.execute(foreign), Reason.INVALID, true, "not signed");
     requireFailed(front.execute(distant), Reason.INVALID, true, "at most 1 hour");
     requireFailed(execute("x".repeat(1 << 20)), Reason.INVALID, false, "at most", "not 1048576");
     assertEquals(0, engine.sent().length);
