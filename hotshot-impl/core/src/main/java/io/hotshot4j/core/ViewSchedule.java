@@ -170,7 +170,12 @@ final class ViewSchedule {
 
   /** A view of this member has ended without its proposal. */
   void onMissedTurn() {
-    mayLookSilent = true;
+    mayLookSilent |= !isAlone();
+  }
+
+  /** Nobody waits for an only member, and each of its failed views doubles its timeout anyway. */
+  private boolean isAlone() {
+    return state.committee.size() == 1;
   }
 
   /** An observer cannot give a view up. It has turned to the next leader, who gets as long. */
@@ -208,7 +213,7 @@ final class ViewSchedule {
 
   /** A certificate proves that every view between these two has a timeout certificate. */
   void onSkipped(View before, View after) {
-    changed |= !after.follows(before) && rule.failedBetween(before, after);
+    changed |= !after.follows(before) && !isAlone() && rule.failedBetween(before, after);
   }
 
   /** The transport reports a member as there or gone. One that has come back leads anew. */

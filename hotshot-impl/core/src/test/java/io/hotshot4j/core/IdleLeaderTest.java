@@ -59,6 +59,18 @@ class IdleLeaderTest {
     assertCertifiedSoon(cluster);
   }
 
+  /** A new network skips view 1. */
+  @Test
+  void anOnlyMemberProposesNoEmptyBlockAfterAMissedTurn() {
+    Cluster cluster = new Cluster(1, 0, Timing.defaults());
+    cluster.node(0).wipe();
+    cluster.node(0).restart();
+    cluster.run(5_000);
+    assertEquals(2, cluster.node(0).view().value());
+    cluster.node(0).submit("first");
+    cluster.runUntil("view 3", () -> cluster.node(0).view().value() > 2, 200);
+  }
+
   /** Four failed views have halved the minimum timeout down to 100 ms. */
   @Test
   void aLeaderIsRemindedInTimeAfterFailedViews() {
