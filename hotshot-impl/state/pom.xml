@@ -64,4 +64,21 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The tests use the PostgreSQL server of hotshot-query, whose test jar "mvn -Dpublish" does not build. -->
+      <id>unpublished</id>
+      <activation><property><name>!publish</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.hotshot4j</groupId>
+          <artifactId>hotshot-query</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1,0 +1,47 @@
+package io.hotshot4j.state.internal.backend;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.state.Backend;
+import java.nio.file.Path;
+import org.h2.jdbcx.JdbcConnectionPool;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class H2BackendTest extends JdbcContract {
+  @TempDir private Path directory = Path.of(".");
+
+  @Override
+  String url() {
+    return "jdbc:h2:" + directory.resolve("state") + ";MAX_COMPACT_TIME=0";
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE", ";MODE=MySQL"})
+  void keepsAnInMemoryDatabase(String settings) throws Exception {
+    JdbcDataSource source = new JdbcDataSource();
+    source.setURL("jdbc:h2:mem:" + settings);
+    source.setPassword("hunter2");
+    try (StateBackend backend = Backend.jdbc(source)) {
+      assertFalse(backend.toString().contains("hunter2"));
+      Updates.assertAt(1, Updates.afterFirstStep(backend));
+      assertEquals("the database jdbc:h2:mem: (tables hotshot_state_*)", backend.toString());
+    }
+  }
+
+  @Test
+  void returnsConnectionsToThePoolOfH2() throws Exception {
+    JdbcConnectionPool own = JdbcConnectionPool.create(url(), "", "");
+    try (StateBackend backend = Updates.afterFirstStep(Backend.jdbc(own))) {
+      Updates.assertAt(1, backend);
+      assertEquals(0, own.getActiveConnections());
+    } finally {
+      own.dispose();
+    }
+  }
+}

@@ -1,0 +1,206 @@
+package io.hotshot4j.state.internal.backend;
+
+import static io.hotshot4j.state.internal.backend.Updates.afterFirstStep;
+import static io.hotshot4j.state.internal.backend.Updates.assertAt;
+import static io.hotshot4j.state.internal.backend.Updates.assertFails;
+import static io.hotshot4j.state.internal.backend.Updates.step;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.state.Backend;
+import io.hotshot4j.testkit.StateBackendTck;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The kit on a pool of one connection without autocommit, and what else each database must do. */
+abstract class JdbcContract extends StateBackendTck {
+  final HikariDataSource pool = new HikariDataSource();
+  long pausedMillis;
+  Executable inPause = () -> {};
+
+  /** Returns the URL of this test's database. */
+  abstract String url();
+
+  @Override
+  protected StateBackend open() {
+    if (!pool.isRunning()) {
+      pool.setJdbcUrl(url());
+      pool.setMaximumPoolSize(1);
+      pool.setAutoCommit(false);
+    }
+    return Backend.jdbc(pool);
+  }
+
+  @AfterEach
+  void closePool() {
+    pool.close();
+  }
+
+  Connection connect() throws SQLException {
+    return DriverManager.getConnection(url());
+  }
+
+  /** Returns a backend that retries in virtual time. */
+  StateBackend on(Connections.Source source) {
+    Retries retries =
+        new Retries(
+            () -> pausedMillis * 1_000_000,
+            millis -> {
+              pausedMillis += millis;
+              assertDoesNotThrow(inPause);
+            });
+    return new JdbcBackend(new Connections(source, "test"), "hotshot_state_", retries);
+  }
+
+  static Connection replacing(String name, Connection real, Executable instead) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals(name)) {
+            instead.execute();
+            return null;
+          }
+          try {
+            return method.invoke(real, arguments);
+          } catch (InvocationTargetException e) {
+            throw Objects.requireNonNull(e.getCause());
+          }
+        };
+    return (Connection)
+        Proxy.newProxyInstance(
+            JdbcContract.class.getClassLoader(), new Class<?>[] {Connection.class}, handler);
+  }
+
+  static String value(Connection connection, String sql) throws SQLException {
+    try (Statement select = connection.createStatement();
+        ResultSet rows = select.executeQuery(sql)) {
+      assertTrue(rows.next(), sql);
+      return rows.getString(1);
+    }
+  }
+
+  @Test
+  void sharesThePoolAndShowsItsHead() throws Exception {
+    try (StateBackend first = afterFirstStep(open());
+        StateBackend second = afterFirstStep(Backend.jdbc(pool, "node2_"))) {
+      second.write(step(2));
+      assertAt(1, first);
+      try (Connection host = pool.getConnection()) {
+        assertEquals("2", value(host, "SELECT height FROM node2_head"));
+        assertEquals(Hash.ZERO.toString(), value(host, "SELECT commitment FROM node2_head"));
+      }
+    }
+    assertFalse(pool.isClosed());
+  }
+
+  @Test
+  void keepsAnUnpooledConnectionUntilItIsClosed() throws Exception {
+    List<Connection> opened = new ArrayList<>();
+    StateBackend backend =
+        on(
+            () -> {
+              opened.add(0, connect());
+              return opened.get(0);
+            });
+    assertAt(1, afterFirstStep(backend));
+    assertEquals(1, opened.size());
+    backend.close();
+    assertTrue(opened.get(0).isClosed());
+    assertFails("is closed", backend::head);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void rollsBackAPermanentFailureAndRestoresTheConnection(boolean autoCommit) throws Exception {
+    try (Connection host = connect();
+        StateBackend backend = on(() -> replacing("close", host, () -> {}))) {
+      host.setAutoCommit(autoCommit);
+      afterFirstStep(backend);
+      assertThrows(IOException.class, () -> backend.write(Updates.of(2, step(1).added())));
+      assertAt(1, backend);
+      assertEquals(0, pausedMillis);
+      assertEquals(autoCommit, host.getAutoCommit());
+      assertEquals(0, host.getNetworkTimeout());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void resolvesAnAmbiguousCommit(boolean arrives) throws Exception {
+    AtomicBoolean breaks = new AtomicBoolean();
+    Connections.Source source =
+        () -> {
+          Connection real = connect();
+          Executable lost =
+              () -> {
+                if (arrives) {
+                  real.commit();
+                }
+                real.close();
+                throw new SQLException("connection reset", "08006");
+              };
+          return replacing("commit", real, breaks.getAndSet(false) ? lost : real::commit);
+        };
+    try (StateBackend direct = afterFirstStep(open());
+        StateBackend backend = on(source)) {
+      breaks.set(true);
+      backend.write(step(2));
+      assertAt(2, direct);
+      // A second node with the same key writes equal heads.
+      assertFails("at height 2, is not the one", () -> direct.write(step(2)));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "hotshot_state_head, name, belongs to another application",
+    "hotshot_state_records, name, belongs to another application",
+    "hotshot_state_records, content, has no head"
+  })
+  void leavesATableOfTheHostAlone(String table, String column, String error) throws Exception {
+    try (Connection host = connect();
+        StateBackend backend = on(this::connect)) {
+      Tables.execute(
+          host,
+          List.of(
+              "CREATE TABLE " + table + " (id INT, " + column + " INT)",
+              "INSERT INTO " + table + " VALUES (1, 7)"));
+      assertFails(error, backend::head);
+      assertEquals("7", value(host, "SELECT " + column + " FROM " + table));
+    }
+  }
+
+  @Test
+  void servesAnInterruptedThread() throws Exception {
+    try (StateBackend backend = afterFirstStep(on(this::connect))) {
+      Thread.currentThread().interrupt();
+      try {
+        assertAt(1, backend);
+      } finally {
+        assertTrue(Thread.interrupted());
+      }
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.hotshot4j.state.internal.backend;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.query.PostgresServer;
+import io.hotshot4j.state.Backend;
+import java.sql.Connection;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("slow")
+class PostgresBackendTest extends JdbcContract {
+  private final String schema = "state_" + UUID.randomUUID().toString().replace("-", "");
+  private String url = "";
+
+  @BeforeEach
+  void createSchema() {
+    url = PostgresServer.shared().schema(schema);
+  }
+
+  @Override
+  String url() {
+    return url;
+  }
+
+  @Test
+  void continuesAfterTheServerHasCrashed() throws Exception {
+    try (PostgresServer server = PostgresServer.own()) {
+      url = server.schema(schema);
+      try (StateBackend unpooled = Updates.afterFirstStep(Backend.jdbc(url));
+          StateBackend pooled = open()) {
+        Updates.assertAt(1, pooled);
+        server.crash();
+        unpooled.write(Updates.step(2));
+        pooled.write(Updates.step(3));
+        Updates.assertAt(3, unpooled);
+      }
+    }
+  }
+
+  @Test
+  void settingsEndWithTheTransaction() throws Exception {
+    Updates.afterFirstStep(open()).close();
+    try (Connection host = pool.getConnection()) {
+      assertEquals("on", value(host, "SHOW enable_seqscan"));
+      assertEquals("0", value(host, "SHOW idle_in_transaction_session_timeout"));
+    }
+  }
+
+  @Test
+  void needsNoRightToCreateTablesThatExist() throws Exception {
+    PostgresServer server = PostgresServer.shared();
+    server.execute("CREATE ROLE %s LOGIN; GRANT USAGE ON SCHEMA %1$s TO %1$s".formatted(schema));
+    try (StateBackend backend = Backend.jdbc(url + "&user=" + schema)) {
+      Updates.assertFails("the right to create", backend::head);
+      Updates.afterFirstStep(open()).close();
+      server.execute(
+          "GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA %s TO %1$s"
+              .formatted(schema));
+      Updates.assertAt(1, backend);
+      backend.write(Updates.step(2));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "&user=guarded&password=wrong, check the user and the password",
+    "&user=guarded, check the user and the password",
+    "&currentSchema=missing, create the schema",
+    "&readOnly=true, accepts writes"
+  })
+  void failsAtOnceIfItIsMisconfigured(String parameters, String remedy) {
+    url += parameters;
+    try (StateBackend backend = on(this::connect)) {
+      Updates.assertFails(remedy, backend::head);
+      assertEquals(0, pausedMillis);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package io.hotshot4j.state.internal.backend;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.state.Backend;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.sqlite.SQLiteDataSource;
+
+class SqliteBackendTest extends JdbcContract {
+  @TempDir private Path directory = Path.of(".");
+
+  @Override
+  String url() {
+    return "jdbc:sqlite:" + directory.resolve("state.db") + "?busy_timeout=0&synchronous=OFF";
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DEFERRED, DEFERRED", "EXCLUSIVE, DEFERRED", "IMMEDIATE, IMMEDIATE"})
+  void waitsAMinuteForALockOfTheHost(String hostMode, String ownMode) throws Exception {
+    try (Connection host = connect();
+        Connection own = DriverManager.getConnection(url() + "&transaction_mode=" + ownMode);
+        StateBackend backend =
+            Updates.afterFirstStep(on(() -> replacing("close", own, () -> {})))) {
+      Tables.execute(host, List.of("BEGIN " + hostMode, "SELECT * FROM hotshot_state_head"));
+      Updates.assertFails(
+          "still failing after 60 s: [SQLITE_BUSY]", () -> backend.write(Updates.step(2)));
+      assertEquals(60, pausedMillis / 1000);
+      inPause = () -> Tables.execute(host, List.of("COMMIT"));
+      backend.write(Updates.step(2));
+      Updates.assertAt(2, backend);
+      assertTrue(own.getAutoCommit());
+    }
+  }
+
+  @Test
+  void closingEndsTheRetries() {
+    StateBackend backend =
+        on(
+            () -> {
+              throw new SQLException("refused", "08001");
+            });
+    inPause = backend::close;
+    Updates.assertFails("is closed", backend::head);
+  }
+
+  @Test
+  void aFullDatabaseFailsAtOnceAndIsUnchanged() throws Exception {
+    try (StateBackend backend =
+        Updates.afterFirstStep(
+            on(() -> DriverManager.getConnection(url() + "&max_page_count=20")))) {
+      Map<Long, Bytes> large = Map.of(2L, Bytes.wrap(new byte[1 << 20]));
+      Updates.assertFails("is full", () -> backend.write(Updates.of(2, large)));
+      assertEquals(0, pausedMillis);
+      Updates.assertAt(1, backend);
+    }
+  }
+
+  @Test
+  void keepsAnInMemoryDatabase() throws Exception {
+    try (StateBackend backend = Updates.afterFirstStep(Backend.jdbc(new SQLiteDataSource()))) {
+      Updates.assertFails("is not the one", () -> backend.write(Updates.step(3)));
+      Updates.assertAt(1, backend);
+    }
+  }
+}
