@@ -57,6 +57,15 @@
       <artifactId>hotshot-runtime-sim</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-state</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-all</artifactId>
       <version>1.51.0</version>

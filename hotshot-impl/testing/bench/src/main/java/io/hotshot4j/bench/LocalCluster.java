@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.bench.load.Cluster;
 import io.hotshot4j.bench.load.Counters;
 import io.hotshot4j.bench.load.LoadTransaction;
+import io.hotshot4j.bench.load.Loaded;
 import io.hotshot4j.bench.load.OperatingSystem;
 import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.bench.load.Target;
@@ -20,23 +21,45 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Every replica in this JVM; CPU is told apart by thread names. */
 final class LocalCluster implements Cluster {
   private static final String CDN_THREADS = "hotshot-cdn-server";
 
-  private final List<ReplicaUnderTest> replicas = new ArrayList<>();
+  private final List<Replica> replicas = new ArrayList<>();
   private final List<Target> targets = new ArrayList<>();
   private Optional<Relay> relay = Optional.empty();
 
-  LocalCluster(Settings settings, Workspace workspace)
+  interface Replica extends Loaded, AutoCloseable {
+    /** Throws if the replica has a state, and it is not that after this many transactions. */
+    default void verify(long confirmed) {}
+
+    @Override
+    void close();
+  }
+
+  interface Factory {
+    Replica start(
+        int index,
+        KeyPair key,
+        Genesis genesis,
+        Transport transport,
+        Optional<Path> directory,
+        ReplicaSettings settings,
+        Outcomes outcomes)
+        throws IOException;
+  }
+
+  LocalCluster(Settings settings, Workspace workspace, Factory factory)
       throws IOException, InterruptedException, ExecutionException {
     List<KeyPair> keys =
         IntStream.range(0, settings.nodes()).mapToObj(Ed25519::insecureKeyPair).toList();
@@ -61,8 +84,8 @@ final class LocalCluster implements Cluster {
       LocalTarget target = new LocalTarget(settings.payload);
       Optional<Path> directory =
           settings.isDurable() ? Optional.of(workspace.directory(i)) : Optional.empty();
-      ReplicaUnderTest replica =
-          new ReplicaUnderTest(
+      Replica replica =
+          factory.start(
               i, keys.get(i), genesis, transports.get(i), directory, settings.replica(), target);
       target.replica = replica;
       replicas.add(replica);
@@ -72,6 +95,10 @@ final class LocalCluster implements Cluster {
         connections.get(i).awaitDirectPeers(i);
       }
     }
+  }
+
+  void verify(long confirmed) {
+    replicas.forEach(replica -> replica.verify(confirmed));
   }
 
   @Override
@@ -106,7 +133,7 @@ final class LocalCluster implements Cluster {
   @Override
   public List<Counters> counters() {
     List<Counters> counters = new ArrayList<>();
-    for (ReplicaUnderTest replica : replicas) {
+    for (Replica replica : replicas) {
       Counters own = replica.counters();
       counters.add(counters.isEmpty() ? own : own.withoutGc());
     }
@@ -115,7 +142,7 @@ final class LocalCluster implements Cluster {
 
   @Override
   public void close() {
-    replicas.forEach(ReplicaUnderTest::close);
+    replicas.forEach(Replica::close);
     relay.ifPresent(server -> server.stop().run());
   }
 
@@ -141,8 +168,9 @@ final class LocalCluster implements Cluster {
               thread.setDaemon(true);
               return thread;
             });
-    @Nullable ReplicaUnderTest replica;
+    @Nullable Replica replica;
     private volatile @Nullable Outcomes results;
+    private LongStream.@Nullable Builder unreported;
 
     LocalTarget(int payload) {
       this.payload = payload;
@@ -153,9 +181,24 @@ final class LocalCluster implements Cluster {
       results = listener;
     }
 
+    /** Merges the ids that arrive before the lane runs, so that single ones cost no more. */
     @Override
-    public void decided(long[] ids) {
-      report(listener -> listener.decided(ids));
+    public synchronized void decided(long[] ids) {
+      LongStream.Builder batch = unreported;
+      if (batch == null) {
+        batch = LongStream.builder();
+        unreported = batch;
+        report(listener -> listener.decided(takeDecided()));
+      }
+      for (long id : ids) {
+        batch.add(id);
+      }
+    }
+
+    private synchronized long[] takeDecided() {
+      long[] ids = Objects.requireNonNull(unreported).build().toArray();
+      unreported = null;
+      return ids;
     }
 
     @Override
@@ -179,7 +222,7 @@ final class LocalCluster implements Cluster {
     public void submit(long[] ids) {
       lane.execute(
           () -> {
-            ReplicaUnderTest to = replica;
+            Replica to = replica;
             if (to != null) {
               to.submit(LoadTransaction.pack(ids, payload), LoadTransaction.ID_BYTES + payload);
             }

@@ -13,8 +13,12 @@ final class Measurement implements AutoCloseable {
   private final Generator generator;
 
   Measurement(Settings settings, Workspace workspace) throws Exception {
+    this(settings, start(settings, workspace));
+  }
+
+  Measurement(Settings settings, Cluster cluster) {
     this.settings = settings;
-    this.cluster = start(settings, workspace);
+    this.cluster = cluster;
     this.generator = new Generator(cluster.targets());
   }
 
@@ -25,7 +29,7 @@ final class Measurement implements AutoCloseable {
     }
     return settings.processes
         ? new ProcessCluster(settings, workspace)
-        : new LocalCluster(settings, workspace);
+        : new LocalCluster(settings, workspace, ReplicaUnderTest::new);
   }
 
   /** Lets load run uncounted, kills whoever is to be dead, and goes on with the load asked for. */

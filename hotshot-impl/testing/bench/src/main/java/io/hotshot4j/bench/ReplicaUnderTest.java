@@ -10,7 +10,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.bench.load.Counters;
 import io.hotshot4j.bench.load.LoadTransaction;
-import io.hotshot4j.bench.load.Loaded;
 import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -28,13 +27,16 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** One replica with the load's application, wherever it runs. */
-final class ReplicaUnderTest implements Loaded, AutoCloseable {
+final class ReplicaUnderTest implements LocalCluster.Replica {
   private static final long RETAINED_BLOCKS = 16;
   private static final long RETAINED_BYTES = 8L << 20;
 
   /** As much as a heap of 224 MiB can bear to be full of. */
   private static final PoolLimits POOL =
       new PoolLimits(100_000, 20L << 20, PoolLimits.MAX_TRANSACTION_BYTES);
+
+  static final NodeOptions OPTIONS =
+      NodeOptions.defaults().withRetainedBlocks(RETAINED_BLOCKS).withPool(POOL);
 
   private final HotShotNode node;
   private final LoadApplication application;
@@ -53,11 +55,7 @@ final class ReplicaUnderTest implements Loaded, AutoCloseable {
     this.outcomes = outcomes;
     this.transport = new CountingTransport(transport);
     this.application = new LoadApplication(index, settings.payload(), outcomes::decided);
-    ConsensusStorage storage =
-        directory.isPresent()
-            ? FileStorage.open(directory.get())
-            : MemoryStorage.create(RETAINED_BYTES);
-    NodeOptions options = NodeOptions.defaults().withRetainedBlocks(RETAINED_BLOCKS).withPool(POOL);
+    ConsensusStorage storage = storage(directory);
     node =
         settings.withoutVid()
             ? NodeRuntime.start(
@@ -67,7 +65,7 @@ final class ReplicaUnderTest implements Loaded, AutoCloseable {
                     this.transport,
                     storage,
                     application,
-                    options,
+                    OPTIONS,
                     new BareCustody(genesis, key.publicKey())),
                 new SystemScheduling(key.publicKey().toPeerId().toString(), settings.spinWait()))
             : HotShot.node(genesis)
@@ -75,9 +73,15 @@ final class ReplicaUnderTest implements Loaded, AutoCloseable {
                 .transport(this.transport)
                 .storage(storage)
                 .application(application)
-                .options(options)
+                .options(OPTIONS)
                 .spinWait(settings.spinWait())
                 .start();
+  }
+
+  static ConsensusStorage storage(Optional<Path> directory) throws IOException {
+    return directory.isPresent()
+        ? FileStorage.open(directory.get())
+        : MemoryStorage.create(RETAINED_BYTES);
   }
 
   @Override
