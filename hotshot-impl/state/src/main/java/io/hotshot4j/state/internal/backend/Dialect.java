@@ -1,5 +1,9 @@
 package io.hotshot4j.state.internal.backend;
 
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,6 +44,20 @@ enum Dialect {
     this.bytesType = bytesType;
     this.rowsPerDelete = rowsPerDelete;
     this.beforeWrite = beforeWrite;
+  }
+
+  /** H2's background writer can save a table without the matching undo log. */
+  boolean savesPartialTransactions(Connection connection) throws SQLException {
+    if (this != H2) {
+      return false;
+    }
+    try (Statement select = connection.createStatement();
+        ResultSet rows =
+            select.executeQuery(
+                "SELECT 1 FROM INFORMATION_SCHEMA.SETTINGS WHERE SETTING_NAME = 'WRITE_DELAY'"
+                    + " AND SETTING_VALUE <> '0' AND DATABASE_PATH() IS NOT NULL")) {
+      return rows.next();
+    }
   }
 
   /** Finds a dialect by the name of its product or URL scheme. */

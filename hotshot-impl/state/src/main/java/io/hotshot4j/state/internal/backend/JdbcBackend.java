@@ -9,9 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Keeps the records in a SQL database, with one transaction for each update. */
 public final class JdbcBackend implements StateBackend {
+  private static final Logger LOG = LoggerFactory.getLogger(JdbcBackend.class);
+
   private final Connections connections;
   private final String prefix;
   private final Tables tables;
@@ -41,6 +45,9 @@ public final class JdbcBackend implements StateBackend {
 
   @Override
   public Optional<Bytes> head() throws IOException {
+    if (query((connection, dialect) -> dialect.savesPartialTransactions(connection))) {
+      LOG.warn("A crash can damage the state in {}; add ;WRITE_DELAY=0 to its URL", this);
+    }
     // Separate calls, because a missing table aborts a transaction of PostgreSQL.
     Optional<Tables.Row> found = query((connection, dialect) -> tables.findHead(connection));
     if (found.isPresent()) {

@@ -2,10 +2,13 @@ package io.hotshot4j.state.internal.backend;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.state.Backend;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
@@ -18,7 +21,7 @@ class H2BackendTest extends JdbcContract {
 
   @Override
   String url() {
-    return "jdbc:h2:" + directory.resolve("state") + ";MAX_COMPACT_TIME=0";
+    return "jdbc:h2:" + directory.resolve("state") + ";MAX_COMPACT_TIME=0;WRITE_DELAY=0";
   }
 
   @ParameterizedTest
@@ -31,6 +34,17 @@ class H2BackendTest extends JdbcContract {
       assertFalse(backend.toString().contains("hunter2"));
       Updates.assertAt(1, Updates.afterFirstStep(backend));
       assertEquals("the database jdbc:h2:mem: (tables hotshot_state_*)", backend.toString());
+    }
+  }
+
+  @Test
+  void noticesTheWriteDelayOfAFile() throws Exception {
+    try (Connection delayed = DriverManager.getConnection("jdbc:h2:" + directory.resolve("other"));
+        Connection immediate = connect();
+        Connection memory = DriverManager.getConnection("jdbc:h2:mem:")) {
+      assertTrue(Dialect.H2.savesPartialTransactions(delayed));
+      assertFalse(Dialect.H2.savesPartialTransactions(immediate));
+      assertFalse(Dialect.H2.savesPartialTransactions(memory));
     }
   }
 

@@ -47,7 +47,11 @@ class JdbcDrillTest {
   private String url(String database) {
     return database.equals("postgresql")
         ? PostgresServer.shared().schema("drill_" + UUID.randomUUID().toString().replace("-", ""))
-        : "jdbc:" + database + ":" + directory.resolve("state");
+        : "jdbc:"
+            + database
+            + ":"
+            + directory.resolve("state")
+            + (database.equals("h2") ? ";WRITE_DELAY=0" : "");
   }
 
   private static Process start(String url, String task) throws IOException {
@@ -75,18 +79,18 @@ class JdbcDrillTest {
   @MethodSource("databases")
   void aKillLeavesWholeUpdates(String database) throws Exception {
     String url = url(database);
-    for (int kill = 0; kill < 8; kill++) {
+    for (int kill = 0; kill < Integer.getInteger("state.kills", 8); kill++) {
       Process writer = start(url, "churn");
       BufferedReader lines = writer.inputReader();
       long first = Long.parseLong(lines.readLine());
-      assertFalse(writer.waitFor(600 + 97 * kill, TimeUnit.MILLISECONDS));
+      assertFalse(writer.waitFor(600 + 97 * kill % 700, TimeUnit.MILLISECONDS));
       writer.toHandle().destroyForcibly();
       long confirmed = lines.lines().mapToLong(Long::parseLong).max().orElse(first);
       writer.waitFor();
       try (StateBackend backend = Backend.jdbc(url)) {
         long stored = backend.head().map(Bytes::toLong).orElse(0L);
         System.out.printf("%s: confirmed %d, stored %d%n", database, confirmed, stored);
-        assertTrue(stored >= confirmed || database.equals("h2"), "only H2 delays its commits");
+        assertTrue(stored >= confirmed, "a confirmed update is lost");
         Map<Long, Bytes> found = new HashMap<>();
         for (long id = (stored - 2) * RECORDS; id < (stored + 3) * RECORDS; id += 30) {
           found.putAll(backend.read(LongStream.range(id, id + 30).boxed().toList()));
@@ -102,7 +106,8 @@ class JdbcDrillTest {
     try (StateBackend backend = Backend.jdbc(arguments[0])) {
       long number = backend.head().map(Bytes::toLong).orElse(0L);
       if (arguments[1].equals("fill")) {
-        fill(backend);
+        // A documented limit: H2 needs more heap to remove many records of 1 MiB.
+        fill(backend, arguments[0].startsWith("jdbc:h2:") ? 64 << 10 : 1 << 20);
         return;
       }
       while (!System.out.checkError()) {
@@ -115,14 +120,14 @@ class JdbcDrillTest {
     }
   }
 
-  private static void fill(StateBackend backend) throws IOException {
+  private static void fill(StateBackend backend, int largest) throws IOException {
     long start = System.nanoTime();
     for (long number = 1; number <= 256; number++) {
-      backend.write(Updates.of(number, filled(number)));
+      backend.write(Updates.of(number, filled(number, largest)));
     }
     long written = System.nanoTime();
     for (long number = 1; number <= 256; number++) {
-      for (Map.Entry<Long, Bytes> record : filled(number).entrySet()) {
+      for (Map.Entry<Long, Bytes> record : filled(number, largest).entrySet()) {
         assertEquals(
             record.getValue(), backend.read(List.of(record.getKey())).get(record.getKey()));
       }
@@ -137,9 +142,11 @@ class JdbcDrillTest {
         backend, (written - start) / 1e9, (read - written) / 1e9, (System.nanoTime() - read) / 1e9);
   }
 
-  /** Returns 4 MiB, in records of 16 KiB at first and of 1 MiB later. */
-  private static Map<Long, Bytes> filled(long number) {
-    return number <= 128 ? records(number, 256, 16 << 10) : records(number, 4, 1 << 20);
+  /** Returns 4 MiB, in records of 16 KiB at first and of the largest size later. */
+  private static Map<Long, Bytes> filled(long number, int largest) {
+    return number <= 128
+        ? records(number, 256, 16 << 10)
+        : records(number, (4 << 20) / largest, largest);
   }
 
   private static Map<Long, Bytes> churned(long number) {
