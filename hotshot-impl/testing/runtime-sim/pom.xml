@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-state</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-storage</artifactId>
     </dependency>
     <dependency>

@@ -2,6 +2,7 @@
 module io.hotshot4j.runtimesim {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
+  requires transitive io.hotshot4j.state;
   requires io.hotshot4j.crypto;
   requires io.hotshot4j.runtime;
   requires io.hotshot4j.sim;

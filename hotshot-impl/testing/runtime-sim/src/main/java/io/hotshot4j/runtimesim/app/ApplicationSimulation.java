@@ -3,6 +3,7 @@ package io.hotshot4j.runtimesim.app;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.machine.StateMachine;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +29,10 @@ public final class ApplicationSimulation<A extends Application> {
   /** The system property that makes every simulation run only the seed that it names. */
   public static final String SEED_PROPERTY = "hotshot4j.simulation.seed";
 
-  final Supplier<A> application;
+  // Exactly one of these two is present.
+  final Optional<Supplier<A>> application;
+  final Optional<Supplier<? extends StateMachine<?>>> machine;
+
   Optional<UnaryOperator<A>> restarted = Optional.empty();
   Optional<Function<A, ?>> state = Optional.empty();
   IntFunction<Transaction> transactions = number -> Transaction.ofUtf8("transaction " + number);
@@ -58,7 +62,9 @@ public final class ApplicationSimulation<A extends Application> {
       long lostMessages,
       String trace) {}
 
-  private ApplicationSimulation(Supplier<A> application) {
+  private ApplicationSimulation(
+      Optional<Supplier<A>> application, Optional<Supplier<? extends StateMachine<?>>> machine) {
+    this.machine = machine;
     this.application = application;
   }
 
@@ -69,11 +75,43 @@ public final class ApplicationSimulation<A extends Application> {
    *     node. An {@link AutoCloseable} application is closed when it is discarded
    */
   public static <A extends Application> ApplicationSimulation<A> of(Supplier<A> application) {
-    return new ApplicationSimulation<>(Objects.requireNonNull(application, "application"));
+    return new ApplicationSimulation<>(
+        Optional.of(Objects.requireNonNull(application, "application")), Optional.empty());
+  }
+
+  /**
+   * Returns a simulation of a state machine on 4 nodes that runs seeds 1 to 5. Each transaction is
+   * sent as a request that one of the members has signed. States and outcomes are always compared,
+   * so {@link #initialState}, {@link #state} and {@link #restarted} throw an {@link
+   * IllegalStateException}.
+   *
+   * @param machine returns a new state machine for each start of a node
+   */
+  public static ApplicationSimulation<?> ofStateMachine(
+      Supplier<? extends StateMachine<?>> machine) {
+    return new ApplicationSimulation<>(
+        Optional.empty(), Optional.of(Objects.requireNonNull(machine, "machine")));
+  }
+
+  /**
+   * Like {@link #ofStateMachine(Supplier)}, but all nodes share one instance. That hides a field
+   * which is set only once, for example to a random number.
+   */
+  public static ApplicationSimulation<?> ofStateMachine(StateMachine<?> machine) {
+    Objects.requireNonNull(machine, "machine");
+    return ofStateMachine(() -> machine);
+  }
+
+  private void requireApplication(String method) {
+    if (machine.isPresent()) {
+      throw new IllegalStateException(
+          method + " does not apply to a state machine, whose state is in its Store; remove it");
+    }
   }
 
   /** Sets the commitment that you pass to {@code Genesis.withInitialState} (default: none). */
   public ApplicationSimulation<A> initialState(Hash commitment) {
+    requireApplication("initialState");
     initialState = Objects.requireNonNull(commitment, "commitment");
     return this;
   }
@@ -92,6 +130,7 @@ public final class ApplicationSimulation<A extends Application> {
    * Nodes' states are compared at every height, start and restore. By default only verdicts are.
    */
   public ApplicationSimulation<A> state(Function<A, ?> value) {
+    requireApplication("state");
     state = Optional.of(value);
     return this;
   }
@@ -101,6 +140,7 @@ public final class ApplicationSimulation<A extends Application> {
    * not closed, so release its files here. By default a restarted node gets a new application.
    */
   public ApplicationSimulation<A> restarted(UnaryOperator<A> reopen) {
+    requireApplication("restarted");
     restarted = Optional.of(reopen);
     return this;
   }

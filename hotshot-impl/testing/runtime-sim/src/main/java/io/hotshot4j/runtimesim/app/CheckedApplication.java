@@ -16,6 +16,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtimesim.app.History.Objection;
 import io.hotshot4j.runtimesim.app.History.Seen;
 import java.util.Objects;
@@ -137,6 +138,7 @@ class CheckedApplication implements Application {
   @Override
   public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
     long height = context.parent().height().value() + 1;
+    beforeBlock(context.parent().commitment(), context.view());
     BlockDraft draft = result("build", height, () -> application.build(context, stamp));
     history.drafts.put(context.view(), new Seen<>(member.index(), draft));
     return CompletableFuture.completedStage(draft);
@@ -145,6 +147,7 @@ class CheckedApplication implements Application {
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock proposed) {
     if (proposed.block().height().value() == repeated) {
+      beforeBlock(proposed.block().leaf().parent(), proposed.block().view());
       return application.validate(proposed); // Not on its parent's state, so A1 does not apply.
     }
     // Asking twice tells a verdict that varies from one that is always wrong.
@@ -173,6 +176,7 @@ class CheckedApplication implements Application {
 
   private Verdict compareVerdict(ProposedBlock proposed) {
     long height = proposed.block().height().value();
+    beforeBlock(proposed.block().leaf().parent(), proposed.block().view());
     Verdict verdict = result("validate", height, () -> application.validate(proposed));
     Seen<Verdict> first =
         history.verdicts.putIfAbsent(
@@ -202,6 +206,7 @@ class CheckedApplication implements Application {
   @Override
   public CompletionStage<Void> onDecide(DecidedBlock block) {
     long height = block.height().value();
+    beforeBlock(block.block().leaf().parent(), block.view());
     result("onDecide", height, () -> application.onDecide(block).thenApply(done -> true));
     compareState(nextBlock, "onDecide", height);
     nextBlock = Rule.SAME_STATE;
@@ -224,6 +229,16 @@ class CheckedApplication implements Application {
     return CompletableFuture.completedStage(null);
   }
 
+  /** Called before each call that may execute a block. */
+  void beforeBlock(Hash parent, View view) {}
+
+  final void onRestored(long height) {
+    compareState(Rule.A5, "restore", height);
+    nextBlock = Rule.A5;
+    history.restores++;
+    member.reached(height);
+  }
+
   final void compareState(Rule rule, String method, long height) {
     Object state = call("state", height, member::state);
     Seen<Object> first = history.states.putIfAbsent(height, new Seen<>(member.index(), state));
@@ -243,7 +258,7 @@ class CheckedApplication implements Application {
         () -> stage.get().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS));
   }
 
-  private <T> T call(String method, long height, Callable<T> call) {
+  final <T> T call(String method, long height, Callable<T> call) {
     try {
       return Objects.requireNonNull(call.call(), "the result is null");
     } catch (Exception | AssertionError e) {

@@ -34,10 +34,7 @@ final class CheckedSnapshotApplication extends CheckedApplication implements Sna
     if (!answer.equals(expected)) {
       member.broke(Rule.A5, height, "restore returned " + answer + "\nthe header has " + expected);
     }
-    compareState(Rule.A5, "restore", height);
-    nextBlock = Rule.A5;
-    history.restores++;
-    member.reached(height);
+    onRestored(height);
     return CompletableFuture.completedStage(answer);
   }
 }

@@ -19,6 +19,11 @@ final class History {
   /** A reason against a transaction, given on the state at a height or below. */
   record Objection(long height, String reason) {}
 
+  /** The place of a chunk in the snapshot of a height. */
+  record Chunk(long height, int index) {}
+
+  final Map<Chunk, Seen<Hash>> chunks = new HashMap<>();
+  final Map<Hash, Seen<String>> outcomes = new HashMap<>();
   final Map<Long, Seen<Object>> states = new HashMap<>();
   final Map<View, Seen<BlockDraft>> drafts = new HashMap<>();
   final Map<Hash, Seen<Verdict>> verdicts = new HashMap<>();
@@ -27,4 +32,10 @@ final class History {
   long height;
   long restarts;
   long restores;
+
+  /** Whether a state machine has accepted any transaction. */
+  boolean hasDone;
+
+  /** Its latest other outcome. */
+  String lastFailure = "none";
 }

@@ -3,26 +3,23 @@ package io.hotshot4j.runtimesim.app;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
-import io.hotshot4j.runtime.internal.NodeRuntime;
-import io.hotshot4j.runtime.internal.context.NodeComponents;
-import io.hotshot4j.runtimesim.disk.DiskFaults;
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtimesim.disk.Platter;
-import io.hotshot4j.runtimesim.disk.SimDisk;
-import io.hotshot4j.runtimesim.disk.SimWriting;
 import io.hotshot4j.runtimesim.kit.NodeClock;
-import io.hotshot4j.runtimesim.kit.SimScheduling;
 import io.hotshot4j.runtimesim.kit.Universe;
-import io.hotshot4j.runtimesim.net.SimTransport;
+import io.hotshot4j.runtimesim.node.SimProcess;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
-import io.hotshot4j.storage.internal.DiskStorage;
-import java.nio.ByteBuffer;
-import java.time.Duration;
+import io.hotshot4j.state.Backend;
+import io.hotshot4j.state.internal.app.StateApplication;
+import io.hotshot4j.state.request.Request;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,20 +27,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One member of a run: its disk, its application, and the node that runs on them, if one does. */
-final class Member<A extends Application> implements SimTransport.Outgoing {
-  /** Small, so that old blocks are really deleted within a run. */
-  private static final long SEGMENT_BYTES = 8_000;
-
-  private static final long MOST_THREAD_DELAY = 5 * VirtualTime.MILLI;
+final class Member<A extends Application> {
   private static final int EVENTS_SHOWN = 4;
-  private static final NodeOptions OPTIONS =
-      NodeOptions.defaults()
-          .withTiming(
-              Timing.defaults()
-                  .withViewTimeout(Duration.ofMillis(500))
-                  .withProposeTimes(Duration.ZERO, Duration.ofMillis(200)));
-  private static final NodeOptions WITH_SNAPSHOTS =
-      OPTIONS.withSnapshotEvery(10).withRetainedBlocks(4);
+  private static final long CACHE_BYTES = 1 << 20;
 
   private final Run<A> run;
   private final Universe universe;
@@ -54,22 +40,16 @@ final class Member<A extends Application> implements SimTransport.Outgoing {
   private final List<String> events = new ArrayList<>();
   private Platter platter = new Platter();
   private @Nullable A application;
-  private @Nullable Parts running;
+  private StateBackend backend = Backend.memory();
+  private @Nullable Application machine;
+  private @Nullable SimProcess running;
   private @Nullable HotShotNode node;
   private int starts;
   private long height;
   private long highest;
 
-  /** What ends with the process. */
-  private record Parts(
-      SimDisk disk, SimWriting writing, SimTransport transport, SimScheduling scheduling) {
-    void kill() {
-      disk.stop();
-      writing.kill();
-      transport.kill();
-      scheduling.kill();
-    }
-  }
+  /** How many more times the power fails while a snapshot arrives. */
+  private int interruptions;
 
   Member(Run<A> run, int index, CryptoSuite crypto, Dice dice) {
     this.run = run;
@@ -87,32 +67,45 @@ final class Member<A extends Application> implements SimTransport.Outgoing {
     }
     run.history.restarts += starts++ > 0 ? 1 : 0;
     Application checked =
-        nextApplication() instanceof SnapshotApplication able
-            ? new CheckedSnapshotApplication(able, this, run.history)
-            : new CheckedApplication(Objects.requireNonNull(application), this, run.history);
-    DiskFaults faults = new DiskFaults(universe, dice.split(), () -> crash(true));
-    Parts parts =
-        new Parts(
-            new SimDisk(platter, faults),
-            new SimWriting(universe, faults::latencyNanos),
-            new SimTransport(universe, dice.split(), run.net, index, this),
-            new SimScheduling(universe, dice.split(), clock, MOST_THREAD_DELAY));
+        run.settings.machine.isPresent() ? nextMachine() : checking(nextApplication());
+    SimProcess parts =
+        new SimProcess(universe, dice, run.net, index, clock, platter, () -> crash(true));
     running = parts;
-    NodeComponents components =
-        new NodeComponents(
-            run.genesis,
-            crypto,
-            parts.transport(),
-            DiskStorage.open(
-                parts.disk(), SEGMENT_BYTES, () -> (int) dice.number(), parts::writing),
-            checked,
-            checked instanceof SnapshotApplication ? WITH_SNAPSHOTS : OPTIONS);
-    parts.scheduling().onHostThread("start-" + index, () -> start(components, parts));
+    parts.scheduling.onHostThread("start-" + index, () -> start(checked, parts));
   }
 
-  private void start(NodeComponents components, Parts parts) {
+  private Application checking(Application plain) {
+    if (plain instanceof StreamingSnapshotApplication able) {
+      return new CheckedStreamingApplication(able, this, run.history);
+    }
+    return plain instanceof SnapshotApplication able
+        ? new CheckedSnapshotApplication(able, this, run.history)
+        : new CheckedApplication(plain, this, run.history);
+  }
+
+  private Application nextMachine() {
+    CheckedStateMachine<?> checked =
+        new CheckedStateMachine<>(run.settings.machine.orElseThrow().get(), this, run.history);
+    StateApplication<?> next =
+        new StateApplication<>(
+            checked, backend, run.genesis, crypto, CACHE_BYTES, universe.time::nowNanos);
+    machine = next;
+    return checked.checking(next);
+  }
+
+  /** Returns a transaction as this member's request, which does not expire within the run. */
+  Transaction request(int number, Transaction call) {
+    Instant expiry = Instant.ofEpochMilli(NodeClock.EPOCH_MILLIS).plus(Request.MAX_LIFETIME);
+    return Transaction.of(
+        Request.sign(run.genesis, crypto.signer(), number, expiry, call).encoded());
+  }
+
+  private void start(Application checked, SimProcess parts) {
+    boolean hasSnapshots =
+        checked instanceof SnapshotApplication || checked instanceof StreamingSnapshotApplication;
+    NodeOptions options = hasSnapshots ? SimProcess.WITH_SNAPSHOTS : SimProcess.OPTIONS;
     try {
-      HotShotNode started = NodeRuntime.start(components, parts.scheduling());
+      HotShotNode started = parts.start(run.genesis, crypto, checked, options);
       node = started;
       started
           .termination()
@@ -122,7 +115,7 @@ final class Member<A extends Application> implements SimTransport.Outgoing {
     }
   }
 
-  private void onFailure(Parts parts, String what, @Nullable Throwable cause) {
+  private void onFailure(SimProcess parts, String what, @Nullable Throwable cause) {
     if (parts.equals(running)) {
       broke(Rule.NO_FAILURE, height, "the node " + what + ": " + cause, cause);
     }
@@ -135,7 +128,7 @@ final class Member<A extends Application> implements SimTransport.Outgoing {
     A crashed = application;
     application =
         crashed == null
-            ? run.settings.application.get()
+            ? run.settings.application.orElseThrow().get()
             : run.settings.restarted.orElseThrow().apply(crashed);
     return application;
   }
@@ -159,6 +152,7 @@ final class Member<A extends Application> implements SimTransport.Outgoing {
       note((power ? "loses power" : "is killed") + " at height " + height);
       kill();
       if (power) {
+        backend = Backend.memory();
         platter = Platter.of(platter.survivors(Platter.Loss.ANY_SUBSET, true, dice));
       }
     }
@@ -169,10 +163,32 @@ final class Member<A extends Application> implements SimTransport.Outgoing {
     kill();
     discardApplication();
     platter = new Platter();
+    backend = Backend.memory();
+    interruptions = 2;
+    height = 0;
+  }
+
+  /**
+   * A chunk is verified. After a wipe, the power fails at the first one and perhaps a later one.
+   */
+  void onChunk() {
+    SimProcess parts = running;
+    if (parts != null && height == 0 && dice.chance(interruptions / 2.0)) {
+      universe.time.after(dice.between(0, 2 * VirtualTime.MILLI), () -> interrupt(parts));
+    }
+  }
+
+  private void interrupt(SimProcess parts) {
+    if (parts.equals(running)) {
+      interruptions--;
+      note("is downloading a snapshot");
+      crash(true);
+      start();
+    }
   }
 
   private void kill() {
-    Parts parts = running;
+    SimProcess parts = running;
     running = null;
     node = null;
     if (parts != null) {
@@ -207,6 +223,9 @@ final class Member<A extends Application> implements SimTransport.Outgoing {
   }
 
   Object state() {
+    if (machine != null) {
+      return machine.stateCommitmentAtStart().orElseThrow();
+    }
     return run.settings.state.isEmpty()
         ? ""
         : run.settings.state.get().apply(Objects.requireNonNull(application));
@@ -239,7 +258,7 @@ final class Member<A extends Application> implements SimTransport.Outgoing {
     run.fail(
         "%s was violated on node %d at height %d, seed %d:\n%sLast events of node %d:\n%s"
             .formatted(
-                rule,
+                machine == null ? rule : rule.forStateMachine(),
                 index,
                 at,
                 run.seed,
@@ -248,12 +267,4 @@ final class Member<A extends Application> implements SimTransport.Outgoing {
                 String.join("\n", last).indent(2)),
         cause);
   }
-
-  @Override
-  public boolean leaves(ByteBuffer frame) {
-    return true;
-  }
-
-  @Override
-  public void left() {}
 }

@@ -8,6 +8,9 @@ enum Rule {
   A5("A5 (restore produces the state that the block commits to)"),
   A6("A6 (rejections are permanent)"),
   SAME_STATE("Same state (the same blocks give every node the same state)"),
+  DETERMINISM(
+      "Determinism (a state machine uses only its arguments: no clock, randomness or mutable field)"),
+  CHUNKS("Chunks (a snapshot depends only on the state, and passes its verifier)"),
   NO_FAILURE("No failure (calls complete normally and nodes keep running)"),
   PROGRESS("Progress (transactions are decided, and every node catches up)");
 
@@ -15,6 +18,11 @@ enum Rule {
 
   Rule(String text) {
     this.text = text;
+  }
+
+  /** Returns the rule that a state machine has broken if its application breaks this one. */
+  Rule forStateMachine() {
+    return this == A1 || this == A3 || this == SAME_STATE ? DETERMINISM : this;
   }
 
   @Override

@@ -116,6 +116,9 @@ final class Run<A extends Application> {
     }
     if (!paused && open.size() < MOST_OPEN_TRANSACTIONS) {
       Transaction next = settings.transactions.apply(submitted++);
+      if (settings.machine.isPresent()) {
+        next = members.get((submitted - 1) % members.size()).request(submitted, next);
+      }
       open.add(next);
       submit(next);
     }
@@ -161,7 +164,15 @@ final class Run<A extends Application> {
 
   /** A chain of empty blocks would pass every other check and test nothing. */
   private void requireTransactions() {
-    if (history.decided.isEmpty()) {
+    if (settings.machine.isPresent() && !history.hasDone) {
+      members
+          .get(0)
+          .broke(
+              Rule.PROGRESS,
+              history.height,
+              "none of %d transactions was done; supply valid ones with transactions(...)\n%s"
+                  .formatted(submitted, "the last outcome: " + history.lastFailure));
+    } else if (history.decided.isEmpty()) {
       String objection =
           history.objections.values().stream()
               .findFirst()
@@ -188,7 +199,7 @@ final class Run<A extends Application> {
   void fail(String report, @Nullable Throwable cause) {
     if (failure == null) {
       String hint =
-          settings.state.isEmpty() && history.restarts > 0
+          settings.state.isEmpty() && settings.machine.isEmpty() && history.restarts > 0
               ? "Add .state(...) to see whether a restart changed the state before this.\n"
               : "";
       failure =

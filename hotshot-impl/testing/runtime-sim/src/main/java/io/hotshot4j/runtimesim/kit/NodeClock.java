@@ -5,7 +5,9 @@ import io.hotshot4j.sim.kit.VirtualTime;
 
 /** The clocks of one machine: one that only advances, and one that people and daemons set. */
 public final class NodeClock {
-  private static final long EPOCH_MILLIS = 1_700_000_000_000L;
+  /** The wall time at which a run begins. */
+  public static final long EPOCH_MILLIS = 1_700_000_000_000L;
+
   private static final long MILLION = 1_000_000;
 
   private final Universe universe;

@@ -24,7 +24,10 @@ public final class SimNet {
   private final long mostLatencyNanos;
   private long overloaded;
 
-  /** Between these peers; links differ from seed to seed. */
+  /**
+   * Between these peers; links differ from seed to seed. A peer that occurs twice has twins: two
+   * processes that both get its frames.
+   */
   public SimNet(Universe universe, Dice dice, List<PeerId> peers) {
     this.universe = universe;
     this.dice = dice;
@@ -58,6 +61,20 @@ public final class SimNet {
         side.set(i, dice.chance(0.5));
       }
     }
+  }
+
+  /** Cuts these processes off from the others for a while. */
+  public void partition(BitSet processes) {
+    universe.faults.count(Fault.PARTITION);
+    side.clear();
+    side.or(processes);
+  }
+
+  /** Returns the other process with the same key, or -1. */
+  int twinOf(int index) {
+    int first = peers.indexOf(peer(index));
+    int last = peers.lastIndexOf(peer(index));
+    return first == last ? -1 : first + last - index;
   }
 
   private void tick() {
@@ -100,8 +117,11 @@ public final class SimNet {
         dice.between(0, 2 * mostLatencyNanos),
         () -> {
           SimTransport transport = attached[index];
-          if (transport != null) {
-            transport.notice(peers.get(about), wrong != (present && attached[about] != null));
+          int twin = twinOf(about);
+          if (transport != null && twin != index) {
+            boolean isUp =
+                present && attached[about] != null || twin >= 0 && attached[twin] != null;
+            transport.notice(peers.get(about), wrong != isUp);
           }
         });
   }
@@ -127,7 +147,7 @@ public final class SimNet {
   }
 
   void carry(int from, int to, ByteBuffer frame) {
-    if (from == to
+    if (peer(from).equals(peer(to))
         || side.get(from) != side.get(to)
         || universe.faults.strikes(Fault.LOSS, 0.3, dice)) {
       return;

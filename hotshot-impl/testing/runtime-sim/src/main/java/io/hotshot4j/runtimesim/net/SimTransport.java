@@ -75,6 +75,10 @@ public final class SimTransport implements Transport {
         return SendResult.UNREACHABLE;
       }
       net.carry(index, receiver, frame);
+      int twin = net.twinOf(receiver);
+      if (twin >= 0) {
+        net.carry(index, twin, frame);
+      }
       outgoing.left();
     }
     return result;

@@ -1,0 +1,139 @@
+package io.hotshot4j.runtimesim.app;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.runtimesim.app.History.Seen;
+import io.hotshot4j.state.machine.BlockInfo;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.Store;
+import java.lang.reflect.RecordComponent;
+import java.time.temporal.Temporal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the outcomes of a state machine, because the state commitment omits its results. */
+final class CheckedStateMachine<R> implements StateMachine<R> {
+  private static final List<Class<?>> VALUES =
+      List.of(
+          String.class,
+          Number.class,
+          Boolean.class,
+          Character.class,
+          Enum.class,
+          UUID.class,
+          Temporal.class,
+          Hash.class);
+  private static final int MAX_DEPTH = 8;
+
+  private final StateMachine<R> machine;
+  private final Member<?> member;
+  private final History history;
+
+  /** Identifies the block that is being executed, and its transactions that have taken effect. */
+  private Hash position = Hash.ZERO;
+
+  CheckedStateMachine(StateMachine<R> machine, Member<?> member, History history) {
+    this.machine = machine;
+    this.member = member;
+    this.history = history;
+  }
+
+  /** Adds the checks to the application that runs this machine. */
+  Application checking(StreamingSnapshotApplication application) {
+    return new CheckedStreamingApplication(application, member, history) {
+      @Override
+      void beforeBlock(Hash parent, View view) {
+        position = new CanonicalWriter(40).hash(parent).i64(view.value()).sha256();
+      }
+    };
+  }
+
+  @Override
+  public void genesis(Store state) {
+    machine.genesis(state);
+  }
+
+  @Override
+  public Outcome<R> execute(Store state, Transaction transaction, BlockInfo block)
+      throws Exception {
+    Hash call =
+        new CanonicalWriter(128)
+            .hash(position)
+            .i64(block.time().toEpochMilli())
+            .bytes(block.client().encoded())
+            .hash(transaction.hash())
+            .sha256();
+    Outcome<R> outcome;
+    try {
+      outcome = machine.execute(state, transaction, block);
+    } catch (Exception e) {
+      // Failure policy: an outcome like any other. The JVM may omit the message of a frequent one.
+      compare(call, transaction, block, "threw " + e.getClass().getName());
+      history.lastFailure = e.toString();
+      throw e;
+    } catch (VirtualMachineError | LinkageError e) {
+      // Failure policy: recorded here, because a leader only logs it and skips the request.
+      member.broke(Rule.NO_FAILURE, block.height().value(), "execute failed: " + e, e);
+      throw e;
+    }
+    compare(call, transaction, block, "returned " + describe(outcome, 0));
+    if (outcome instanceof Outcome.Done<R>) {
+      position = call;
+      history.hasDone = true;
+    } else {
+      history.lastFailure = describe(outcome, 0);
+    }
+    return outcome;
+  }
+
+  private void compare(Hash call, Transaction transaction, BlockInfo block, String outcome) {
+    Seen<String> first = history.outcomes.putIfAbsent(call, new Seen<>(member.index(), outcome));
+    if (first != null && !first.value().equals(outcome)) {
+      member.broke(
+          Rule.DETERMINISM,
+          block.height().value(),
+          "for %s at the same place in the same block\nnode %d %s\nnode %d then %s"
+              .formatted(transaction, first.node(), first.value(), member.index(), outcome));
+    }
+  }
+
+  /** Leaves out unknown types, whose {@code equals} and {@code toString} may use identity. */
+  private static String describe(@Nullable Object value, int depth) {
+    if (value == null || VALUES.stream().anyMatch(type -> type.isInstance(value))) {
+      return String.valueOf(value);
+    } else if (value instanceof Bytes bytes) {
+      return bytes.toHex();
+    } else if (value instanceof byte[] bytes) {
+      return Bytes.wrap(bytes).toHex();
+    } else if (value instanceof Optional<?> optional) {
+      return describe(optional.stream().toList(), depth);
+    } else if (value instanceof List<?> list && depth < MAX_DEPTH) {
+      return list.stream().map(each -> describe(each, depth + 1)).toList().toString();
+    } else if (value instanceof Record fields) {
+      return value.getClass().getSimpleName() + describe(components(fields), depth);
+    }
+    return "?";
+  }
+
+  private static List<?> components(Record value) {
+    List<Object> found = new ArrayList<>();
+    for (RecordComponent component : value.getClass().getRecordComponents()) {
+      var accessor = component.getAccessor();
+      try {
+        found.add(accessor.trySetAccessible() ? accessor.invoke(value) : "?");
+      } catch (ReflectiveOperationException e) {
+        found.add("?");
+      }
+    }
+    return found;
+  }
+}

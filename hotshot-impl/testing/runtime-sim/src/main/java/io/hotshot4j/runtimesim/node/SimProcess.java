@@ -1,0 +1,97 @@
+package io.hotshot4j.runtimesim.node;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtimesim.disk.DiskFaults;
+import io.hotshot4j.runtimesim.disk.Platter;
+import io.hotshot4j.runtimesim.disk.SimDisk;
+import io.hotshot4j.runtimesim.disk.SimWriting;
+import io.hotshot4j.runtimesim.kit.NodeClock;
+import io.hotshot4j.runtimesim.kit.SimScheduling;
+import io.hotshot4j.runtimesim.kit.Universe;
+import io.hotshot4j.runtimesim.net.SimNet;
+import io.hotshot4j.runtimesim.net.SimTransport;
+import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.VirtualTime;
+import io.hotshot4j.storage.internal.DiskStorage;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+
+/** The parts of a node that end with its process. */
+public final class SimProcess {
+  /** Options with short timeouts. */
+  public static final NodeOptions OPTIONS =
+      NodeOptions.defaults()
+          .withTiming(
+              Timing.defaults()
+                  .withViewTimeout(Duration.ofMillis(500))
+                  .withProposeTimes(Duration.ZERO, Duration.ofMillis(200)));
+
+  /** The same with frequent snapshots and pruning. */
+  public static final NodeOptions WITH_SNAPSHOTS =
+      OPTIONS.withSnapshotEvery(10).withRetainedBlocks(4);
+
+  /** Small, so that old blocks are really deleted within a run. */
+  private static final long SEGMENT_BYTES = 8_000;
+
+  private static final long MOST_THREAD_DELAY = 5 * VirtualTime.MILLI;
+
+  public final SimScheduling scheduling;
+  private final Dice dice;
+  private final SimDisk disk;
+  private final SimWriting writing;
+  private final SimTransport transport;
+
+  private static final class Unwatched implements SimTransport.Outgoing {
+    @Override
+    public boolean leaves(ByteBuffer frame) {
+      return true;
+    }
+
+    @Override
+    public void left() {}
+  }
+
+  /** Creates a process on a machine; {@code powerLoss} runs if the power fails during a write. */
+  public SimProcess(
+      Universe universe,
+      Dice dice,
+      SimNet net,
+      int index,
+      NodeClock clock,
+      Platter platter,
+      Runnable powerLoss) {
+    this.dice = dice;
+    DiskFaults faults = new DiskFaults(universe, dice.split(), powerLoss);
+    disk = new SimDisk(platter, faults);
+    writing = new SimWriting(universe, faults::latencyNanos);
+    transport = new SimTransport(universe, dice.split(), net, index, new Unwatched());
+    scheduling = new SimScheduling(universe, dice.split(), clock, MOST_THREAD_DELAY);
+  }
+
+  /** Starts a node. This blocks, so it needs {@link SimScheduling#onHostThread}. */
+  public HotShotNode start(
+      Genesis genesis, CryptoSuite crypto, Application application, NodeOptions options) {
+    var storage = DiskStorage.open(disk, SEGMENT_BYTES, () -> (int) dice.number(), this::writing);
+    return NodeRuntime.start(
+        new NodeComponents(genesis, crypto, transport, storage, application, options), scheduling);
+  }
+
+  private SimWriting writing() {
+    return writing;
+  }
+
+  /** Ends the process at once. */
+  public void kill() {
+    disk.stop();
+    writing.kill();
+    transport.kill();
+    scheduling.kill();
+  }
+}

@@ -1,0 +1,167 @@
+package io.hotshot4j.runtimesim.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtimesim.app.ApplicationSimulation.Result;
+import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.state.machine.BlockInfo;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.Store;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class StateMachineSimulationTest {
+  private static final int SEEDS = Integer.getInteger("rtsim.applications", 1);
+
+  private static final class Votes implements StateMachine<Long> {
+    @Override
+    public Outcome<Long> execute(Store state, Transaction vote, BlockInfo block) {
+      return Outcome.done(state.add(vote.bytes().utf8(), 1));
+    }
+  }
+
+  private static final class CountsInAField implements StateMachine<Long> {
+    private long count;
+
+    @Override
+    public Outcome<Long> execute(Store state, Transaction transaction, BlockInfo block) {
+      return Outcome.done(++count);
+    }
+  }
+
+  private record Reply(byte[] bytes, Object identity, Optional<Long> number) {}
+
+  @Test
+  void aCounterPasses() {
+    // snippet:machine
+    List<Result> results =
+        ApplicationSimulation.ofStateMachine(Votes::new)
+            .transactions(number -> Transaction.ofUtf8(number % 3 == 0 ? "no" : "yes"))
+            .seeds(1, 2)
+            .run();
+    // end:machine
+    results.forEach(
+        each -> assertTrue(each.restores() > 0 && each.transactions() > 2, each::toString));
+  }
+
+  @Test
+  void everyOutcomePassesAndADownloadIsInterrupted() {
+    StateMachine<Reply> machine =
+        (state, transaction, block) -> {
+          long count = state.add("count", 1);
+          state.putLong("time", block.time().toEpochMilli());
+          return switch (Math.floorMod(transaction.hash().prefix() + block.height().value(), 5)) {
+            case 0 -> Outcome.later();
+            case 1 -> Outcome.never("no");
+            case 2 -> throw new IOException("no");
+            default -> Outcome.done(new Reply(new byte[1], new Object(), Optional.of(count)));
+          };
+        };
+    List<String> log = new ArrayList<>();
+    List<Result> results =
+        ApplicationSimulation.ofStateMachine(machine).seeds(3, SEEDS).log(log::add).run();
+    assertTrue(log.stream().anyMatch(line -> line.endsWith("is downloading a snapshot")));
+    assertEquals(
+        results.subList(0, 1), ApplicationSimulation.ofStateMachine(machine).seed(3).run());
+  }
+
+  @Test
+  void stateInAFieldIsFound() {
+    assertBreaks(
+        Rule.DETERMINISM,
+        "then returned Done[",
+        ApplicationSimulation.ofStateMachine(CountsInAField::new));
+    assertBreaks(
+        Rule.DETERMINISM,
+        "then returned Done[",
+        ApplicationSimulation.ofStateMachine(new CountsInAField()));
+  }
+
+  @Test
+  void aRandomWriteIsFound() {
+    Dice dice = Dice.of(1);
+    assertBreaks(
+        Rule.DETERMINISM,
+        "the block with state",
+        ApplicationSimulation.ofStateMachine(
+            (state, transaction, block) -> {
+              state.putLong("id", dice.number());
+              return Outcome.done("ok");
+            }));
+  }
+
+  @Test
+  void aRandomPartOfAResultIsFound() {
+    Dice dice = Dice.of(1);
+    assertBreaks(
+        Rule.DETERMINISM,
+        "Reply[00, text, [",
+        ApplicationSimulation.ofStateMachine(
+            (state, transaction, block) ->
+                Outcome.done(new Reply(new byte[1], "text", Optional.of(dice.number())))));
+  }
+
+  @Test
+  void aRandomGenesisIsFound() {
+    Dice dice = Dice.of(1);
+    class Salted implements StateMachine<Long> {
+      @Override
+      public void genesis(Store state) {
+        state.putLong("salt", dice.number());
+      }
+
+      @Override
+      public Outcome<Long> execute(Store state, Transaction transaction, BlockInfo block) {
+        return Outcome.done(0L);
+      }
+    }
+    assertBreaks(
+        Rule.DETERMINISM, "at height 0", ApplicationSimulation.ofStateMachine(Salted::new));
+  }
+
+  @Test
+  void aRunWithoutAValidTransactionFails() {
+    assertBreaks(
+        Rule.PROGRESS,
+        "NumberFormatException",
+        ApplicationSimulation.ofStateMachine(
+            (state, transaction, block) ->
+                Outcome.done(Long.parseLong(transaction.bytes().utf8()))));
+  }
+
+  @Test
+  void aFailureOfTheJvmIsFound() {
+    assertBreaks(
+        Rule.NO_FAILURE,
+        "StackOverflowError",
+        ApplicationSimulation.ofStateMachine(
+            (state, transaction, block) -> {
+              throw new StackOverflowError();
+            }));
+  }
+
+  @Test
+  void settingsForApplicationsAreRefused() {
+    ApplicationSimulation<?> simulation = ApplicationSimulation.ofStateMachine(Votes::new);
+    assertThrows(IllegalStateException.class, () -> simulation.initialState(Hash.ZERO));
+    assertThrows(IllegalStateException.class, () -> simulation.state(Object::toString));
+    assertThrows(IllegalStateException.class, () -> simulation.restarted(same -> same));
+  }
+
+  static void assertBreaks(Rule rule, String detail, ApplicationSimulation<?> simulation) {
+    String report =
+        String.valueOf(assertThrows(AssertionError.class, simulation::run).getMessage());
+    String start =
+        Pattern.quote(rule.toString()) + " was violated on node \\d at height \\d+, seed \\d:";
+    assertTrue(report.matches("(?s)" + start + ".*") && report.contains(detail), report);
+  }
+}
