@@ -1,6 +1,7 @@
 package io.hotshot4j.bench;
 
 import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
@@ -48,6 +49,8 @@ final class CounterReplica implements LocalCluster.Replica {
             .transport(local -> this.transport)
             // The blocks that are retained by default would not fit in the heap.
             .options(defaults -> directory.isPresent() ? defaults : ReplicaUnderTest.OPTIONS)
+            // Otherwise each start waits for the later replicas to offer a snapshot.
+            .options(options -> options.withStartMode(StartMode.FOUNDING))
             .start();
   }
 
