@@ -29,6 +29,10 @@
       <artifactId>hotshot-transport-tcp</artifactId>
     </dependency>
     <!-- end:tcp -->
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-transport-nats</artifactId>
+    </dependency>
     <!-- snippet:micrometer -->
     <dependency>
       <groupId>io.hotshot4j</groupId>

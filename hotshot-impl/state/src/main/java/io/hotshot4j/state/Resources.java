@@ -17,8 +17,9 @@ final class Resources implements AutoCloseable {
   }
 
   /** Returns a resource that its next owner will close. */
+  @SuppressWarnings("ReferenceEquality") // A proxy may not equal itself.
   <T extends AutoCloseable> T handOver(T resource) {
-    open.remove(resource);
+    open.removeIf(each -> each == resource);
     return resource;
   }
 

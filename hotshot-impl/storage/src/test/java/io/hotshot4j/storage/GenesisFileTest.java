@@ -1,0 +1,125 @@
+package io.hotshot4j.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The sequencer's test of the same name covers the messages for invalid fields. */
+class GenesisFileTest {
+  private static final Genesis GENESIS =
+      Genesis.of(
+          Committee.of(
+              List.of(
+                  new Member(PublicKey.parse("ab"), 1),
+                  new Member(PublicKey.parse(" 0xCD\n"), 2))));
+
+  @TempDir private Path directory;
+
+  @Test
+  void keepsTheLayoutOfEarlierReleases() {
+    assertEquals(
+        """
+        {
+          "chainId" : 0,
+          "members" : [ {
+            "key" : "ab",
+            "stake" : 1
+          }, {
+            "key" : "cd",
+            "stake" : 2
+          } ],
+          "maxTransactions" : 10000,
+          "maxBlockBytes" : 4194304,
+          "application" : "",
+          "hash" : "%s"
+        }
+        """
+            .formatted(GENESIS.hash()),
+        GenesisFile.format(GENESIS));
+  }
+
+  @Test
+  void replacesAFileAndLeavesNoOther() throws IOException {
+    Path file = Files.writeString(directory.resolve("genesis.json"), "old");
+    Genesis largest =
+        GENESIS
+            .withChainId(Long.MAX_VALUE)
+            .withApplication(Bytes.wrap(new byte[Genesis.MAX_APPLICATION_BYTES]));
+    GenesisFile.write(file, largest);
+    assertEquals(largest, GenesisFile.read(file));
+    try (Stream<Path> files = Files.list(directory)) {
+      assertEquals(List.of(file), files.toList());
+    }
+  }
+
+  @Test
+  void decodesEscapes() {
+    assertEquals(
+        GENESIS,
+        GenesisFile.parse(GenesisFile.format(GENESIS).replace("\"ab\"", "\"\\t\\u0061b\\r\\n\"")));
+  }
+
+  @Test
+  void rejectsEveryTruncation() {
+    String text = GenesisFile.format(GENESIS).replace("\"ab", "\"\\u0061b").strip();
+    for (int length = 0; length < text.length(); length++) {
+      assertInvalid("is not JSON", text.substring(0, length));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      value = {
+        "{'members':[{'key':'ab','ethereum':'0x12'}]} | only the sequencer can read",
+        "{'members':[{'key':'abc'}]} | member 0, a public key must be",
+        "{'members':[{'key':'ab','key':'cd'}]} | column 25 is not JSON: Duplicate field",
+        "{'members':[{'key':'ab'},]} | expected a value",
+        "{'members':[{'key':'ab'}]} {} | expected the end",
+        "{'members':[{'key':'ab','stake':010}]} | Unrecognized token",
+        "{'members':[{'key':'ab','stake':1.000}]} | not a whole number",
+        "{'members':[{'key':'ab','stake':null}]} | not a whole number",
+        "{'members':[{'key':'ab','stake':18446744073709551617}]} | not a whole number",
+        "{'members':[{'key':'ab','stake':9223372036854775807},{'key':'cd'}]} | stake",
+        "[[[[[[[[[[[[[[[[[[[[ | levels of nesting"
+      })
+  void neverGuesses(String text, String reason) {
+    assertInvalid(reason, text.replace('\'', '"'));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ISO-8859-1, 1, line 2 is not UTF-8",
+    "UTF-16LE, 1, line 1 is not UTF-8",
+    "UTF-8, 3000000, longer than 4194304 bytes"
+  })
+  void rejectsOtherEncodingsAndHugeFiles(Charset charset, int length, String reason)
+      throws IOException {
+    Path file = Files.writeString(directory.resolve("file"), "{\n" + "é".repeat(length), charset);
+    var failure = assertThrows(HotShotException.class, () -> GenesisFile.read(file));
+    assertTrue(failure.toString().contains(reason), failure::toString);
+  }
+
+  private static void assertInvalid(String reason, String text) {
+    var failure = assertThrows(IllegalArgumentException.class, () -> GenesisFile.parse(text));
+    assertTrue(failure.toString().contains(reason), failure::toString);
+  }
+}
