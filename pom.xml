@@ -70,6 +70,7 @@
     <archunit.version>1.5.1</archunit.version>
     <jazzer.version>0.30.0</jazzer.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
     <javalin.version>7.2.3</javalin.version>
     <jetty.version>12.1.15</jetty.version>
     <picocli.version>4.7.7</picocli.version>
@@ -130,6 +131,7 @@
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-transport-tcp</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-light</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-micrometer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-spring-boot</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-query</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-vid</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-common</artifactId><version>${project.version}</version></dependency>

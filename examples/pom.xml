@@ -34,6 +34,7 @@
     <module>ethereum</module>
     <module>hello-consensus</module>
     <module>l2-adaptor</module>
+    <module>ledger</module>
     <module>sequencer</module>
   </modules>
 </project>

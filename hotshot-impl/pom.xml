@@ -23,6 +23,7 @@
     <module>micrometer</module>
     <module>query</module>
     <module>runtime</module>
+    <module>spring</module>
     <module>starter</module>
     <module>state</module>
     <module>storage</module>

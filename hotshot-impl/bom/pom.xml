@@ -107,6 +107,11 @@
       </dependency>
       <dependency>
         <groupId>io.hotshot4j</groupId>
+        <artifactId>hotshot-spring-boot</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hotshot4j</groupId>
         <artifactId>hotshot-transport-cdn</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -67,6 +67,11 @@ enum Part {
       "state..",
       List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, TRANSPORT_MEMORY),
       List.of("org.slf4j..")),
+  SPRING(
+      "hotshot-impl/spring",
+      "spring..",
+      List.of(API, TRANSPORT, STATE, TRANSPORT_TCP, MICROMETER),
+      List.of("org.springframework..")),
   SIM(
       "hotshot-impl/testing/sim",
       "sim..",

@@ -1,0 +1,181 @@
+package io.hotshot4j.examples.ledger.process;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.testkit.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** One ledger in its own JVM, on the loopback interface. */
+final class LedgerProcess implements AutoCloseable {
+  static final String TOKEN = "test-token";
+  private static final Duration DEADLINE = Duration.ofMinutes(2);
+  private static final JsonMapper JSON = new JsonMapper();
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  /** A response. Without one, the status is one of the constants. */
+  record Answer(int status, String body) {
+    static final int NOT_SENT = 0;
+    static final int LOST = -1;
+
+    JsonNode json() {
+      return JSON.readTree(body);
+    }
+  }
+
+  final Path home;
+  final PublicKey key;
+  private final int httpPort;
+  private final int meshPort;
+  private volatile Optional<Process> process = Optional.empty();
+
+  private LedgerProcess(Path home, int httpPort, int meshPort) throws IOException {
+    this.home = home;
+    this.httpPort = httpPort;
+    this.meshPort = meshPort;
+    try (var output = command("key", home.toString()).start().inputReader()) {
+      key = PublicKey.parse(output.readLine());
+    }
+  }
+
+  /** Creates homes, and a genesis with the first of them as its members. */
+  static List<LedgerProcess> create(Path directory, int count, int members) throws IOException {
+    int[] ports = IntStream.generate(FreePorts::next).distinct().limit(2L * count).toArray();
+    List<LedgerProcess> nodes = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      nodes.add(new LedgerProcess(directory.resolve("node" + i), ports[i], ports[count + i]));
+    }
+    List<PublicKey> keys = nodes.stream().limit(members).map(node -> node.key).toList();
+    GenesisFile.write(directory.resolve("genesis.json"), Genesis.of(Committee.ofEqualStake(keys)));
+    return nodes;
+  }
+
+  private static ProcessBuilder command(String... arguments) {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    ProcessBuilder command =
+        new ProcessBuilder(
+            java,
+            "-Xmx256m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-jar",
+            "target/ledger.jar");
+    command.command().addAll(List.of(arguments));
+    return command;
+  }
+
+  void start(List<LedgerProcess> peers) throws IOException {
+    ProcessBuilder command =
+        command(
+            "--server.port=" + httpPort,
+            "--ledger.token=" + TOKEN,
+            "--hotshot.home=" + home,
+            "--hotshot.genesis=" + home.resolveSibling("genesis.json"),
+            "--hotshot.snapshot-every=50",
+            "--hotshot.retained-blocks=50",
+            "--hotshot.mesh.host=127.0.0.1",
+            "--hotshot.mesh.port=" + meshPort,
+            "--hotshot.mesh.peers="
+                + peers.stream()
+                    .map(peer -> "127.0.0.1:" + peer.meshPort)
+                    .collect(Collectors.joining(",")));
+    // A killed JVM leaves its temporary files behind.
+    command.command().add(1, "-Djava.io.tmpdir=" + home.getParent());
+    process =
+        Optional.of(command.redirectErrorStream(true).redirectOutput(logFile().toFile()).start());
+  }
+
+  private Path logFile() {
+    return Path.of(home + ".log");
+  }
+
+  /** Returns the output since the last start. */
+  String log() {
+    try {
+      return Files.readString(logFile(), StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  void await(String what, BooleanSupplier condition) {
+    long start = System.nanoTime();
+    while (!condition.getAsBoolean()) {
+      assertTrue(
+          process.orElseThrow().isAlive() && System.nanoTime() - start < DEADLINE.toNanos(),
+          () -> home + " waited for " + what + ": " + health() + "\n" + log());
+      LockSupport.parkNanos(100_000_000);
+    }
+  }
+
+  void awaitReady() {
+    await("readiness", () -> get("/actuator/health/readiness").status() == 200);
+  }
+
+  JsonNode health() {
+    return get("/actuator/health").json().at("/components/hotshot/details");
+  }
+
+  Answer balance(String account) {
+    return get("/balance?account=" + account);
+  }
+
+  Answer get(String path) {
+    return send(request(path));
+  }
+
+  Answer post(String path, String... headers) {
+    HttpRequest.Builder request = request(path).POST(HttpRequest.BodyPublishers.noBody());
+    return send(headers.length == 0 ? request : request.headers(headers));
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + httpPort + path))
+        .timeout(DEADLINE);
+  }
+
+  private static Answer send(HttpRequest.Builder request) {
+    try {
+      var response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      return new Answer(response.statusCode(), response.body());
+    } catch (IOException e) {
+      return new Answer(e instanceof ConnectException ? Answer.NOT_SENT : Answer.LOST, "{}");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Answer(Answer.LOST, "{}");
+    }
+  }
+
+  /** Sends SIGKILL. */
+  void kill() {
+    process.ifPresent(running -> running.destroyForcibly().onExit().join());
+  }
+
+  @Override
+  public void close() {
+    kill();
+  }
+}

@@ -1,0 +1,72 @@
+package io.hotshot4j.spring.internal;
+
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.micrometer.HotShotMeters;
+import io.hotshot4j.spring.NodeCustomizer;
+import io.hotshot4j.state.Backend;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.state.machine.StateMachine;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+
+/** Starts a node if the application has a {@link StateMachine} bean. */
+@AutoConfiguration
+@ConditionalOnBean(StateMachine.class)
+@EnableConfigurationProperties(HotShotProperties.class)
+public final class HotShotAutoConfiguration {
+  /** The node closes it. */
+  @Bean(destroyMethod = "")
+  @ConditionalOnMissingBean({StateBackend.class, ReplicatedState.class})
+  StateBackend hotshotBackend(DataSource source) {
+    return Backend.jdbc(source);
+  }
+
+  /** Never lazy: a member must vote before its first request. */
+  @Bean
+  @Lazy(false)
+  @ConditionalOnMissingBean(ReplicatedState.class)
+  <R> ReplicatedState<R> hotshotNode(
+      HotShotProperties properties,
+      StateMachine<R> machine,
+      StateBackend backend,
+      ObjectProvider<NodeCustomizer> customizers) {
+    StateBuilder<R> builder = ReplicatedState.builder(machine, backend);
+    properties.applyTo(builder);
+    customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+    return builder.start();
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  HotShotMeters hotshotMeters(ReplicatedState<?> node) {
+    return HotShotMeters.of(node.engine());
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
+  static final class WithActuator {
+    @Bean
+    @ConditionalOnMissingBean(name = "hotshotHealthIndicator")
+    NodeHealth hotshotHealthIndicator(ReplicatedState<?> node) {
+      return new NodeHealth(node);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.http.ProblemDetail")
+  static final class WithWeb {
+    @Bean
+    RequestFailures hotshotRequestFailures() {
+      return new RequestFailures();
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.hotshot4j.spring.internal;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.LocalNode;
+import io.hotshot4j.state.Home;
+import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.transport.tcp.MeshOptions;
+import io.hotshot4j.transport.tcp.MeshTransport;
+import io.hotshot4j.transport.tcp.PeerAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * See {@code doc/guide/spring.md}. Paths are strings, because Spring would look for a relative
+ * {@code Path} among the application's resources.
+ */
+@ConfigurationProperties(prefix = "hotshot", ignoreUnknownFields = false)
+record HotShotProperties(
+    @Nullable String home,
+    char @Nullable [] password,
+    @Nullable String genesis,
+    @Nullable Long snapshotEvery,
+    @Nullable Long retainedBlocks,
+    @Nullable Duration requestLifetime,
+    @DefaultValue Mesh mesh) {
+
+  record Mesh(
+      @DefaultValue("0") int port,
+      @Nullable String host,
+      @DefaultValue List<String> peers,
+      @DefaultValue List<String> advertised,
+      @DefaultValue("0") int observers) {
+
+    MeshTransport open(LocalNode node) {
+      MeshOptions options =
+          MeshOptions.of(node).withPort(port).withPeers(parse(peers)).withObservers(observers);
+      if (!advertised.isEmpty()) {
+        options = options.withAdvertised(parse(advertised));
+      }
+      return MeshTransport.open(host == null ? options : options.withHost(host));
+    }
+
+    private static List<PeerAddress> parse(List<String> addresses) {
+      return addresses.stream().map(PeerAddress::parse).toList();
+    }
+  }
+
+  void applyTo(StateBuilder<?> builder) {
+    if (home == null || home.isBlank()) {
+      throw new HotShotException("Set hotshot.home to the directory for this node's key and data");
+    }
+    Home own = Home.of(Path.of(home));
+    builder.home(password == null ? own : own.withPassword(password)).transport(mesh::open);
+    if (genesis != null) {
+      builder.genesis(Path.of(genesis));
+    }
+    if (requestLifetime != null) {
+      builder.requestLifetime(requestLifetime);
+    }
+    builder.options(it -> snapshotEvery == null ? it : it.withSnapshotEvery(snapshotEvery));
+    builder.options(it -> retainedBlocks == null ? it : it.withRetainedBlocks(retainedBlocks));
+  }
+}

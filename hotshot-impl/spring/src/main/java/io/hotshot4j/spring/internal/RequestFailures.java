@@ -1,0 +1,26 @@
+package io.hotshot4j.spring.internal;
+
+import io.hotshot4j.state.request.RequestException;
+import org.springframework.http.ProblemDetail;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+
+/** Turns a failed transaction or read into an HTTP response. */
+@RestControllerAdvice
+final class RequestFailures {
+  @ExceptionHandler
+  ProblemDetail describe(RequestException failure) {
+    int status =
+        switch (failure.reason()) {
+          case INVALID -> 400;
+          case REFUSED, THREW -> 422;
+          default -> 503;
+        };
+    // Clients and proxies may repeat a request after a 503, which could then run twice.
+    ProblemDetail problem = ProblemDetail.forStatus(failure.isInDoubt() ? 500 : status);
+    problem.setDetail(failure.getMessage());
+    problem.setProperty("reason", failure.reason().name());
+    problem.setProperty("inDoubt", failure.isInDoubt());
+    return problem;
+  }
+}

@@ -1,0 +1,5 @@
+/** Customizes the node of a Spring Boot application. Called on the thread that creates beans. */
+@NullMarked
+package io.hotshot4j.spring;
+
+import org.jspecify.annotations.NullMarked;

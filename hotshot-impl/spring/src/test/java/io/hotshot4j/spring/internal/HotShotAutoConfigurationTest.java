@@ -1,0 +1,122 @@
+package io.hotshot4j.spring.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.spring.NodeCustomizer;
+import io.hotshot4j.state.Backend;
+import io.hotshot4j.state.Home;
+import io.hotshot4j.state.ReplicatedState;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.BeansException;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+
+class HotShotAutoConfigurationTest {
+  private static final StateMachine<Long> COUNTER =
+      (state, tx, block) -> Outcome.done(state.add("n", 1));
+
+  @TempDir private Path directory;
+
+  private static AnnotationConfigApplicationContext start(
+      Map<String, Object> properties, Object... beans) {
+    var context = new AnnotationConfigApplicationContext();
+    context
+        .getEnvironment()
+        .getPropertySources()
+        .addFirst(new MapPropertySource("test", properties));
+    for (Object bean : beans) {
+      context.getBeanFactory().registerSingleton(bean.getClass().getName(), bean);
+    }
+    context.register(HotShotAutoConfiguration.class);
+    context.refresh();
+    return context;
+  }
+
+  @Test
+  void startsNothingWithoutAStateMachine() {
+    try (var context = start(Map.of())) {
+      assertEquals(0, context.getBeanNamesForType(ReplicatedState.class).length);
+    }
+  }
+
+  @Test
+  void aCustomizedNodeRunsUntilTheContextCloses() {
+    PublicKey key = Home.of(directory).withPassword("a, b".toCharArray()).publicKey();
+    NodeCustomizer customizer =
+        builder ->
+            builder
+                .genesis(Genesis.of(Committee.ofEqualStake(List.of(key))))
+                .transport(node -> MemoryNetwork.create().endpoint(node.id()));
+    Map<String, Object> properties =
+        Map.of("hotshot.home", directory.toString(), "hotshot.password", "a, b");
+    NodeHealth health;
+    try (var context = start(properties, COUNTER, Backend.memory(), customizer)) {
+      health = context.getBean(NodeHealth.class);
+      assertEquals(1L, health.node().execute(Transaction.ofUtf8("tick")).join().result());
+      assertEquals("UP", health.health().getStatus().getCode());
+    }
+    assertEquals("DOWN", health.health().getStatus().getCode());
+  }
+
+  @Test
+  void aMemberWithoutAQuorumIsOutOfService() {
+    Path genesis = directory.resolve("network.json");
+    List<PublicKey> keys =
+        List.of(Home.of(directory).publicKey(), Ed25519.insecureKeyPair(1).publicKey());
+    GenesisFile.write(genesis, Genesis.of(Committee.ofEqualStake(keys)));
+    Map<String, Object> properties =
+        Map.of(
+            "hotshot.home",
+            directory.toString(),
+            "hotshot.genesis",
+            genesis.toString(),
+            "hotshot.mesh.host",
+            "127.0.0.1");
+    try (var context = start(properties, COUNTER, Backend.memory())) {
+      assertEquals(
+          "OUT_OF_SERVICE", context.getBean(NodeHealth.class).health().getStatus().getCode());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"hotshot.home, Set hotshot.home", "hotshot.mesh.prot, hotshot.mesh.prot"})
+  void namesAMissingOrUnknownProperty(String property, String expected) {
+    var failure =
+        assertThrows(
+            BeansException.class, () -> start(Map.of(property, ""), COUNTER, Backend.memory()));
+    assertTrue(failure.getMostSpecificCause().toString().contains(expected), failure::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INVALID, false, 400",
+    "REFUSED, false, 422",
+    "THREW, false, 422",
+    "BUSY, false, 503",
+    "EXPIRED, false, 503",
+    "UNAVAILABLE, true, 500"
+  })
+  void onlyASafeRetryGets503(RequestException.Reason reason, boolean inDoubt, int status) {
+    var problem = new RequestFailures().describe(new RequestException(reason, inDoubt, "why"));
+    assertEquals(status, problem.getStatus());
+    assertEquals(Map.of("reason", reason.name(), "inDoubt", inDoubt), problem.getProperties());
+  }
+}
