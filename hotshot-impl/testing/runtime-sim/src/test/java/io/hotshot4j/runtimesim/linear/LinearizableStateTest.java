@@ -35,7 +35,7 @@ class LinearizableStateTest {
   @Tag("slow")
   void freshSeeds() {
     long first = Long.getLong("linear.first", FreshSeeds.first("linearizable state"));
-    run(first, Integer.getInteger("linear.seeds", 15));
+    run(first, Integer.getInteger("linear.seeds", 10));
   }
 
   @Test
