@@ -12,9 +12,10 @@ import java.time.Duration;
  *     replica thread, which is fastest on up to 4 cores
  * @param retainedBlocks the number of decided blocks to keep below the last applied one, or {@link
  *     #RETAIN_ALL}. With snapshots, all blocks above the latest snapshot are also kept
- * @param snapshotEvery the number of blocks between application snapshots; 0 disables snapshots
+ * @param snapshotEvery the number of blocks between application snapshots; 0 disables snapshots. A
+ *     large streamed state skips some
  * @param maxSnapshotBytes the size limit for snapshots taken or restored from a peer; the heap must
- *     be able to hold a few snapshots of this size
+ *     be able to hold a few snapshots of this size. It does not apply to streamed snapshots
  * @param retrieval whether to fetch missing payloads of decided blocks from peers, if payloads are
  *     dispersed
  */

@@ -13,7 +13,8 @@
  *       onStart} returns the last height whose effects were kept. After a crash, {@code onDecide}
  *       may receive the last applied block again and must not apply it twice.
  *   <li><b>A5</b> {@code restore} replaces the state only if the snapshot's state commitment equals
- *       the one in the block header. Otherwise, or if it fails, the state is unchanged.
+ *       the one in the block header. Otherwise, or if it fails, the state is unchanged. For a
+ *       streamed snapshot the verifier makes this check: it accepts only the chunks of that state.
  *   <li><b>A6</b> Rejections are permanent: a transaction that {@code objectionTo} or {@code
  *       objectionToPending} has rejected is invalid in every later block.
  *   <li><b>A7</b> {@code committee} is a deterministic function of the state, and keeps naming the
@@ -26,10 +27,11 @@
  * protection in its state, such as a sequence number for each sender.
  *
  * <p>{@code onStart}, {@code build}, {@code validate}, {@code onDecide}, {@code committee}, {@code
- * objectionToPending}, {@code snapshot} and {@code restore} are called on the application thread,
- * one at a time; the stages they return may complete on any thread. {@code commit}, {@code
- * effective}, {@code quotaKey} and {@code objectionTo} are called concurrently. An incomplete
- * {@code onDecide} stage delays only the next {@code onDecide}.
+ * objectionToPending}, {@code snapshot}, {@code openSnapshot} and {@code restore} are called on the
+ * application thread, one at a time; the stages they return may complete on any thread. {@code
+ * commit}, {@code effective}, {@code quotaKey}, {@code snapshotVerifier} and {@code objectionTo}
+ * are called concurrently. An incomplete {@code onDecide} stage delays only the next {@code
+ * onDecide}.
  */
 @NullMarked
 package io.hotshot4j.api.app;

@@ -8,6 +8,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.BlockRequest;
@@ -36,6 +37,7 @@ import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,6 +146,10 @@ class ServingTest {
             history.block(LENGTH), Payload.parse(history.payload(LENGTH)), history.proof(LENGTH)),
         new BlockHeight(LENGTH));
     scheduling.advance(SECOND);
+    return serving(snapshots);
+  }
+
+  private Serving serving(Snapshots snapshots) {
     return new Serving(
         new Answers(
             new BlockLog(storage, history.block(LENGTH)),
@@ -293,5 +299,21 @@ class ServingTest {
     serving.onRequest(peer(1), new RangeRequest(new BlockHeight(2)));
     scheduling.advance(SECOND);
     assertEquals(2 * one, network.toAll());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"15, 1", "17, 8"})
+  void nonMembersShareAHigherRateForLargeStreamedSnapshots(int mib, int mibPerSecond)
+      throws IOException {
+    var node = new StreamingNode(scheduling, new StreamedTally(Collections.nCopies(mib, 1 << 20)));
+    Hash id = node.snapshotUpTo(1).offer().hash();
+    Serving serving = serving(node.snapshots);
+    for (int piece = 0; piece < 100; piece++) {
+      for (int stranger = 100; stranger < 110; stranger++) {
+        serving.onRequest(peer(stranger), new SnapshotRequest(id, piece));
+      }
+      scheduling.advance(SECOND / 25);
+    }
+    assertEquals(4.0 * mibPerSecond, (double) network.toAll() / MIB, 1.5);
   }
 }

@@ -353,6 +353,15 @@ public abstract class ConsensusStorageTck {
   }
 
   @Test
+  @DisplayName("a snapshot store, if there is one, keeps, overwrites and deletes files")
+  void snapshotFilesAreKept() throws Exception {
+    try (ConsensusStorage storage = recovered()) {
+      SnapshotStoreChecks.write(storage);
+    }
+    SnapshotStoreChecks.expectAll(recovered());
+  }
+
+  @Test
   @DisplayName("ends, if they are kept, are returned in order and are never deleted")
   void endsAreKeptForever() throws Exception {
     try (ConsensusStorage storage = recovered()) {

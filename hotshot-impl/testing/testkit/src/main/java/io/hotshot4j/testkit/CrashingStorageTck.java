@@ -151,6 +151,22 @@ public abstract class CrashingStorageTck {
   }
 
   @Test
+  @DisplayName("power loss leaves the synced files of a snapshot store")
+  void snapshotFilesSurviveACrash() throws Exception {
+    for (int seed = 0; seed < RUNS; seed++) {
+      Medium medium = medium(new Random(seed));
+      ConsensusStorage storage = medium.open();
+      storage.recover();
+      SnapshotStoreChecks.write(storage);
+      medium.crash();
+      try (ConsensusStorage again = medium.open()) {
+        again.recover();
+        SnapshotStoreChecks.expectContent(again);
+      }
+    }
+  }
+
+  @Test
   @DisplayName("C-03, C-07: power loss leaves all stored ends, and no part of another")
   void endsSurviveACrash() throws Exception {
     List<Bytes> ends = Records.ends(3);

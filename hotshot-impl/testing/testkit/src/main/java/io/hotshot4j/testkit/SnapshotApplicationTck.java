@@ -33,13 +33,13 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class SnapshotApplicationTck {
   private static final int BLOCKS = 8;
-  private static final int PER_BLOCK = 5;
+  static final int PER_BLOCK = 5;
 
   /** The height of an application that has fallen behind. */
-  private static final int BEHIND = 2;
+  static final int BEHIND = 2;
 
   /** The height of the snapshot that it is offered. */
-  private static final int OFFERED = 5;
+  static final int OFFERED = 5;
 
   /** Bounds the run time for large snapshots. */
   private static final int MOST_POSITIONS = 256;
@@ -237,7 +237,7 @@ public abstract class SnapshotApplicationTck {
         .toArray();
   }
 
-  private List<Checkpoint> chain(int perBlock) throws Exception {
+  List<Checkpoint> chain(int perBlock) throws Exception {
     SnapshotApplication application = application();
     ApplicationDriver leader =
         new ApplicationDriver(application, initialState(), new Waiting(patience()));
@@ -255,14 +255,14 @@ public abstract class SnapshotApplicationTck {
     return chain;
   }
 
-  private SnapshotApplication behind(List<Checkpoint> chain) throws Exception {
+  SnapshotApplication behind(List<Checkpoint> chain) throws Exception {
     SnapshotApplication application = fresh();
     application.onStart(BlockHeight.GENESIS);
     follow(application, chain.subList(0, BEHIND));
     return application;
   }
 
-  private void follow(Application application, List<Checkpoint> blocks) {
+  void follow(Application application, List<Checkpoint> blocks) {
     for (Checkpoint each : blocks) {
       Payload payload = each.decided().payload();
       ProposedBlock proposed = new ProposedBlock(each.block(), payload, StateRef.of(each.parent()));
@@ -290,7 +290,7 @@ public abstract class SnapshotApplicationTck {
   }
 
   /** A block, the commitment to its parent's state, and the state and snapshot after it. */
-  private record Checkpoint(Hash parent, DecidedBlock decided, Object state, Bytes snapshot) {
+  record Checkpoint(Hash parent, DecidedBlock decided, Object state, Bytes snapshot) {
     Block block() {
       return decided.block();
     }

@@ -21,6 +21,7 @@ class BrokenStorageTest {
       Set.of(
           "syncedBatchesSurviveACrash",
           "snapshotsSurviveACrash",
+          "snapshotFilesSurviveACrash",
           "endsSurviveACrash",
           "failureIsFinal",
           "beginningAnewIsOneStep",
@@ -89,6 +90,8 @@ class BrokenStorageTest {
           }
           place.durable = place.log.size();
           place.snapshot = place.durableSnapshot;
+          place.files.clear();
+          place.files.putAll(place.durableFiles);
           place.ends.subList(place.durableEnds, place.ends.size()).clear();
         }
       };

@@ -5,6 +5,8 @@ import java.util.Set;
 /** What a storage may do wrong. */
 enum StorageDefect implements Defect {
   NONE,
+  DOES_NOT_SYNC_CHUNKS("snapshotFilesSurviveACrash"),
+  DOES_NOT_DELETE_CHUNKS("snapshotFilesAreKept"),
   IS_NOT_EMPTY_AT_FIRST("startsEmpty"),
   LOSES_BUFFERED_BATCHES_ON_CLOSE("closeFlushes"),
   KEEPS_THE_LONGEST_SAFETY_RECORD("safetyRecordIsReplaced"),

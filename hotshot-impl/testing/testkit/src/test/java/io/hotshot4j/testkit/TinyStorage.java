@@ -3,6 +3,7 @@ package io.hotshot4j.testkit;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.RecoveredState;
+import io.hotshot4j.api.storage.SnapshotStore;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.BlockHeight;
@@ -13,6 +14,7 @@ import io.hotshot4j.api.types.View;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class TinyStorage implements ConsensusStorage {
   /** What outlives a storage. */
   static final class Place {
+    final Map<String, Bytes> files = new HashMap<>();
+    final Map<String, Bytes> durableFiles = new HashMap<>();
     final List<WriteBatch> log = new ArrayList<>();
 
     /** Those of the batches that the chain has begun anew with. */
@@ -382,5 +386,10 @@ final class TinyStorage implements ConsensusStorage {
       }
       running = false;
     }
+  }
+
+  @Override
+  public Optional<SnapshotStore> snapshotStore() {
+    return Optional.of(new TinySnapshotStore(place.files, place.durableFiles, defect));
   }
 }

@@ -160,9 +160,9 @@ public record NodeComponents(
 
   /** Whether the application has a kind of snapshots that the storage can hold. */
   public boolean supportsSnapshots() {
-    return application instanceof SnapshotApplication
-        || application instanceof StreamingSnapshotApplication
-            && storage.snapshotStore().isPresent();
+    return application instanceof StreamingSnapshotApplication
+        ? storage.snapshotStore().isPresent()
+        : application instanceof SnapshotApplication;
   }
 
   /** Why the node cannot continue its chain from a later snapshot, if so. */

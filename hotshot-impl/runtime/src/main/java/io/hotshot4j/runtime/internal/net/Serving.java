@@ -32,7 +32,7 @@ public final class Serving {
   /**
    * The part of the members' rate that non-members together may use for large streamed snapshots.
    */
-  static final long STREAM_BYTES_PER_SECOND = MEMBER_BYTES_PER_SECOND / 4;
+  static final long STREAM_BYTES_PER_SECOND = MEMBER_BYTES_PER_SECOND / 8;
 
   /** A smaller snapshot arrives soon enough at the usual rate for non-members. */
   private static final long LARGE_STREAM_BYTES = 16L << 20;

@@ -104,7 +104,7 @@ public record SnapshotRecord(
     int version = reader.u8();
     if (version != VERSION && version != STREAMED_VERSION) {
       throw new DecodeException(
-          "unsupported snapshot record version " + version + "; expected 1 or 2");
+          "unsupported snapshot record version " + version + "; expected 1 to 2");
     }
     Block block = Block.read(reader);
     CommitProof proof = CommitProof.read(reader);

@@ -15,7 +15,6 @@ import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -275,6 +274,7 @@ public final class SnapshotFetch {
         race.remove(each, now);
         continue;
       }
+      report(each);
       if (record.isPresent()) {
         race.remove(each, now);
         return record;
@@ -287,9 +287,6 @@ public final class SnapshotFetch {
     }
     race.advance(now);
     kind.retain(race.downloads());
-    race.downloads().stream()
-        .max(Comparator.comparingLong(Download::received))
-        .ifPresent(this::report);
     replies.expectChunks(race.downloads().stream().map(each -> each.candidate.peer).toList());
     for (Download each : race.downloads()) {
       each.request(now, request -> outbound.accept(each.candidate.peer, request));
@@ -298,11 +295,14 @@ public final class SnapshotFetch {
   }
 
   private void report(Download download) {
+    if (race.downloads().stream().anyMatch(other -> other.received() > download.received())) {
+      return;
+    }
     long step = download.received() / REPORT_BYTES;
     if (step > reported) {
       info.accept(
-          "received %d of %d bytes of the snapshot"
-              .formatted(download.received(), download.length()));
+          "received %d of %d bytes of the snapshot from %s"
+              .formatted(download.received(), download.length(), download.candidate.peer));
     }
     reported = step;
   }

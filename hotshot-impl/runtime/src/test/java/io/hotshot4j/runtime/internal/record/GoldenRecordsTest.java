@@ -114,6 +114,16 @@ class GoldenRecordsTest {
   }
 
   @Test
+  void streamedSnapshot() throws IOException, DecodeException {
+    var chunks = new SnapshotRecord.Chunks(StreamName.of(true, Samples.BLOCK), 5L << 30);
+    SnapshotRecord record =
+        SnapshotRecord.streamed(Samples.BLOCK, Samples.PROOF, Samples.PAYLOAD.encoded(), chunks);
+    Golden.assertGolden("records/snapshot-streamed", record.encoded());
+    assertEquals(record, SnapshotRecord.decode(Golden.bytes("records/snapshot-streamed")));
+    assertThrows(DecodeException.class, record::state);
+  }
+
+  @Test
   void snapshot() throws IOException, DecodeException {
     SnapshotRecord record =
         SnapshotRecord.of(

@@ -1,0 +1,153 @@
+package io.hotshot4j.runtime;
+
+import static io.hotshot4j.runtime.StreamingNode.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.ForwardingStorage;
+import io.hotshot4j.api.storage.SnapshotStore;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.core.message.SnapshotRequest;
+import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.runtime.internal.record.StreamName;
+import io.hotshot4j.storage.MemoryStorage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Test;
+
+/** Taking, keeping and deleting streamed snapshots. */
+class StreamedSnapshotsTest {
+  private static final List<Integer> SMALL = List.of(10, 10, 10);
+  private final VirtualScheduling time = new VirtualScheduling();
+  private IntConsumer onChunk = index -> {};
+  private final StreamingNode node =
+      new StreamingNode(
+          time,
+          new StreamedTally(SMALL) {
+            @Override
+            Bytes produce(State of, int index) {
+              onChunk.accept(index);
+              return chunk(of, index);
+            }
+          });
+
+  StreamedSnapshotsTest() throws IOException {}
+
+  @Test
+  void appliesAndServesWhileASnapshotIsTaken() {
+    node.snapshotUpTo(1);
+    onChunk =
+        index -> {
+          node.apply();
+          assertEquals(1, node.offer().block().height().value());
+        };
+    node.snapshotUpTo(2);
+
+    assertEquals(6, node.tally.height);
+    assertEquals(2, node.offer().block().height().value());
+    assertEquals(2, node.tally.snapshots.get());
+    assertEquals(0, node.tally.open.get());
+  }
+
+  @Test
+  void keepsThePreviousSnapshotIfOneFails() throws IOException {
+    node.snapshotUpTo(1);
+    onChunk = index -> Objects.checkIndex(index, 2);
+    node.snapshotUpTo(2);
+    onChunk = index -> {};
+    node.tally.state = Tally.State.EMPTY;
+    node.snapshotUpTo(3);
+
+    assertLinesMatch(
+        List.of("cannot take a snapshot at height 2: .*", ".* height 3: .*chunk 0 is wrong"),
+        node.log);
+    assertEquals(List.of(1L), node.files());
+    assertEquals(1, node.snapshots.neededFrom());
+    assertEquals(0, node.tally.open.get());
+  }
+
+  @Test
+  void closingAbandonsASnapshot() throws IOException {
+    node.apply();
+    node.streams.close();
+
+    assertEquals(0, node.tally.open.get());
+    assertEquals(List.of(), node.files());
+  }
+
+  @Test
+  void keepsAtMostTwoOldSnapshotsAndNotForever() throws IOException {
+    List<SnapshotRequest> requests = new ArrayList<>();
+    for (int height = 1; height <= 5; height++) {
+      requests.add(new SnapshotRequest(node.snapshotUpTo(height).offer().hash(), 0));
+    }
+    time.advance(100 * SECOND);
+    assertEquals(List.of(1L, 2L, 5L), node.files());
+    assertFalse(node.answer(requests.get(0)).bytes().isEmpty());
+    assertEquals(1, node.snapshots.neededFrom());
+
+    for (int i = 0; i < 20; i++) {
+      requests.forEach(node::answer);
+      time.advance(10 * SECOND);
+    }
+    assertEquals(List.of(5L), node.files());
+    assertEquals(5, node.snapshots.neededFrom());
+  }
+
+  @Test
+  void deletesWhatACrashLeftButKeepsADownloadUntilItsHeight() throws IOException {
+    node.snapshotUpTo(1).streams.close();
+    node.store().write(new StreamName(false, 2, Hash.ZERO).toString(), 0, Bytes.ofLong(1));
+    node.store().write(new StreamName(true, 3, Hash.ZERO).toString(), 0, Bytes.ofLong(1));
+
+    StreamingNode restarted = new StreamingNode(time, node.tally, node.storage);
+    time.advance(600 * SECOND);
+
+    assertEquals(List.of(3L, 1L), restarted.files());
+    assertEquals(List.of(4L), restarted.snapshotUpTo(4).files());
+  }
+
+  @Test
+  void reportsAMissingFile() throws IOException {
+    node.snapshotUpTo(1).store().delete(node.store().names().get(0));
+
+    assertEquals(SnapshotResponse.NONE, node.answer(new SnapshotRequest(node.offer().hash(), 0)));
+    assertEquals(Optional.empty(), node.snapshots.load());
+    assertLinesMatch(List.of("cannot serve .*", "ignoring .* is missing or truncated"), node.log);
+  }
+
+  @Test
+  void skipsHeightsIfTheStateIsLarge() throws IOException {
+    StreamedTally large = new StreamedTally(Collections.nCopies(5, 1 << 20));
+    new StreamingNode(time, large).snapshotUpTo(5);
+
+    assertEquals(1, large.snapshots.get());
+  }
+
+  @Test
+  void refusesAStorageWithoutASnapshotStore() {
+    ConsensusStorage storage =
+        new ForwardingStorage(MemoryStorage.create()) {
+          @Override
+          public Optional<SnapshotStore> snapshotStore() {
+            return Optional.empty();
+          }
+        };
+    try (TestNetwork network = TestNetwork.of(1).with(TestNetwork.OPTIONS.withSnapshotEvery(1))) {
+      NodeBuilder builder = network.builder(0).application(node.tally).storage(storage);
+      HotShotException refusal = assertThrows(HotShotException.class, builder::start);
+      assertTrue(refusal.toString().contains("ConsensusStorage.snapshotStore"), refusal::toString);
+    }
+  }
+}

@@ -1,0 +1,275 @@
+package io.hotshot4j.runtime;
+
+import static io.hotshot4j.runtime.StreamingNode.CODEC;
+import static io.hotshot4j.runtime.StreamingNode.PIECE;
+import static io.hotshot4j.runtime.StreamingNode.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.core.message.SnapshotRequest;
+import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.snapshot.Restorer;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
+import io.hotshot4j.runtime.internal.snapshot.Sources;
+import io.hotshot4j.transport.PeerId;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Downloads of streamed snapshots from faulty members, in virtual time. */
+class StreamedTransferTest {
+  private static final List<Integer> CHUNKS =
+      Stream.concat(Stream.of(2 << 20, 1), Collections.nCopies(20, 100_000).stream()).toList();
+  private static final int PIECES = 64;
+
+  /** A piece after the large chunk. */
+  private static final int MIDDLE = 40;
+
+  private static final long TICK = SECOND / 50;
+
+  enum Fault {
+    DIES,
+    DRIPS,
+    WITHHOLDS_ONE_PIECE,
+    ALTERS,
+    SHORTENS,
+    WITHDRAWS,
+    ALTERS_THE_PAYLOAD,
+    CLAIMS_A_HUGE_CHUNK
+  }
+
+  private final VirtualScheduling time = new VirtualScheduling();
+  private final Map<PeerId, Member> members = new LinkedHashMap<>();
+  private StreamingNode node = new StreamingNode(time, new StreamedTally(CHUNKS));
+  private Fault fault = Fault.DIES;
+
+  /** So many of the members that are asked for content first are faulty. */
+  private int faulty;
+
+  private long pieceNanos = TICK;
+  private int sent;
+  private int highestRequest;
+
+  StreamedTransferTest() throws IOException {}
+
+  private final class Member {
+    final StreamingNode server;
+    final Queue<SnapshotRequest> requests = new ArrayDeque<>();
+    IntUnaryOperator claim = length -> length;
+    boolean isFaulty;
+    long freeNanos;
+
+    Member(int height) throws IOException {
+      server = new StreamingNode(time, new StreamedTally(CHUNKS)).snapshotUpTo(height);
+      members.put(PeerId.of(new byte[] {(byte) members.size()}), this);
+    }
+
+    Optional<SnapshotResponse> reply() {
+      if (requests.isEmpty() || time.nanoTime() < freeNanos) {
+        return Optional.empty();
+      }
+      SnapshotResponse honest = server.answer(requests.remove());
+      int index = honest.chunk();
+      byte[] bytes = honest.bytes().toByteArray();
+      if (index != Integer.MAX_VALUE) {
+        highestRequest = Math.max(highestRequest, index);
+      }
+      if (bytes.length > 0) {
+        isFaulty = isFaulty || faulty-- > 0;
+        freeNanos = time.nanoTime() + pieceNanos;
+        sent++;
+      }
+      if (isFaulty && bytes.length > 0 && (index >= MIDDLE || fault == Fault.CLAIMS_A_HUGE_CHUNK)) {
+        switch (fault) {
+          case DIES -> freeNanos = Long.MAX_VALUE;
+          case DRIPS -> freeNanos += 3 * SECOND / 2;
+          case WITHHOLDS_ONE_PIECE -> bytes = index == MIDDLE ? new byte[0] : bytes;
+          case ALTERS -> bytes[100]++;
+          case SHORTENS -> bytes = Arrays.copyOf(bytes, 100);
+          case ALTERS_THE_PAYLOAD -> bytes[0] += (byte) (index == PIECES - 1 ? 1 : 0);
+          case CLAIMS_A_HUGE_CHUNK -> bytes[0] = Byte.MAX_VALUE;
+          case WITHDRAWS -> {
+            return Optional.of(SnapshotResponse.NONE);
+          }
+        }
+      } else if (isFaulty && index >= PIECES && index != Integer.MAX_VALUE) {
+        bytes = new byte[PIECE];
+      }
+      var offer =
+          honest
+              .offer()
+              .map(
+                  it ->
+                      new SnapshotResponse.Offer(
+                          it.block(), it.proof(), claim.applyAsInt(it.length()), it.hash()));
+      return Optional.of(new SnapshotResponse(offer, index, Bytes.wrap(bytes)));
+    }
+  }
+
+  private void members(int... heights) throws IOException {
+    for (int height : heights) {
+      new Member(height);
+    }
+  }
+
+  /** Searches until the search ends or the condition holds, and returns the height found, or 0. */
+  private long fetch(int mostSeconds, BooleanSupplier stop) throws IOException {
+    Map<PeerId, Long> stakes = new LinkedHashMap<>();
+    members.keySet().forEach(peer -> stakes.put(peer, 1L));
+    SnapshotFetch fetch =
+        new SnapshotFetch(
+            new Sources(stakes, 2),
+            false,
+            BlockHeight.GENESIS,
+            CODEC,
+            (to, request) -> Objects.requireNonNull(members.get(to)).requests.add(request),
+            proof -> true,
+            node.downloads(),
+            time,
+            node.log::add);
+    fetch.start();
+    CompletableFuture<Optional<SnapshotRecord>> found = fetch.next();
+    for (long nanos = 0; !found.isDone() && !stop.getAsBoolean(); nanos += TICK) {
+      assertTrue(nanos < mostSeconds * SECOND, node.log::toString);
+      members.forEach(
+          (peer, member) ->
+              member
+                  .reply()
+                  .ifPresent(
+                      reply -> fetch.onFrame(peer, Bytes.wrap(CODEC.encode(reply).toFrame()))));
+      time.advance(TICK);
+    }
+    Optional<SnapshotRecord> record = found.getNow(Optional.empty());
+    fetch.close();
+    members.values().forEach(member -> member.requests.clear());
+    assertTrue(node.files().size() <= 3);
+    record.ifPresent(this::assertRestores);
+    return record.map(it -> it.block().height().value()).orElse(0L);
+  }
+
+  private long fetch(int mostSeconds) throws IOException {
+    return fetch(mostSeconds, () -> false);
+  }
+
+  private void assertRestores(SnapshotRecord record) {
+    Bytes payload = StreamingNode.HISTORY.payload((int) record.block().height().value());
+    Lane lane = time.lane("app", Assertions::fail);
+    var restored =
+        new Restorer(
+                node.tally,
+                node.streams,
+                (header, bytes) -> bytes.equals(payload),
+                lane,
+                time,
+                node.log::add)
+            .restored(record);
+    time.advance(0);
+    assertTrue(restored.getNow(false), node.log::toString);
+    assertEquals(record.block().header().stateCommitment(), node.tally.state.commitment());
+  }
+
+  @Test
+  void transfersEachPieceOnce() throws IOException {
+    members(1, 1, 1);
+    assertEquals(1, fetch(2));
+    assertEquals(PIECES, sent);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void continuesAtAnotherMemberAfterTwoFaultyOnes(Fault kind) throws IOException {
+    members(1, 1, 1);
+    fault = kind;
+    faulty = 2;
+
+    assertEquals(1, fetch(12));
+    int most = PIECES + (kind == Fault.WITHHOLDS_ONE_PIECE ? 60 : 15);
+    assertTrue(sent > PIECES - 1 && sent < most, sent + " pieces: " + node.log);
+  }
+
+  @Test
+  void idleMembersKeepTheStateThatIsBeingDownloaded() throws IOException {
+    members(1, 1, 1);
+    faulty = 1;
+    BooleanSupplier movesOn =
+        () -> {
+          members.values().forEach(member -> member.server.snapshotUpTo(sent > 5 ? 3 : 1));
+          return false;
+        };
+    assertEquals(1, fetch(5, movesOn));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void usesAnotherOfferIfOnlyAFaultyMemberHasTheState(Fault kind) throws IOException {
+    members(2, 1, 1);
+    fault = kind;
+    faulty = 1;
+    assertEquals(1, fetch(6));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, Integer.MAX_VALUE})
+  void aFalseLengthNeitherStopsTheSearchNorFillsMemory(int length) throws IOException {
+    new Member(2).claim = honest -> length;
+    members(1, 1);
+    fault = Fault.WITHHOLDS_ONE_PIECE;
+    faulty = 1;
+
+    assertEquals(1, fetch(6));
+    assertTrue(highestRequest < MIDDLE + 48, "requested piece " + highestRequest);
+  }
+
+  @Test
+  void finishesOnSlowLinks() throws IOException {
+    members(1, 1, 1);
+    pieceNanos = 4 * SECOND;
+    assertEquals(1, fetch(5 * PIECES));
+  }
+
+  @Test
+  void givesUpIfAllAreSilentAndKeepsWhatItHas() throws IOException {
+    members(1, 1, 1);
+    faulty = 3;
+    assertEquals(0, fetch(200));
+    assertEquals(List.of(1L), node.files());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void resumesAfterARestartAlthoughMembersHaveMovedOn(boolean torn) throws IOException {
+    members(1, 1, 1);
+    assertEquals(0, fetch(2, () -> sent == MIDDLE));
+    node.streams.close();
+    String name = node.store().names().get(0);
+    if (torn) {
+      node.store().write(name, node.store().length(name) - 5_000, Bytes.wrap(new byte[9_000]));
+    }
+    members.values().forEach(member -> member.server.snapshotUpTo(2));
+    node = new StreamingNode(time, node.tally, node.storage);
+    time.advance(60 * SECOND);
+
+    assertEquals(1, fetch(2));
+    assertTrue(sent <= PIECES + 4, sent + " pieces");
+  }
+}

@@ -1,0 +1,127 @@
+package io.hotshot4j.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.storage.SnapshotStore;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.core.message.SnapshotRequest;
+import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.StreamName;
+import io.hotshot4j.runtime.internal.snapshot.Downloads;
+import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.Streams;
+import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.runtime.internal.wire.WireLimits;
+import io.hotshot4j.storage.MemoryStorage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Assertions;
+
+/** The snapshot parts of one node with a {@link StreamedTally}, in virtual time. */
+final class StreamingNode {
+  static final long SECOND = 1_000_000_000L;
+  static final int LENGTH = 8;
+  private static final TestNetwork NETWORK = TestNetwork.of(4);
+  static final WireCodec CODEC =
+      new WireCodec(WireLimits.of(NETWORK.genesis, Ed25519.quorumScheme()));
+  static final int PIECE = 64 << 10;
+  static final History HISTORY = history();
+
+  final MemoryStorage storage;
+  final StreamedTally tally;
+  final Streams streams;
+  final Snapshots snapshots;
+  final List<String> log = new ArrayList<>();
+  private final VirtualScheduling time;
+
+  private static History history() {
+    AtomicReference<Tally.State> state = new AtomicReference<>(Tally.State.EMPTY);
+    return new History(
+        NETWORK.genesis,
+        NETWORK.keys,
+        3,
+        LENGTH,
+        "x".repeat(PIECE),
+        payload -> state.updateAndGet(before -> before.after(payload)).commitment());
+  }
+
+  /** Starts on a storage that has the chain. */
+  StreamingNode(VirtualScheduling time, StreamedTally tally) throws IOException {
+    this(time, tally, filled());
+  }
+
+  StreamingNode(VirtualScheduling time, StreamedTally tally, MemoryStorage storage) {
+    this.time = time;
+    this.tally = tally;
+    this.storage = storage;
+    Lane lane = time.lane("test", Assertions::fail);
+    NodeOptions options = NodeOptions.defaults().withSnapshotEvery(1).withMaxSnapshotBytes(1);
+    streams = new Streams(tally, store(), PIECE, time, log::add, log::add, Assertions::fail);
+    snapshots = new Snapshots(storage, tally, options, PIECE, lane, lane, time::nanoTime, log::add);
+    snapshots.streamWith(streams);
+    snapshots.load();
+    streams.start(new BlockHeight(tally.height));
+  }
+
+  private static MemoryStorage filled() throws IOException {
+    MemoryStorage storage = MemoryStorage.create(0);
+    HISTORY.writeTo(storage, 0, LENGTH);
+    storage.recover();
+    return storage;
+  }
+
+  SnapshotStore store() {
+    return storage.snapshotStore().orElseThrow();
+  }
+
+  /** The heights of the stored files. */
+  List<Long> files() throws IOException {
+    return StreamName.list(store()).stream().map(StreamName::height).toList();
+  }
+
+  /** Applies the next block. Its snapshot is written once time advances. */
+  void apply() {
+    int height = (int) tally.height + 1;
+    var block =
+        new DecidedBlock(
+            HISTORY.block(height), Payload.parse(HISTORY.payload(height)), HISTORY.proof(height));
+    tally.onDecide(block);
+    assertTrue(snapshots.onApplied(block, block.height()).toCompletableFuture().isDone());
+  }
+
+  StreamingNode snapshotUpTo(int height) {
+    while (tally.height < height) {
+      apply();
+      time.advance(0);
+    }
+    return this;
+  }
+
+  BlockLog blocks() {
+    return new BlockLog(storage, HISTORY.block(LENGTH));
+  }
+
+  SnapshotResponse answer(SnapshotRequest request) {
+    return snapshots.answer(request, blocks());
+  }
+
+  SnapshotResponse.Offer offer() {
+    return answer(SnapshotRequest.OFFER).offer().orElseThrow();
+  }
+
+  Downloads downloads() {
+    Custody custody = Custody.of(NETWORK.genesis, NETWORK.keys.get(0).publicKey());
+    return streams.downloads(
+        BlockHeight.GENESIS, CommitmentCheck.of(tally, NETWORK.genesis, custody));
+  }
+}
