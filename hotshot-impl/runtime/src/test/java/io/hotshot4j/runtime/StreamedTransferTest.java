@@ -272,4 +272,22 @@ class StreamedTransferTest {
     assertEquals(1, fetch(2));
     assertTrue(sent <= PIECES + 4, sent + " pieces");
   }
+
+  @Test
+  void asksAMemberAgainThatHadWithdrawn() throws IOException {
+    Member returning = new Member(2);
+    members(1);
+    fault = Fault.WITHDRAWS;
+    faulty = 1;
+    BooleanSupplier onlyTheOtherIsSlow =
+        () -> {
+          if (node.log.toString().contains("withdrew")) {
+            returning.isFaulty = false;
+            returning.freeNanos = 0;
+            pieceNanos = 5 * SECOND;
+          }
+          return false;
+        };
+    assertEquals(2, fetch(70, onlyTheOtherIsSlow));
+  }
 }

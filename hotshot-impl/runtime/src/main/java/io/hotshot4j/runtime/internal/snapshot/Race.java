@@ -91,6 +91,11 @@ final class Race {
     return downloads().stream().filter(each -> each.candidate.peer.equals(peer)).findFirst();
   }
 
+  /** Lets a removed member make a new offer. */
+  void readmit(PeerId peer) {
+    removed.remove(peer);
+  }
+
   boolean isRemoved(PeerId peer) {
     return removed.contains(peer);
   }
@@ -109,7 +114,7 @@ final class Race {
     return downloads().stream().mapToLong(each -> each.progressNanos).max().orElse(0);
   }
 
-  /** Ends a download. Its member is not used again. */
+  /** Ends a download. Its member is not used again unless it is readmitted. */
   void remove(Download download, long now) {
     candidates.remove(download.candidate);
     removed.add(download.candidate.peer);
@@ -196,6 +201,10 @@ final class Race {
     }
     candidates.stream()
         .filter(each -> kind.stored(each) > 0 && !contenders.contains(each))
+        .filter(
+            each ->
+                !each.offer.hash().equals(leader.offer.hash())
+                    || !leader.height().isAfter(each.height()))
         .forEach(contenders::add);
     contenders.remove(leader);
     return contenders.stream()

@@ -78,6 +78,9 @@ public final class SnapshotFetch {
   private final Map<PeerId, Block> lastOffered = new HashMap<>();
   private long pollNanos;
 
+  /** When members that failed without sending wrong content may be asked again. */
+  private final Map<PeerId, Long> retryNanos = new HashMap<>();
+
   /** The search has its own clock, which stands still while nobody waits for a snapshot. */
   private long now;
 
@@ -250,6 +253,12 @@ public final class SnapshotFetch {
   private void poll() {
     Optional<Candidate> leader = race.downloads().stream().map(each -> each.candidate).findFirst();
     for (PeerId member : sources.members()) {
+      // Otherwise a slow faulty member could outlast honest ones that were offline for a while.
+      if (now >= retryNanos.getOrDefault(member, Long.MAX_VALUE) && !isDispensable()) {
+        retryNanos.remove(member);
+        lastOffered.remove(member);
+        race.readmit(member);
+      }
       if (race.download(member).isEmpty() && !race.isRemoved(member)) {
         polled.add(member);
         outbound.accept(
@@ -320,6 +329,7 @@ public final class SnapshotFetch {
     info.accept(
         "%s %s after %d of %d bytes of its snapshot"
             .formatted(from.peer, why, download.received(), download.length()));
+    retryNanos.put(from.peer, now + SILENCE_NANOS);
     race.remove(download, now);
   }
 
