@@ -22,6 +22,11 @@ import java.util.stream.Stream;
 public final class LocalCluster<R> implements AutoCloseable {
   private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(1);
 
+  /** The blocks since the last snapshot stay on the heap, so snapshots are frequent. */
+  private static final long SNAPSHOT_BLOCKS = 250;
+
+  private static final long RETAINED_BYTES = 16 << 20;
+
   private final Genesis genesis;
   private final List<ReplicatedState<R>> nodes;
 
@@ -51,11 +56,13 @@ public final class LocalCluster<R> implements AutoCloseable {
             ReplicatedState.builder(machine, Backend.memory())
                 .genesis(genesis)
                 .crypto(Ed25519.suite(key))
-                .storage(MemoryStorage.create())
+                .storage(MemoryStorage.create(RETAINED_BYTES))
                 .transport(node -> network.endpoint(node.id()))
                 // Safe, because a new key has never signed.
                 .options(options -> options.withStartMode(StartMode.FOUNDING))
                 .options(options -> options.withViewTimeout(VIEW_TIMEOUT))
+                .options(
+                    options -> options.withSnapshotEvery(SNAPSHOT_BLOCKS).withRetainedBlocks(0))
                 .start());
       }
     } finally {

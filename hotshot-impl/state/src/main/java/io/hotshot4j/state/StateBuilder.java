@@ -119,8 +119,8 @@ public final class StateBuilder<R> {
   }
 
   /**
-   * Sets how long this node's requests are valid, and its reads wait (default 30 s). It must exceed
-   * the difference between the members' clocks.
+   * Sets how long this node's requests are valid, and its reads wait (default 30 s). A faulty
+   * leader can expire requests up to 12 s early.
    *
    * @param duration from 1 s to 30 minutes
    */

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
-class PostgresBackendTest extends JdbcContract {
+class PostgresBackendTest extends JdbcContractTest {
   private final String schema = "state_" + UUID.randomUUID().toString().replace("-", "");
   private String url = "";
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteDataSource;
 
-class SqliteBackendTest extends JdbcContract {
+class SqliteBackendTest extends JdbcContractTest {
   @TempDir private Path directory = Path.of(".");
 
   @Override

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The kit on a pool of one connection without autocommit, and what else each database must do. */
-abstract class JdbcContract extends StateBackendTck {
+abstract class JdbcContractTest extends StateBackendTck {
   final HikariDataSource pool = new HikariDataSource();
   long pausedMillis;
   Executable inPause = () -> {};
@@ -90,7 +90,7 @@ abstract class JdbcContract extends StateBackendTck {
         };
     return (Connection)
         Proxy.newProxyInstance(
-            JdbcContract.class.getClassLoader(), new Class<?>[] {Connection.class}, handler);
+            JdbcContractTest.class.getClassLoader(), new Class<?>[] {Connection.class}, handler);
   }
 
   static String value(Connection connection, String sql) throws SQLException {
