@@ -21,6 +21,7 @@ import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class HotShotAutoConfigurationTest {
   }
 
   @Test
+  @Tag("slow")
   void aCustomizedNodeRunsUntilTheContextCloses() {
     PublicKey key = Home.of(directory).withPassword("a, b".toCharArray()).publicKey();
     NodeCustomizer customizer =
@@ -77,6 +79,7 @@ class HotShotAutoConfigurationTest {
   }
 
   @Test
+  @Tag("slow")
   void aMemberWithoutAQuorumIsOutOfService() {
     Path genesis = directory.resolve("network.json");
     List<PublicKey> keys =
