@@ -4,6 +4,7 @@ import static io.hotshot4j.runtime.StreamingNode.CODEC;
 import static io.hotshot4j.runtime.StreamingNode.PIECE;
 import static io.hotshot4j.runtime.StreamingNode.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.BlockHeight;
@@ -78,6 +79,7 @@ class StreamedTransferTest {
     IntUnaryOperator claim = length -> length;
     boolean isFaulty;
     long freeNanos;
+    int burst;
 
     Member(int height) throws IOException {
       server = new StreamingNode(time, new StreamedTally(CHUNKS)).snapshotUpTo(height);
@@ -96,7 +98,7 @@ class StreamedTransferTest {
       }
       if (bytes.length > 0) {
         isFaulty = isFaulty || faulty-- > 0;
-        freeNanos = time.nanoTime() + pieceNanos;
+        freeNanos = time.nanoTime() + (burst-- > 0 ? 0 : pieceNanos);
         sent++;
       }
       if (isFaulty && bytes.length > 0 && (index >= MIDDLE || fault == Fault.CLAIMS_A_HUGE_CHUNK)) {
@@ -289,5 +291,20 @@ class StreamedTransferTest {
           return false;
         };
     assertEquals(2, fetch(70, onlyTheOtherIsSlow));
+  }
+
+  @Test
+  void aMemberThatIsOnlyAheadDoesNotTakeOver() throws IOException {
+    members(1, 1, 1);
+    BooleanSupplier idleMembersCanBurst =
+        () -> {
+          pieceNanos = sent < MIDDLE - 6 ? SECOND / 13 : SECOND / 7;
+          members.values().stream()
+              .filter(each -> each.freeNanos == 0)
+              .forEach(each -> each.burst = sent > 0 ? 4 : 0);
+          return false;
+        };
+    assertEquals(1, fetch(10, idleMembersCanBurst));
+    assertFalse(node.log.toString().contains("faster"), node.log::toString);
   }
 }

@@ -69,6 +69,11 @@ final class Race {
   private long mainBefore;
   private long trialBefore;
   private long transferredBefore;
+  private long mainTransferredBefore;
+
+  // Since when the main download has run alone, and what it had delivered by then.
+  private long aloneNanos;
+  private long aloneBefore;
 
   Race(Sources sources, Downloads kind, int chunkBytes, long seed, Consumer<String> info) {
     this.random = new Random(seed);
@@ -126,7 +131,7 @@ final class Race {
     if (download.equals(main)) {
       lead(trial, now);
     }
-    trial = null;
+    endTrial(now);
   }
 
   /** Frees the downloads, once the loop has ended. */
@@ -177,7 +182,7 @@ final class Race {
 
   private void lead(@Nullable Download download, long now) {
     main = download;
-    trial = null;
+    endTrial(now);
     nextTrialNanos = now + HEAD_START_NANOS;
     candidates.forEach(candidate -> candidate.lostTrials = 0);
   }
@@ -221,6 +226,7 @@ final class Race {
     mainBefore = first.delivered();
     trialBefore = second.delivered();
     transferredBefore = second.transferred();
+    mainTransferredBefore = first.transferred();
   }
 
   private void compare(Download first, Download second, long now) {
@@ -234,10 +240,12 @@ final class Race {
             && ofMain + ofTrial < (long) TRIAL_CHUNKS * chunkBytes) {
       return;
     }
+    double credited =
+        sharesFile(first, second) ? Math.max(ofMain, ifAlone(first, elapsed)) : ofMain;
     // Each one's time to finish is its remaining bytes divided by its bytes in the same interval.
-    if (2.0 * second.remaining(first) * ofMain >= (double) first.remaining(second) * ofTrial) {
+    if (2.0 * second.remaining(first) * credited >= (double) first.remaining(second) * ofTrial) {
       second.candidate.lostTrials++;
-      trial = null;
+      endTrial(now);
       long wasted = transferred + Math.min(transferred, second.outstanding());
       double bytesPerSecond =
           Math.max(SLOWEST_BYTES_PER_SECOND, (ofMain + transferred) * 1e9 / elapsed);
@@ -253,6 +261,22 @@ final class Race {
       second.candidate.hasDisplaced |= !sharesFile(first, second);
       lead(second, now);
     }
+  }
+
+  private void endTrial(long now) {
+    trial = null;
+    aloneNanos = now;
+    aloneBefore = main == null ? 0 : main.delivered();
+  }
+
+  /**
+   * What the main download would have delivered without the trial. A trial that is just ahead in
+   * the same file delivers every chunk first, although it is no faster.
+   */
+  private double ifAlone(Download first, long nanos) {
+    double atEarlierRate =
+        (double) (mainBefore - aloneBefore) * nanos / Math.max(1, sinceNanos - aloneNanos);
+    return Math.min(atEarlierRate, first.transferred() - mainTransferredBefore);
   }
 
   private boolean sharesFile(Download first, Download second) {
