@@ -74,7 +74,8 @@ final class Drafting<R> {
 
     /** Takes a request if it can run, and returns whether the block has room for more. */
     boolean offer(Envelope request) {
-      if (!run.hasRoomFor(request)) {
+      boolean isSuspect = quarantine.isSuspect(request);
+      if (!run.hasRoomFor(request) || isSuspect && !taken.isEmpty()) {
         return true;
       }
       if (execute(request)) {
@@ -84,7 +85,7 @@ final class Drafting<R> {
         skipped.clear();
         passedOver.put(request.encoded().hash(), true);
       }
-      return skipped.isEmpty() && !isTimeUp.getAsBoolean();
+      return (!isSuspect || taken.isEmpty()) && skipped.isEmpty() && !isTimeUp.getAsBoolean();
     }
 
     /** A call that the JVM fails on is skipped, and comes back in a request without the others. */

@@ -15,18 +15,19 @@ import org.slf4j.LoggerFactory;
  * The requests that this node no longer proposes, because their blocks fail. One such request could
  * otherwise halt the network: without decisions, block time stands still and nothing expires.
  *
- * <p>Only this node's own failed attempts exclude a request, so a faulty member cannot have one
- * censored. This affects no block's validity.
+ * <p>A request is excluded only after this node has failed to get it decided at least twice, the
+ * last time in a block of its own. This affects no block's validity.
  */
 final class Quarantine {
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
   private static final int CAPACITY = 32_768;
 
-  /** One attempt is enough if the cause is known. */
-  private static final int MAX_ATTEMPTS = 3;
+  /** The attempts together with other requests. One is enough if a cause is known. */
+  private static final int SHARED_ATTEMPTS = 2;
 
-  /** Stands for the attempts of a request whose exclusion has been logged. */
-  private static final int LOGGED = MAX_ATTEMPTS + 1;
+  // These stand for the number of attempts once a request has had its last one.
+  private static final int TRIED_ALONE = SHARED_ATTEMPTS + 1;
+  private static final int LOGGED = TRIED_ALONE + 1;
 
   private final Lru<Hash, Integer> attempts = new Lru<>(CAPACITY, any -> 1);
   private final Lru<Hash, String> causes = new Lru<>(CAPACITY, any -> 1);
@@ -40,7 +41,7 @@ final class Quarantine {
   boolean admits(Envelope request, BlockHeight height) {
     int failed = attempts(request);
     Optional<String> known = cause(request.id());
-    if (failed < (known.isPresent() ? 1 : MAX_ATTEMPTS)) {
+    if (failed < TRIED_ALONE) {
       return true;
     }
     String cause =
@@ -56,8 +57,13 @@ final class Quarantine {
     return false;
   }
 
+  /** Returns whether a request needs a block of its own, so that it cannot fail others. */
+  boolean isSuspect(Envelope request) {
+    return attempts(request) >= (cause(request.id()).isPresent() ? 1 : SHARED_ATTEMPTS);
+  }
+
   void onProposed(Envelope request) {
-    attempts.put(request.id(), attempts(request) + 1);
+    attempts.put(request.id(), isSuspect(request) ? TRIED_ALONE : attempts(request) + 1);
   }
 
   void onFailure(Envelope request, JvmFailure failure) {

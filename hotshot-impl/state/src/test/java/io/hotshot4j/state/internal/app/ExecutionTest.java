@@ -253,15 +253,20 @@ class ExecutionTest {
   }
 
   @Test
-  void aLeaderTriesADisputedRequestOnceAndAnyOtherThreeTimes() {
+  void aRequestIsLeftOutOnlyAfterItHasFailedAlone() {
     Envelope disputed = node.request(9, EXPIRY, "local");
     Envelope plain = node.request(9, EXPIRY, "add a 1");
-    node.validate(other.build(other.tip, disputed.encoded()));
-    for (int expected : new int[] {2, 1, 1, 0, 0}) {
-      assertEquals(
-          expected,
-          node.build(node.tip, disputed.encoded(), plain.encoded()).transactions().size());
+    Transaction bad = disputed.encoded();
+    Transaction beside = node.request("add b 1");
+    node.validate(other.build(other.tip, bad, beside));
+    for (var expected : List.of(List.of(bad, beside), List.of(bad), List.of(beside), List.of())) {
+      assertEquals(expected, node.build(node.tip, bad, beside).transactions());
     }
+    for (int expected : new int[] {2, 2, 1}) {
+      assertEquals(
+          expected, node.build(node.tip, plain.encoded(), node.request()).transactions().size());
+    }
+    assertEquals(List.of(), node.build(node.tip, plain.encoded()).transactions());
     mentions(node.application.quarantined(disputed), "not deterministic", "height 1");
     mentions(node.application.quarantined(plain), "failed 3 times", "height 1");
   }
