@@ -44,7 +44,12 @@ public interface ReplicatedState<R> extends AutoCloseable {
    */
   CompletableFuture<Applied<R>> execute(Request request);
 
-  /** Signs a request with this node's key, without submitting it. */
+  /**
+   * Signs a request with this node's key, without submitting it. It is valid for 10 minutes longer
+   * than the node's other requests, so that it can be retried after a timeout.
+   *
+   * @throws RequestException if the transaction is too large
+   */
   Request prepare(Transaction transaction);
 
   /**

@@ -104,7 +104,7 @@ class ReplicatedStateTest {
   @Test
   void aRetryThroughANodeThatWasRestoredFromASnapshotRunsOnce() throws Exception {
     start(node -> 0, options -> options.withSnapshotEvery(4));
-    Instant expiry = nodes.get(0).prepare(Transaction.ofUtf8("")).expiry().plusSeconds(600);
+    Instant expiry = nodes.get(0).prepare(Transaction.ofUtf8("")).expiry();
     Request request =
         Request.sign(Driver.GENESIS, Driver.signer(9), 1, expiry, Transaction.ofUtf8("add a 1"));
     BlockHeight height = nodes.get(0).execute(request).join().height();
@@ -134,7 +134,7 @@ class ReplicatedStateTest {
   void aRequestThatNoTwoNodesAgreeOnExpiresWithTheCause() throws Exception {
     start(node -> node, any -> NodeOptions.defaults().withViewTimeout(Duration.ofMillis(300)));
     execute(0, "add a 1");
-    Instant expiry = nodes.get(0).prepare(Transaction.ofUtf8("")).expiry().minusSeconds(24);
+    Instant expiry = nodes.get(0).prepare(Transaction.ofUtf8("")).expiry().minusSeconds(624);
     var poison =
         nodes
             .get(0)

@@ -48,6 +48,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a state machine as the engine's application.
@@ -56,6 +58,8 @@ import org.jspecify.annotations.Nullable;
  * kept, and blocks are skipped until the chain reaches it and confirms it.
  */
 public final class StateApplication<R> implements StreamingSnapshotApplication {
+  private static final Logger LOG = LoggerFactory.getLogger(StateApplication.class);
+
   /** Validation waits while more decided blocks are unapplied, so that layers do not pile up. */
   static final int MAX_UNAPPLIED = 8;
 
@@ -154,6 +158,11 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public BlockHeight onStart(BlockHeight lastDecided) {
+    LOG.info(
+        "the state in {} is at height {}, and the chain at {}",
+        versions,
+        decided.height(),
+        lastDecided);
     isAhead = decided.height().isAfter(lastDecided);
     return isAhead ? lastDecided : decided.height();
   }

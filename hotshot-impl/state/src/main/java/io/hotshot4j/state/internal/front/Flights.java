@@ -209,7 +209,8 @@ final class Flights<R> {
   }
 
   private void fail(Flight<R> flight, Reason reason, boolean inDoubt, String message) {
-    fail(flight, new RequestException(reason, inDoubt, message));
+    boolean isBarrier = flight.request != null && flight.request.calls().isEmpty();
+    fail(flight, new RequestException(reason, inDoubt && !isBarrier, message));
   }
 
   private void fail(Flight<R> flight, RequestException failure) {

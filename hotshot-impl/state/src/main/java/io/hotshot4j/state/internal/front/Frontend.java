@@ -31,6 +31,9 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   /** The pause after a batch. A call on an idle node does not wait. */
   private static final long LINGER_MILLIS = 1;
 
+  /** How long a prepared request outlives its first attempt, so that a retry can settle it. */
+  private static final long RETRY_MILLIS = 600_000;
+
   private static final long TICK_MILLIS = 250;
 
   private final Setting<R> node;
@@ -64,7 +67,11 @@ public final class Frontend<R> implements StateApplication.Host<R> {
 
   /** Returns a request that is signed by this node. */
   public Request prepare(Transaction transaction) {
-    Instant expiry = Instant.ofEpochMilli(node.nextExpiry());
+    Optional<String> tooLarge = objectionToSize(transaction);
+    if (tooLarge.isPresent()) {
+      throw new RequestException(Reason.INVALID, false, tooLarge.get());
+    }
+    Instant expiry = Instant.ofEpochMilli(node.nextExpiry() + RETRY_MILLIS);
     return Request.sign(node.genesis(), node.signer(), scheduler.nonce(), expiry, transaction);
   }
 
@@ -140,16 +147,23 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     if (unavailable.isPresent()) {
       return failed(Reason.UNAVAILABLE, isShared, unavailable.get());
     }
-    if (call.length() > node.maxCallBytes()) {
-      String why = "a transaction may have at most %d bytes, not %d";
-      int limit = node.maxCallBytes() - Integer.BYTES;
-      return failed(Reason.INVALID, isShared, why.formatted(limit, transaction.bytes().length()));
+    Optional<String> tooLarge = objectionToSize(transaction);
+    if (tooLarge.isPresent()) {
+      return failed(Reason.INVALID, isShared, tooLarge.get());
     }
     if (!capacity.tryAcquire(call.length())) {
       return CompletableFuture.failedFuture(Capacity.busy(isShared));
     }
     next.accept(call);
     return call.answer();
+  }
+
+  private Optional<String> objectionToSize(Transaction transaction) {
+    int limit = node.maxCallBytes() - Integer.BYTES;
+    int length = transaction.bytes().length();
+    return length > limit
+        ? Optional.of("a transaction may have at most " + limit + " bytes, not " + length)
+        : Optional.empty();
   }
 
   private Optional<String> unavailable() {

@@ -193,7 +193,13 @@ class FrontendTest {
 
   @Test
   void anExpiryIsCertainOnlyIfTheNodeHasSeenEveryBlock() {
-    Request late = front.prepare(Transaction.ofUtf8("add a 1"));
+    Request late =
+        Request.sign(
+            GENESIS,
+            Driver.signer(9),
+            0,
+            Instant.ofEpochMilli(EXPIRY),
+            Transaction.ofUtf8("add a 1"));
     var waiting = execute("await b");
     engine.advance(250);
     assertTrue(engine.wantsBlock);
@@ -213,6 +219,19 @@ class FrontendTest {
     other.next(Transaction.of(front.prepare(Transaction.ofUtf8("add b 1")).encoded()));
     node.restore(other);
     requireFailed(call, Reason.EXPIRED, true);
+  }
+
+  @Test
+  void aRetrySettlesARequestThatHasTimedOut() {
+    Request request = front.prepare(Transaction.ofUtf8("add a 1"));
+    var first = front.execute(request);
+    var read = front.readLinearizable(StateView::height);
+    engine.advance(300_000);
+    requireFailed(first, Reason.UNAVAILABLE, true);
+    requireFailed(read, Reason.UNAVAILABLE, false);
+    node.millis = 300_000;
+    decide();
+    assertEquals("1", answer(front.execute(request)).result());
   }
 
   @Test
@@ -249,6 +268,9 @@ class FrontendTest {
     requireFailed(front.execute(foreign), Reason.INVALID, true, "not signed");
     requireFailed(front.execute(distant), Reason.INVALID, true, "at most 1 hour");
     requireFailed(execute("x".repeat(1 << 20)), Reason.INVALID, false, "at most", "not 1048576");
+    assertThrows(
+        RequestException.class, () -> front.prepare(Transaction.ofUtf8("x".repeat(1_048_224))));
+    front.prepare(Transaction.ofUtf8("x".repeat(1_048_223)));
     assertEquals(0, engine.sent().length);
   }
 
