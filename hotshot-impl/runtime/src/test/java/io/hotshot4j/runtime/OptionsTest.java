@@ -51,7 +51,7 @@ class OptionsTest {
       network.submit(0, "fifth ", 1);
       network.awaitTransactions(5);
       assertEquals(
-          5, network.node(0).decided(new BlockHeight(2)).orElseThrow().transactions().size());
+          5, network.node(0).decided(new BlockHeight(1)).orElseThrow().transactions().size());
     }
   }
 
@@ -102,10 +102,10 @@ class OptionsTest {
     }
   }
 
-  /** A lone founder gives up view 1, so it proposes in view 2 at once, with whatever is there. */
+  /** A new network skips view 1. */
   private static TestNetwork founded(NodeOptions options) {
     TestNetwork network = TestNetwork.of(1).with(options).startAll();
-    Await.until("the first block", () -> network.node(0).status().view().value() > 2);
+    Await.until("view 2", () -> network.node(0).status().view().value() == 2);
     return network;
   }
 
