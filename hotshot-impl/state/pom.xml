@@ -68,7 +68,7 @@
   <profiles>
     <profile>
       <!-- The tests use the PostgreSQL server of hotshot-query, whose test jar "mvn -Dpublish" does not build. -->
-      <id>unpublished</id>
+      <id>query-fixtures</id>
       <activation><property><name>!publish</name></property></activation>
       <dependencies>
         <dependency>
