@@ -32,6 +32,7 @@
     <module>common</module>
     <module>contracts</module>
     <module>ethereum</module>
+    <module>evm-node</module>
     <module>hello-consensus</module>
     <module>l2-adaptor</module>
     <module>ledger</module>

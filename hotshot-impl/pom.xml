@@ -19,6 +19,7 @@
     <module>client</module>
     <module>core</module>
     <module>crypto</module>
+    <module>engine-api</module>
     <module>light</module>
     <module>micrometer</module>
     <module>query</module>
