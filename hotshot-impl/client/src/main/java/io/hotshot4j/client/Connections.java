@@ -1,5 +1,7 @@
 package io.hotshot4j.client;
 
+import io.hotshot4j.client.internal.http.BoundedBody;
+import io.hotshot4j.client.internal.http.ClientThreads;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** HTTP to all nodes, bounded in bytes and time, until it is closed. Any thread. */
 final class Connections implements AutoCloseable {
-  private final ClientThreads own = new ClientThreads();
+  private final ClientThreads own = new ClientThreads("hotshot-client");
   private final ExecutorService threads = Executors.newCachedThreadPool(own);
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
@@ -81,7 +83,7 @@ final class Connections implements AutoCloseable {
       return CompletableFuture.failedFuture(new CancellationException("the client is closed"));
     }
     CompletableFuture<HttpResponse<byte[]>> sent =
-        open.sendAsync(request, BoundedBody.atMost(most));
+        open.sendAsync(request, BoundedBody.atMost(most, NodeFault::of));
     underWay.add(sent);
     if (isClosed()) {
       sent.cancel(true);

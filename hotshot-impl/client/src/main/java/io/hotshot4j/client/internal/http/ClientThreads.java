@@ -1,4 +1,4 @@
-package io.hotshot4j.client;
+package io.hotshot4j.client.internal.http;
 
 import java.net.http.HttpClient;
 import java.util.Arrays;
@@ -9,16 +9,22 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /** The threads of one client, so that closing it can wait until they are gone. Any thread. */
-final class ClientThreads implements ThreadFactory {
+public final class ClientThreads implements ThreadFactory {
   /** A thread may run a host's callback, which may wait for who closes. */
   private static final long PATIENCE_MILLIS = 1_000;
 
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+  private final String threadName;
   private volatile @Nullable Thread selector;
+
+  /** Creates threads with this name. */
+  public ClientThreads(String threadName) {
+    this.threadName = threadName;
+  }
 
   @Override
   public Thread newThread(Runnable task) {
-    Thread thread = new Thread(task, "hotshot-client");
+    Thread thread = new Thread(task, threadName);
     thread.setDaemon(true);
     threads.removeIf(each -> each.getState() == Thread.State.TERMINATED);
     threads.add(thread);
@@ -30,7 +36,7 @@ final class ClientThreads implements ThreadFactory {
    * end it, and only its name tells whose it is. If none has that name, it ends once the client is
    * garbage.
    */
-  HttpClient adopt(HttpClient http) {
+  public HttpClient adopt(HttpClient http) {
     String name = http.toString().replaceFirst(".*[(]([0-9]+)[)]", "HttpClient-$1-SelectorManager");
     Thread[] all = new Thread[2 * Thread.activeCount() + 16];
     selector =
@@ -41,12 +47,13 @@ final class ClientThreads implements ThreadFactory {
     return http;
   }
 
-  boolean ownsCurrent() {
+  /** Returns whether the calling thread is one of these. */
+  public boolean ownsCurrent() {
     return threads.contains(Thread.currentThread());
   }
 
   /** Ends the HTTP client's thread and the pool; waits for them unless called by one of them. */
-  void end(ExecutorService pool) {
+  public void end(ExecutorService pool) {
     Thread adopted = selector;
     if (adopted != null) {
       threads.add(adopted);

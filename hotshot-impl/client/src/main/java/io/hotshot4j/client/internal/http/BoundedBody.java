@@ -1,4 +1,4 @@
-package io.hotshot4j.client;
+package io.hotshot4j.client.internal.http;
 
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpResponse;
@@ -7,26 +7,31 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.Function;
 
 /** The body of an answer, up to a length. Memory grows with what has come, not with a claim. */
-final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
+public final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
   private static final int CHUNK = 16 * 1024;
 
   private final long claimed;
   private final int most;
+  private final Function<String, Exception> fault;
   private final CompletableFuture<byte[]> body = new CompletableFuture<>();
   private final ByteArrayOutputStream read = new ByteArrayOutputStream();
   private Flow.@org.jspecify.annotations.Nullable Subscription subscription;
 
-  private BoundedBody(long claimed, int most) {
+  private BoundedBody(long claimed, int most, Function<String, Exception> fault) {
+    this.fault = fault;
     this.claimed = claimed;
     this.most = most;
   }
 
-  /** Bodies of at most so many bytes; longer ones end in a {@link NodeFault}. */
-  static HttpResponse.BodyHandler<byte[]> atMost(int most) {
+  /** Bodies of at most so many bytes; longer ones fail with the exception for a message. */
+  public static HttpResponse.BodyHandler<byte[]> atMost(
+      int most, Function<String, Exception> fault) {
     return response ->
-        new BoundedBody(response.headers().firstValueAsLong("Content-Length").orElse(0), most);
+        new BoundedBody(
+            response.headers().firstValueAsLong("Content-Length").orElse(0), most, fault);
   }
 
   @Override
@@ -63,8 +68,7 @@ final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
   }
 
   private void refuse(Flow.Subscription source) {
-    body.completeExceptionally(
-        NodeFault.of("the response exceeds the limit of " + most + " bytes"));
+    body.completeExceptionally(fault.apply("the response exceeds the limit of " + most + " bytes"));
     source.cancel();
   }
 
