@@ -1,0 +1,41 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.engine.internal.rpc.Json;
+import java.util.List;
+import java.util.Map;
+
+/** The values of an execution block that consensus chooses and the client takes as given. */
+record Attributes(long timestamp, Bytes feeRecipient, Hash prevRandao, Hash beaconRoot) {
+  static final int ADDRESS_LENGTH = 20;
+
+  Attributes {
+    if (feeRecipient.length() != ADDRESS_LENGTH) {
+      throw new IllegalArgumentException(
+          "a fee recipient must have 20 bytes, not " + feeRecipient.length());
+    }
+  }
+
+  /** Returns the attributes of the block of a view. They differ in every view. */
+  static Attributes of(long timestamp, Bytes feeRecipient, View view, Hash parentLeaf) {
+    Hash randao =
+        CanonicalWriter.tagged("hotshot4j/prev-randao", Long.BYTES + Hash.LENGTH)
+            .i64(view.value())
+            .hash(parentLeaf)
+            .sha256();
+    return new Attributes(timestamp, feeRecipient, randao, parentLeaf);
+  }
+
+  /** Returns the Engine API's {@code PayloadAttributesV3}. */
+  Map<String, Object> toJson() {
+    return Map.of(
+        "timestamp", Json.quantity(timestamp),
+        "prevRandao", prevRandao,
+        "suggestedFeeRecipient", feeRecipient,
+        "withdrawals", List.of(),
+        "parentBeaconBlockRoot", beaconRoot);
+  }
+}

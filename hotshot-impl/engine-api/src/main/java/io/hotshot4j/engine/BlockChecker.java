@@ -1,0 +1,101 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Proposer;
+import io.hotshot4j.engine.EngineApi.Status;
+import io.hotshot4j.engine.internal.rpc.RpcException;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Validates a proposed block. It accepts a block only if the client has answered VALID for the
+ * resulting execution block, and rejects one only for a broken rule or for INVALID. Everything else
+ * is a failure, which says nothing about the block. On the worker thread.
+ */
+final class BlockChecker {
+  private final Parts parts;
+  private final Consumer<Tip> onAccepted;
+
+  BlockChecker(Parts parts, Consumer<Tip> onAccepted) {
+    this.parts = parts;
+    this.onAccepted = onAccepted;
+  }
+
+  Verdict validate(ProposedBlock proposed, Proposer proposer) throws RpcException {
+    Block block = proposed.block();
+    if (isDecided(block)) {
+      return accept(block.header().stateCommitment());
+    }
+    Hash parentHash = proposed.parentState().commitment();
+    Tip parent =
+        parts
+            .follower()
+            .find(parentHash)
+            .orElseThrow(() -> new EngineException("its parent is not on the decided chain"));
+    Optional<ExecutionBlock> decoded;
+    try {
+      decoded = ExecutionBlock.of(proposed.payload());
+    } catch (DecodeException e) {
+      return Verdict.reject("the payload is not an execution block: " + e.getMessage());
+    }
+    if (decoded.isEmpty()) {
+      return accept(parentHash);
+    }
+    BlockRules.Place place =
+        new BlockRules.Place(
+            block.leaf().epoch(),
+            block.view(),
+            proposer,
+            block.leaf().parent(),
+            block.header().timestampMillis());
+    Optional<String> violation = parts.rules().violation(decoded.get(), parent, place);
+    return violation.isPresent()
+        ? Verdict.reject(violation.get())
+        : execute(new Carried(decoded.get(), block));
+  }
+
+  /** An application around this one may resume lower, and have decided blocks replayed. */
+  private boolean isDecided(Block block) {
+    return !block.height().isAfter(parts.follower().height())
+        && parts.chain().block(block.height().value()).block().equals(block);
+  }
+
+  private Verdict execute(Carried proposed) throws RpcException {
+    if (!executesAtOnce(proposed)) {
+      // Even INVALID counts only from a client that is known to be on this chain.
+      parts.worker().resynchronize();
+      Status status = parts.follower().executeWithAncestors(proposed);
+      if (status.isInvalid()) {
+        return Verdict.reject(
+            "for %s, the execution client %s"
+                .formatted(proposed.block(), parts.client().rejection(status)));
+      }
+      if (!status.isValid()) {
+        throw new RpcException("the client answers " + status + " for " + proposed.block());
+      }
+    }
+    onAccepted.accept(proposed.tip());
+    return accept(proposed.block().hash());
+  }
+
+  private boolean executesAtOnce(Carried proposed) throws RpcException {
+    try {
+      return parts.follower().execute(proposed);
+    } catch (RpcException e) {
+      if (e.isTimeout()) {
+        parts.worker().resynchronize();
+        throw e; // A second attempt would hold up the next view's block as well.
+      }
+      return false;
+    }
+  }
+
+  private static Verdict accept(Hash executionBlock) {
+    return Verdict.accept(StateRef.of(executionBlock));
+  }
+}

@@ -1,0 +1,167 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BlockStamp;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.engine.internal.rpc.RpcException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+/**
+ * Builds the block of a leader. It builds only on the decided tip, so a client's head is a decided
+ * block and wallets see no reorganization. Any other view gets an empty block, which helps to
+ * decide the previous one.
+ */
+final class BlockProducer {
+  private final Parts parts;
+  private final Duration buildTime;
+  private final InstantSource clock;
+  private final Function<BuildContext, CompletableFuture<Void>> fillPool;
+  private final AtomicLong built = new AtomicLong();
+
+  /**
+   * Creates a producer.
+   *
+   * @param fillPool sends the node's pending transactions to the client
+   */
+  BlockProducer(
+      Parts parts,
+      Duration buildTime,
+      InstantSource clock,
+      Function<BuildContext, CompletableFuture<Void>> fillPool) {
+    this.parts = parts;
+    this.buildTime = buildTime;
+    this.clock = clock;
+    this.fillPool = fillPool;
+  }
+
+  long built() {
+    return built.get();
+  }
+
+  CompletableFuture<BlockDraft> build(BuildContext context, BlockStamp stamp) {
+    return parts.worker().call(() -> begin(context, stamp)).thenCompose(draft -> draft);
+  }
+
+  private CompletableFuture<BlockDraft> begin(BuildContext context, BlockStamp stamp) {
+    Optional<Tip> parent =
+        parts
+            .follower()
+            .tip()
+            .filter(tip -> tip.id().hash().equals(context.parentState().commitment()));
+    if (parent.isEmpty()) {
+      return CompletableFuture.completedFuture(empty(context));
+    }
+    if (stamp.timestampMillis() < parts.pace().due(parent.get())) {
+      return parts
+          .worker()
+          .after(waitingTime(parent.get(), context, stamp))
+          .thenApply(over -> empty(context));
+    }
+    Job job = new Job(context, stamp, parent.get());
+    Duration wait = shorter(buildTime, context.timeLeft().dividedBy(4));
+    CompletableFuture<Void> filled = fillPool.apply(context);
+    return (filled.isDone() ? filled : CompletableFuture.anyOf(filled, parts.worker().after(wait)))
+        .thenCompose(ready -> parts.worker().call(job::start))
+        .thenCompose(
+            id ->
+                parts
+                    .worker()
+                    .after(wait)
+                    .thenCompose(over -> parts.worker().call(() -> job.fetch(id))));
+  }
+
+  /**
+   * A leader that is asked too early keeps its view until the next block is due, and the next
+   * leader builds that block. If it answered at once, a faulty member could hurry through the
+   * honest leaders' views and build every block itself.
+   */
+  private Duration waitingTime(Tip parent, BuildContext context, BlockStamp stamp) {
+    if (parts.pace().passes(parent, context.view()) || stamp.end().isPresent()) {
+      return Duration.ZERO;
+    }
+    // A stamp that equals the parent's may be ahead of the clock.
+    boolean isCurrent = stamp.timestampMillis() > context.parent().header().timestampMillis();
+    long now = isCurrent ? stamp.timestampMillis() : clock.millis();
+    return shorter(
+        Duration.ofMillis(parts.pace().due(parent) - now),
+        context.timeLeft().multipliedBy(9).dividedBy(10));
+  }
+
+  private static Duration shorter(Duration one, Duration other) {
+    return one.compareTo(other) <= 0 ? one : other;
+  }
+
+  private static BlockDraft empty(BuildContext context) {
+    return BlockDraft.of(Payload.EMPTY, context.parentState());
+  }
+
+  /** The calls for one execution block. On the worker thread. */
+  private final class Job {
+    private final BuildContext context;
+    private final Tip parent;
+    private final BlockRules.Place place;
+    private final Attributes attributes;
+
+    Job(BuildContext context, BlockStamp stamp, Tip parent) {
+      this.context = context;
+      this.parent = parent;
+      Block before = context.parent();
+      Epoch epoch = before.leaf().epoch();
+      this.place =
+          new BlockRules.Place(
+              before.header().end().isPresent() ? epoch.next() : epoch,
+              context.view(),
+              stamp.proposer(),
+              before.commitment(),
+              stamp.timestampMillis());
+      BlockRules rules = parts.rules();
+      this.attributes =
+          rules.attributes(place, rules.timestamp(parent, place, clock.instant().getEpochSecond()));
+    }
+
+    Bytes start() throws RpcException {
+      try {
+        return parts.client().startBuilding(parent.id(), attributes);
+      } catch (RpcException e) {
+        parts.worker().resynchronize();
+        return parts.client().startBuilding(parent.id(), attributes);
+      }
+    }
+
+    BlockDraft fetch(Bytes id) throws RpcException {
+      Fork fork = parts.rules().forks().at(attributes.timestamp());
+      ExecutionBlock block = parts.api().getPayload(id, attributes.beaconRoot(), fork);
+      Optional<String> violation = parts.rules().violation(block, parent, place);
+      if (violation.isPresent()) {
+        throw new RpcException("the client has built the wrong block: " + violation.get());
+      }
+      if (block.transactions().isEmpty()
+          && place.timestampMillis() < parts.pace().dueIfEmpty(parent)) {
+        return empty(context);
+      }
+      Payload payload = block.toPayload();
+      if (payload.encoded().length() > context.maxPayloadBytes()
+          || payload.transactions().size() > context.maxTransactions()) {
+        throw new RpcException(
+            ("the client has built a block of %d entries and %d bytes, but the network's limits are"
+                    + " %d and %d; lower the gas limit, or the size of the client's pool")
+                .formatted(
+                    payload.transactions().size(),
+                    payload.encoded().length(),
+                    context.maxTransactions(),
+                    context.maxPayloadBytes()));
+      }
+      built.incrementAndGet();
+      return new BlockDraft(payload, block.hash(), Bytes.EMPTY);
+    }
+  }
+}

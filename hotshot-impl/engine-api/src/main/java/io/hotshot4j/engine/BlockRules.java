@@ -1,0 +1,70 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Proposer;
+import io.hotshot4j.api.types.View;
+import java.util.Optional;
+
+/**
+ * The rules for an execution block that a client does not know about. They are deterministic.
+ *
+ * @param minStep the least number of seconds from one timestamp to the next
+ */
+record BlockRules(ForkSchedule forks, FeeRecipients recipients, int minStep) {
+  /** The facts about a HotShot block from which the attributes of its execution block follow. */
+  record Place(Epoch epoch, View view, Proposer proposer, Hash parentLeaf, long timestampMillis) {}
+
+  Attributes attributes(Place place, long timestamp) {
+    return Attributes.of(
+        timestamp,
+        recipients.of(place.epoch(), place.proposer()),
+        place.view(),
+        place.parentLeaf());
+  }
+
+  /** Returns the valid timestamp that is closest to a time. */
+  long timestamp(Tip parent, Place place, long seconds) {
+    return Math.max(parent.timestamp() + minStep, Math.min(seconds, latest(place)));
+  }
+
+  private static long latest(Place place) {
+    return place.timestampMillis() / 1000;
+  }
+
+  /** Returns the first rule that a block breaks. */
+  Optional<String> violation(ExecutionBlock block, Tip parent, Place place) {
+    if (!block.parentHash().equals(parent.id().hash())
+        || block.number() != parent.id().number() + 1) {
+      return Optional.of(
+          "%s has the parent %s, but must follow %s"
+              .formatted(block, block.parentHash(), parent.id()));
+    }
+    long earliest = parent.timestamp() + minStep;
+    if (block.timestamp() < earliest || block.timestamp() > latest(place)) {
+      return Optional.of(
+          "%s has the timestamp %d, but it must be from %d to %d"
+              .formatted(block, block.timestamp(), earliest, latest(place)));
+    }
+    if (!block.requests().isEmpty() && !forks.at(block.timestamp()).hasRequests()) {
+      return Optional.of(block + " has execution requests, but Prague has not begun");
+    }
+    Attributes actual = block.fields().attributes();
+    Attributes expected = attributes(place, block.timestamp());
+    return differs(
+            block,
+            "fee recipient",
+            "0x" + actual.feeRecipient().toHex(),
+            "0x" + expected.feeRecipient().toHex())
+        .or(() -> differs(block, "prevRandao", actual.prevRandao(), expected.prevRandao()))
+        .or(() -> differs(block, "beacon root", actual.beaconRoot(), expected.beaconRoot()));
+  }
+
+  private static Optional<String> differs(
+      ExecutionBlock block, String name, Object actual, Object expected) {
+    return actual.equals(expected)
+        ? Optional.empty()
+        : Optional.of(
+            "%s has the %s %s, but it must be %s".formatted(block, name, actual, expected));
+  }
+}

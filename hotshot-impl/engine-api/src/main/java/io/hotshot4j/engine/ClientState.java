@@ -1,0 +1,189 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.DivergenceException;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.engine.EngineApi.ForkChoice;
+import io.hotshot4j.engine.EngineApi.Status;
+import io.hotshot4j.engine.internal.rpc.Json;
+import io.hotshot4j.engine.internal.rpc.RpcException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The fork choice that the client has confirmed with VALID, and the steps that move it forward. The
+ * head never moves to an ancestor of a confirmed head that is still wanted, and {@code safe} and
+ * {@code finalized} never move back. On the worker thread.
+ */
+final class ClientState {
+  private static final Status EXECUTED = new Status("VALID", Optional.empty(), "");
+
+  private final EngineApi api;
+  private final ForkSchedule forks;
+  private final BlockId genesis;
+  private volatile ForkChoice confirmed;
+
+  /** Signals a client that must not be used, however often it is asked. */
+  static final class Refusal extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final RuntimeException reason;
+
+    Refusal(RuntimeException reason) {
+      super(reason.getMessage(), reason);
+      this.reason = reason;
+    }
+
+    RuntimeException reason() {
+      return reason;
+    }
+  }
+
+  ClientState(EngineApi api, ForkSchedule forks, Hash genesisHash) {
+    this.api = api;
+    this.forks = forks;
+    this.genesis = new BlockId(0, genesisHash);
+    this.confirmed = new ForkChoice(genesis, genesis, genesis);
+  }
+
+  /** Returns the confirmed fork choice. Any thread. */
+  ForkChoice confirmed() {
+    return confirmed;
+  }
+
+  /** Checks the client's chain and methods, and returns its genesis. */
+  Tip identify(long nowSeconds) throws RpcException {
+    Fork fork = forks.at(nowSeconds);
+    List<String> missing = api.missingMethods(fork);
+    Tip first = api.genesis();
+    if (!first.id().equals(genesis)) {
+      throw new Refusal(
+          new EngineException(
+              ("the execution client at %s belongs to another chain: its genesis block is %s, but"
+                      + " the network's is %s. Initialize it with the network's execution genesis")
+                  .formatted(api, first.id().hash(), genesis.hash())));
+    }
+    if (!missing.isEmpty()) {
+      throw new RpcException(
+          "the execution client at %s lacks %s, which the fork %s needs; upgrade it"
+              .formatted(api, String.join(" and ", missing), fork));
+    }
+    return first;
+  }
+
+  /**
+   * Finds out where the client is, and returns the number of its latest block. It may not have
+   * executed that block, so its position counts only if it answers VALID to it.
+   */
+  long locate() throws RpcException {
+    BlockId latest = api.block("latest").orElse(genesis);
+    BlockId finalized = upTo(latest, api.marked("finalized"), genesis);
+    ForkChoice claimed =
+        new ForkChoice(latest, upTo(latest, api.marked("safe"), finalized), finalized);
+    confirmed = new ForkChoice(genesis, genesis, genesis);
+    choose(claimed);
+    return latest.number();
+  }
+
+  /** A client that has lost its last blocks may still name one of them. */
+  private static BlockId upTo(BlockId latest, Optional<BlockId> marked, BlockId lowest) {
+    return marked
+        .filter(block -> block.number() <= latest.number() && block.number() >= lowest.number())
+        .orElse(lowest);
+  }
+
+  /** Has the client execute a block. */
+  Status execute(ExecutionBlock block) throws RpcException {
+    return api.newPayload(block, forks.at(block.timestamp()));
+  }
+
+  /**
+   * Executes a block whose parent is certified and executed. Some clients execute only on top of
+   * their head.
+   */
+  Status executeOnParent(ExecutionBlock block) throws RpcException {
+    Status status = execute(block);
+    BlockId parent = new BlockId(block.number() - 1, block.parentHash());
+    boolean movesHead =
+        !status.isValid()
+            && !status.isInvalid()
+            && !parent.equals(confirmed.head())
+            && parent.number() >= confirmed.safe().number();
+    return movesHead && choose(confirmed.withHead(parent)).isValid() ? execute(block) : status;
+  }
+
+  /** Returns whether the client is ahead of the node, and has a block as safe already. */
+  boolean hasPassed(Carried decided) throws RpcException {
+    if (decided.number() > confirmed.safe().number()) {
+      return false;
+    }
+    Hash expected = decided.block().hash();
+    Hash actual =
+        api.block(Json.quantity(decided.number()))
+            .orElseThrow(() -> new RpcException("the client has lost block " + decided.number()))
+            .hash();
+    if (!actual.equals(expected)) {
+      throw diverged(decided, "has finalized " + actual + " at that number", Optional.of(actual));
+    }
+    return true;
+  }
+
+  /**
+   * Makes an executed block safe. The head stays if it descends from that block.
+   *
+   * @param finalized the block to finalize, unless a higher one is finalized already
+   */
+  Status advance(BlockId safe, BlockId finalized) throws RpcException {
+    if (safe.number() < confirmed.safe().number()) {
+      return EXECUTED;
+    }
+    BlockId last =
+        finalized.number() > confirmed.finalized().number() ? finalized : confirmed.finalized();
+    ForkChoice choice = new ForkChoice(safe, safe, last);
+    boolean keepsHead =
+        confirmed.head().number() > safe.number()
+            && api.block(Json.quantity(safe.number())).equals(Optional.of(safe));
+    return choose(keepsHead ? choice.withHead(confirmed.head()) : choice);
+  }
+
+  /** Starts to build on the safe block, and returns the payload's ID. */
+  Bytes startBuilding(BlockId parent, Attributes attributes) throws RpcException {
+    if (!parent.equals(confirmed.safe())) {
+      throw new RpcException("the client is ahead of the node, at " + confirmed.safe());
+    }
+    ForkChoice choice = confirmed.withHead(parent);
+    if (!choice.equals(confirmed)) {
+      choose(choice); // In a call of its own: a client that refuses to build may keep its head.
+    }
+    return api.startBuilding(choice, attributes);
+  }
+
+  private Status choose(ForkChoice choice) throws RpcException {
+    Status status = api.choose(choice);
+    if (status.isValid()) {
+      confirmed = choice;
+    }
+    return status;
+  }
+
+  /** Describes an INVALID answer, with the client's own latest block. */
+  String rejection(Status status) {
+    Hash latest =
+        status
+            .latestValid()
+            .filter(hash -> !hash.equals(Hash.ZERO))
+            .orElse(confirmed.head().hash());
+    return "answers " + status + "; its latest valid block is " + latest;
+  }
+
+  Refusal diverged(Carried decided, String what, Optional<Hash> actual) {
+    String message =
+        ("The execution client has diverged: the network decided %s at height %s, but the client at"
+                + " %s %s. Check that it runs the same version and genesis as the other members'"
+                + " clients. Then delete its data, keep the consensus storage, and restart both")
+            .formatted(decided.block(), decided.carrier().height(), api, what);
+    return new Refusal(
+        new DivergenceException(
+            message, decided.carrier().height(), decided.block().hash(), actual));
+  }
+}

@@ -1,0 +1,84 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.DecodeException;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Finds execution blocks among the node's decided blocks. */
+final class DecidedChain {
+  private final Function<BlockHeight, Optional<DecidedBlock>> blocks;
+
+  DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
+    this.blocks = blocks;
+  }
+
+  /** Returns the execution block of a decided block, unless that is empty. */
+  static Optional<Carried> carried(DecidedBlock decided) {
+    try {
+      return ExecutionBlock.of(decided.payload()).map(block -> new Carried(block, decided.block()));
+    } catch (DecodeException e) {
+      throw new EngineException(
+          "the network is not an EVM chain, or needs a newer release: block %s cannot be read: %s"
+              .formatted(decided.height(), e.getMessage()),
+          e);
+    }
+  }
+
+  /** Returns the latest execution block up to a height, or empty if that is the genesis. */
+  Optional<Carried> upTo(BlockHeight height) {
+    for (long at = height.value(); at > 0; at--) {
+      Optional<Carried> found = carried(block(at));
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the execution block after one that is not the latest. */
+  Carried after(Carried previous) {
+    return from(previous.carrier().height().value() + 1);
+  }
+
+  /** Returns the execution block with a number from 1 to that of the tip. */
+  Carried numbered(long number, Tip tip) {
+    // Start at the tip, where most searches end and where nothing is pruned.
+    long high = tip.height().value();
+    long low = high;
+    for (long step = 1; low > 1 && from(low).number() > number; step *= 2) {
+      high = low;
+      low = Math.max(1, low - step);
+    }
+    while (low < high) {
+      long middle = (low + high) >>> 1;
+      if (from(middle).number() >= number) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return from(low);
+  }
+
+  private Carried from(long height) {
+    for (long at = height; ; at++) {
+      Optional<Carried> found = carried(block(at));
+      if (found.isPresent()) {
+        return found.get();
+      }
+    }
+  }
+
+  DecidedBlock block(long height) {
+    return blocks
+        .apply(new BlockHeight(height))
+        .orElseThrow(
+            () ->
+                new EngineException(
+                    ("the node does not have the block at height %d; if it is pruned, restore the"
+                            + " execution client from a more recent backup")
+                        .formatted(height)));
+  }
+}

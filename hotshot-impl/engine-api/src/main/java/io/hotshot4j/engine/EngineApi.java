@@ -1,0 +1,181 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.engine.internal.rpc.Json;
+import io.hotshot4j.engine.internal.rpc.JsonRpc;
+import io.hotshot4j.engine.internal.rpc.RpcException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The calls of the Engine API, with their parameters and results. It keeps no state. */
+final class EngineApi {
+  private static final String FORK_CHOICE = "engine_forkchoiceUpdatedV3";
+  private static final int PAYLOAD_ID_LENGTH = 8;
+  private static final long INVALID_FORK_CHOICE = -38002;
+
+  private final JsonRpc rpc;
+  private final Duration fetchTimeout;
+
+  /** The three blocks that a fork choice names. */
+  record ForkChoice(BlockId head, BlockId safe, BlockId finalized) {
+    ForkChoice withHead(BlockId other) {
+      return new ForkChoice(other, safe, finalized);
+    }
+
+    Map<String, Object> toJson() {
+      return Map.of(
+          "headBlockHash", head.hash(),
+          "safeBlockHash", safe.hash(),
+          "finalizedBlockHash", finalized.hash());
+    }
+  }
+
+  /** A client's answer about a block. Only VALID means that it has executed the block. */
+  record Status(String name, Optional<Hash> latestValid, String error) {
+    static Status of(Json json) throws RpcException {
+      Json latest = json.field("latestValidHash");
+      Json error = json.field("validationError");
+      return new Status(
+          Json.excerpt(json.field("status").text()),
+          latest.isNull() ? Optional.empty() : Optional.of(latest.hash()),
+          error.isNull() ? "" : Json.excerpt(error.text()));
+    }
+
+    /** Reads the answer about a block. A VALID that names another block is no answer. */
+    static Status about(Hash block, Json json) throws RpcException {
+      Status status = of(json);
+      if (status.isValid() && !status.latestValid().orElse(block).equals(block)) {
+        throw new RpcException(
+            "asked about block %s, the client answered VALID for block %s"
+                .formatted(block, status.latestValid().get()));
+      }
+      return status;
+    }
+
+    boolean isValid() {
+      return name.equals("VALID");
+    }
+
+    boolean isInvalid() {
+      return name.equals("INVALID") || name.equals("INVALID_BLOCK_HASH");
+    }
+
+    @Override
+    public String toString() {
+      return name + (error.isEmpty() ? "" : " (" + error + ")");
+    }
+  }
+
+  EngineApi(JsonRpc rpc, Duration timeout) {
+    this.rpc = rpc;
+    this.fetchTimeout =
+        Duration.ofMillis(Math.min(timeout.toMillis(), Math.max(1000, timeout.toMillis() / 8)));
+  }
+
+  /** Returns the methods for a fork that the client does not have. */
+  List<String> missingMethods(Fork fork) throws RpcException {
+    List<String> ours = Stream.of(Fork.values()).flatMap(EngineApi::methods).distinct().toList();
+    List<String> missing = new ArrayList<>(methods(fork).toList());
+    for (Json method : rpc.call("engine_exchangeCapabilities", ours).items()) {
+      missing.remove(method.text());
+    }
+    return missing;
+  }
+
+  private static Stream<String> methods(Fork fork) {
+    return Stream.of(FORK_CHOICE, fork.getPayload(), fork.newPayload());
+  }
+
+  Tip genesis() throws RpcException {
+    Json block = rpc.call("eth_getBlockByNumber", Json.quantity(0), false);
+    return Tip.genesis(id(block), Math.min(block.field("timestamp").counter(), 1L << 50));
+  }
+
+  /** Returns the client's block with a number or a tag such as "latest", if it has one. */
+  Optional<BlockId> block(String numberOrTag) throws RpcException {
+    Json block = rpc.call("eth_getBlockByNumber", numberOrTag, false);
+    return block.isNull() ? Optional.empty() : Optional.of(id(block));
+  }
+
+  /**
+   * Returns the "safe" or "finalized" block. Before a fork choice, most clients answer an error.
+   */
+  Optional<BlockId> marked(String tag) throws RpcException {
+    try {
+      return block(tag);
+    } catch (RpcException e) {
+      if (e.code().isEmpty()) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private static BlockId id(Json block) throws RpcException {
+    return new BlockId(block.field("number").counter(), block.field("hash").hash());
+  }
+
+  Status newPayload(ExecutionBlock block, Fork fork) throws RpcException {
+    List<Object> parameters = new ArrayList<>();
+    parameters.add(block.fields().toJson(block.transactions()));
+    parameters.add(block.blobHashes());
+    parameters.add(block.fields().attributes().beaconRoot());
+    if (fork.hasRequests()) {
+      parameters.add(block.requests());
+    }
+    return Status.about(block.hash(), rpc.call(fork.newPayload(), parameters.toArray()));
+  }
+
+  /** Sets the fork choice. A client that lacks one of the blocks has not executed it. */
+  Status choose(ForkChoice choice) throws RpcException {
+    try {
+      return Status.about(choice.head().hash(), update(choice, null).field("payloadStatus"));
+    } catch (RpcException e) {
+      if (e.code().orElse(0) != INVALID_FORK_CHOICE) {
+        throw e;
+      }
+      return new Status("an invalid fork choice state", Optional.empty(), "");
+    }
+  }
+
+  /** Starts to build on the head, and returns the payload's ID. */
+  Bytes startBuilding(ForkChoice choice, Attributes attributes) throws RpcException {
+    Json result = update(choice, attributes.toJson());
+    Status status = Status.of(result.field("payloadStatus"));
+    if (!status.isValid() || result.field("payloadId").isNull()) {
+      throw new RpcException(
+          "the client does not build on %s; it answered %s".formatted(choice.head(), status));
+    }
+    return result.field("payloadId").bytes(PAYLOAD_ID_LENGTH);
+  }
+
+  private Json update(ForkChoice choice, @Nullable Object attributes) throws RpcException {
+    return rpc.call(FORK_CHOICE, choice.toJson(), attributes);
+  }
+
+  /** Fetches a built block. Call it once for an ID: a second answer may lack the requests. */
+  ExecutionBlock getPayload(Bytes id, Hash beaconRoot, Fork fork) throws RpcException {
+    Json result = rpc.callWithin(fetchTimeout, fork.getPayload(), id);
+    Json payload = result.field("executionPayload");
+    try {
+      return new ExecutionBlock(
+          Fields.decode(Fields.fromJson(payload, beaconRoot).encoded()),
+          payload.field("transactions").byteArrays(),
+          fork.hasRequests() ? result.field("executionRequests").byteArrays() : List.of());
+    } catch (DecodeException e) {
+      throw new RpcException("the client has built a malformed block: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public String toString() {
+    return rpc.toString();
+  }
+}

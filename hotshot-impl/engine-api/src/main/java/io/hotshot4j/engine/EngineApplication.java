@@ -1,0 +1,426 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BlockStamp;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.ProposerSchedule;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.client.internal.http.ClientThreads;
+import io.hotshot4j.engine.internal.relay.Relay;
+import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.light.NamespacedTransaction;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An application whose state is that of an Ethereum execution client. The state commitment is the
+ * hash of the latest execution block.
+ *
+ * <p>Start the node with the {@link #timing}, and then {@link #attach} it. The node must keep all
+ * blocks, because a client that has lost its data gets them again. To stop, close the node, this
+ * application and the client, in that order.
+ *
+ * <p>While the client is unavailable the member does not vote, and it resumes by itself. The node
+ * stops if the client belongs to another chain or rejects a decided block.
+ *
+ * <p>The application's part of headers is neither used nor checked, so an application that wraps
+ * this one may use it.
+ */
+public final class EngineApplication implements Application, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(EngineApplication.class);
+
+  private final ClientThreads threads = new ClientThreads("hotshot-engine");
+  private final List<ScheduledExecutorService> executors = new ArrayList<>();
+  private final InstantSource clock;
+  private final Duration buildTime;
+  private final ClientState client;
+  private final Follower follower;
+  private final Worker worker;
+  private final Pacer pacer;
+  private final BlockProducer producer;
+  private final BlockChecker checker;
+  private final Optional<Relay> relay;
+
+  /** The height that L1 has settled, until the client is told. */
+  private final AtomicLong settled = new AtomicLong();
+
+  private volatile ProposerSchedule proposers;
+  private volatile @Nullable HotShotNode node;
+
+  private EngineApplication(Builder builder) {
+    EngineApi api = builder.client.api();
+    Duration period = builder.blockPeriod;
+    Pace pace = new Pace(period.toMillis(), builder.idlePeriod.orElse(period).toMillis());
+    BlockRules rules =
+        new BlockRules(builder.forks, builder.recipients, pace.isSubsecond() ? 0 : 1);
+    DecidedChain chain = new DecidedChain(height -> Objects.requireNonNull(node).decided(height));
+    clock = builder.clock;
+    buildTime = builder.buildTime.orElse(Duration.ofMillis(Math.min(100, period.toMillis() / 4)));
+    proposers = ProposerSchedule.of(builder.genesis);
+    client = new ClientState(api, builder.forks, builder.genesis.initialState());
+    follower = new Follower(client, chain, builder.finalizesOnSettlement, clock, this::onProgress);
+    worker = new Worker(newThread(), follower::synchronize);
+    pacer = new Pacer(pace, clock, newThread(), this::usableTip);
+    relay = builder.client.eth().map(eth -> new Relay(eth, newThread(), System::nanoTime, period));
+    Parts parts = new Parts(api, client, follower, chain, worker, rules, pace);
+    producer = new BlockProducer(parts, buildTime, clock, this::fillPool);
+    checker = new BlockChecker(parts, pacer::onProposed);
+  }
+
+  /**
+   * Returns a builder.
+   *
+   * @param genesis the network's genesis, whose initial state is the {@linkplain
+   *     EngineClient#genesisHash hash of the client's block 0}
+   * @throws IllegalArgumentException if the genesis has no initial state, or has a DA committee
+   */
+  public static Builder builder(EngineClient client, Genesis genesis, ForkSchedule forks) {
+    return new Builder(client, genesis, forks);
+  }
+
+  /** The settings of an application. */
+  public static final class Builder {
+    private static final Duration LONGEST = Duration.ofHours(1);
+
+    private final EngineClient client;
+    private final Genesis genesis;
+    private final ForkSchedule forks;
+    private Duration blockPeriod = Duration.ofSeconds(1);
+    private Optional<Duration> buildTime = Optional.empty();
+    private Optional<Duration> idlePeriod = Optional.empty();
+    private FeeRecipients recipients =
+        (epoch, proposer) -> Bytes.wrap(new byte[Attributes.ADDRESS_LENGTH]);
+    private boolean finalizesOnSettlement;
+    private InstantSource clock = InstantSource.system();
+
+    private Builder(EngineClient client, Genesis genesis, ForkSchedule forks) {
+      if (genesis.initialState().equals(Hash.ZERO)) {
+        throw new IllegalArgumentException(
+            "the genesis has no initial state; set it to the hash of execution block 0");
+      }
+      if (genesis.availability().isDispersed()) {
+        throw new IllegalArgumentException(
+            "an EVM chain cannot have a DA committee, because every member executes every block");
+      }
+      this.client = Objects.requireNonNull(client);
+      this.genesis = genesis;
+      this.forks = Objects.requireNonNull(forks);
+    }
+
+    /**
+     * Sets the time between execution blocks: whole seconds up to an hour, or 10 to 999 ms. The
+     * default is 1 s. Use the same value on all members. Below a second, consecutive blocks may
+     * have the same timestamp, which unmodified clients reject.
+     */
+    public Builder blockPeriod(Duration period) {
+      requireRange("block period", period, Duration.ofMillis(10));
+      if (period.toSeconds() > 0 && period.getNano() != 0) {
+        throw new IllegalArgumentException(
+            "a block period above 1 s must be whole seconds, not " + period.toMillis() + " ms");
+      }
+      blockPeriod = period;
+      return this;
+    }
+
+    /**
+     * Sets how long the client may fill a block with transactions. It adds to the latency, and must
+     * be shorter than the period. The default is 100 ms, or a quarter of the period if that is
+     * less.
+     */
+    public Builder buildTime(Duration time) {
+      buildTime = Optional.of(requireRange("build time", time, Duration.ZERO));
+      return this;
+    }
+
+    /**
+     * Sets the time between execution blocks while there are no transactions, up to an hour. The
+     * default is the block period.
+     */
+    public Builder idlePeriod(Duration period) {
+      idlePeriod = Optional.of(requireRange("idle period", period, Duration.ZERO));
+      return this;
+    }
+
+    /** Sets the recipients of fees. By default, fees go to the zero address. */
+    public Builder feeRecipients(FeeRecipients function) {
+      recipients = Objects.requireNonNull(function);
+      return this;
+    }
+
+    /**
+     * Sets whether the client's {@code finalized} block follows {@link #onSettled}. By default it
+     * is the latest decided block, as the {@code safe} block always is.
+     */
+    public Builder finalizeOnSettlement(boolean enabled) {
+      finalizesOnSettlement = enabled;
+      return this;
+    }
+
+    Builder clock(InstantSource source) {
+      clock = source;
+      return this;
+    }
+
+    /**
+     * Creates the application.
+     *
+     * @throws IllegalArgumentException if the build time or idle period does not fit the period
+     */
+    public EngineApplication build() {
+      if (buildTime.filter(time -> time.compareTo(blockPeriod) >= 0).isPresent()) {
+        throw new IllegalArgumentException(
+            "the build time must be shorter than the block period of %d ms"
+                .formatted(blockPeriod.toMillis()));
+      }
+      if (idlePeriod.filter(idle -> idle.compareTo(blockPeriod) < 0).isPresent()) {
+        throw new IllegalArgumentException(
+            "the idle period must be at least the block period of %d ms"
+                .formatted(blockPeriod.toMillis()));
+      }
+      return new EngineApplication(this);
+    }
+
+    private static Duration requireRange(String what, Duration value, Duration least) {
+      if (value.compareTo(least) < 0 || value.compareTo(LONGEST) > 0) {
+        throw new IllegalArgumentException(
+            "the %s must be from %d ms to 1 h, not %s".formatted(what, least.toMillis(), value));
+      }
+      return value;
+    }
+  }
+
+  private ScheduledExecutorService newThread() {
+    var executor =
+        new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
+    executors.add(executor);
+    return executor;
+  }
+
+  /**
+   * Returns the timing that the node needs: only the block period triggers a block, and the view
+   * timeout leaves enough time to build one.
+   *
+   * @param base provides the view timeout, its backoff and the maximum propose time
+   */
+  public Timing timing(Timing base) {
+    // Above zero, so that no block is built on an uncertified parent.
+    Duration least = Duration.ofNanos(1);
+    Duration timeout = longer(base.viewTimeout(), buildTime.multipliedBy(16));
+    return new Timing(
+        timeout.toHours() > 0 ? Duration.ofHours(1) : timeout,
+        base.timeoutRatio(),
+        least,
+        longer(base.maxProposeTime(), least),
+        Integer.MAX_VALUE,
+        Duration.ZERO);
+  }
+
+  private static Duration longer(Duration one, Duration other) {
+    return one.compareTo(other) >= 0 ? one : other;
+  }
+
+  /**
+   * Connects the started node that runs this application. No block is built, accepted or applied
+   * before that. Does not block.
+   *
+   * @throws IllegalStateException if a node is attached already
+   */
+  public synchronized void attach(HotShotNode running) {
+    if (node != null) {
+      throw new IllegalStateException("a node is attached already");
+    }
+    node = running;
+    worker.start();
+    pacer.start(running);
+    relay.ifPresent(
+        started ->
+            started.start(
+                raw ->
+                    running.submit(
+                        ExecutionBlock.entry(ExecutionBlock.TRANSACTIONS_NAMESPACE, raw))));
+  }
+
+  /**
+   * Reports that L1 has settled the chain up to a HotShot height. If the application {@linkplain
+   * Builder#finalizeOnSettlement finalizes on settlement}, the client's {@code finalized} block
+   * follows once the node has reached that height. Does not block.
+   */
+  public void onSettled(BlockHeight height) {
+    settled.accumulateAndGet(height.value(), Math::max);
+    var unused = worker.call(() -> worker.ensure(this::settle));
+  }
+
+  private void settle() throws RpcException {
+    long height = settled.get();
+    if (height > 0 && height <= follower.height().value()) {
+      settled.compareAndSet(height, 0);
+      follower.settle(new BlockHeight(height));
+    }
+  }
+
+  /** Returns the current status. */
+  public EngineStatus status() {
+    record Status(
+        Optional<String> trouble,
+        long decidedNumber,
+        long safeNumber,
+        long finalizedNumber,
+        long builtBlocks,
+        long relayedTransactions,
+        long failedCalls,
+        boolean diverged)
+        implements EngineStatus {}
+    EngineApi.ForkChoice confirmed = client.confirmed();
+    return new Status(
+        worker.trouble(),
+        follower.tip().map(tip -> tip.id().number()).orElse(0L),
+        confirmed.safe().number(),
+        confirmed.finalized().number(),
+        producer.built(),
+        relay.map(Relay::relayed).orElse(0L),
+        worker.failures(),
+        worker.hasDiverged());
+  }
+
+  /**
+   * Returns a stage that fails as soon as the member must stop: with an {@link EngineException} if
+   * the client belongs to another chain, or a {@link io.hotshot4j.api.DivergenceException}. The
+   * node itself stops at its next decided block. The stage completes normally on {@link #close}.
+   */
+  public CompletionStage<Void> failure() {
+    return worker.ended();
+  }
+
+  private Optional<Tip> usableTip() {
+    return follower.tip().filter(any -> worker.trouble().isEmpty());
+  }
+
+  private void onProgress(String progress) {
+    worker.report(progress);
+  }
+
+  // ---------------------------------------------------------------- called by the node
+
+  @Override
+  public void setProposerSchedule(ProposerSchedule schedule) {
+    proposers = schedule;
+  }
+
+  /**
+   * Refuses a client of another chain, and resumes at the last decided block. The client gets the
+   * blocks that it lacks once the node is attached, as it does whenever it falls behind.
+   */
+  @Override
+  public BlockHeight onStart(BlockHeight lastDecided) {
+    try {
+      client.identify(clock.instant().getEpochSecond());
+    } catch (ClientState.Refusal e) {
+      throw e.reason();
+    } catch (RpcException e) {
+      LOG.debug("starting without the execution client: {}", e.getMessage());
+    }
+    follower.record(lastDecided, Optional.empty());
+    return lastDecided;
+  }
+
+  @Override
+  public Hash commit(Payload payload) {
+    return NamespaceTree.of(payload).commitment();
+  }
+
+  @Override
+  public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
+    return producer.build(context, stamp);
+  }
+
+  @Override
+  public CompletionStage<Verdict> validate(ProposedBlock block) {
+    return worker.call(() -> checker.validate(block, proposers.proposer(block.block())));
+  }
+
+  /** Completes once the client has answered VALID, however long it is unavailable. */
+  @Override
+  public CompletionStage<Void> onDecide(DecidedBlock block) {
+    return worker.run(() -> decide(block)).thenCompose(done -> done).thenRun(pacer::consider);
+  }
+
+  private CompletableFuture<Void> decide(DecidedBlock block) {
+    if (!block.height().isAfter(follower.height())) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Optional<Carried> carried = DecidedChain.carried(block);
+    follower.record(block.height(), carried);
+    return worker.ensure(
+        () -> {
+          if (carried.isPresent()) {
+            follower.announce(carried.get());
+          }
+          settle();
+        });
+  }
+
+  /** Admits Ethereum transactions, and sends them to the client's pool. */
+  @Override
+  public Optional<String> objectionTo(Transaction transaction) {
+    if (!NamespacedTransaction.hasNamespace(transaction)
+        || NamespacedTransaction.namespaceOf(transaction) != ExecutionBlock.TRANSACTIONS_NAMESPACE
+        || relay.isEmpty()) {
+      return Optional.of("send transactions to the execution client with eth_sendRawTransaction");
+    }
+    relay.get().offer(raw(transaction));
+    return Optional.empty();
+  }
+
+  /** Stops relaying a transaction after a minute. It stays in the pools of the clients. */
+  @Override
+  public Optional<String> objectionToPending(Transaction transaction) {
+    return relay.isEmpty() || relay.get().expire(raw(transaction))
+        ? Optional.of("no execution client has included the transaction")
+        : Optional.empty();
+  }
+
+  private CompletableFuture<Void> fillPool(BuildContext context) {
+    List<Bytes> pending = context.pending().stream().map(EngineApplication::raw).toList();
+    return relay
+        .map(running -> running.offerAll(pending))
+        .orElse(CompletableFuture.completedFuture(null));
+  }
+
+  private static Bytes raw(Transaction transaction) {
+    int prefix = NamespacedTransaction.PREFIX_LENGTH;
+    return transaction.bytes().slice(prefix, transaction.bytes().length() - prefix);
+  }
+
+  /** Stops the application's threads. It does not close the node or the client. */
+  @Override
+  public void close() {
+    executors.forEach(ScheduledExecutorService::shutdownNow);
+    executors.forEach(threads::end);
+    worker.onClosed();
+  }
+}

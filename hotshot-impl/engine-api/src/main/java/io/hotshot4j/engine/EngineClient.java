@@ -1,0 +1,120 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.engine.internal.rpc.Http;
+import io.hotshot4j.engine.internal.rpc.JsonRpc;
+import io.hotshot4j.engine.internal.rpc.RpcException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The connection to one execution client. It connects on demand, and again after a failure. */
+public final class EngineClient implements AutoCloseable {
+  private final Http http = new Http();
+  private final EngineApi api;
+  private final Optional<JsonRpc> eth;
+
+  private EngineClient(Builder builder) {
+    JwtSecret secret = builder.secret;
+    JsonRpc engine =
+        new JsonRpc(
+            http,
+            builder.engineUrl,
+            Optional.of(() -> secret.token(Instant.now().getEpochSecond())),
+            builder.timeout);
+    this.api = new EngineApi(engine, builder.timeout);
+    this.eth = builder.ethUrl.map(url -> new JsonRpc(http, url, Optional.empty(), builder.timeout));
+  }
+
+  /**
+   * Returns a builder for the client with this Engine API, usually on port 8551.
+   *
+   * @throws IllegalArgumentException if the URL is not an HTTP or HTTPS one
+   */
+  public static Builder builder(URI engineUrl, JwtSecret secret) {
+    return new Builder(engineUrl, secret);
+  }
+
+  /** The settings of a client. */
+  public static final class Builder {
+    private final URI engineUrl;
+    private final JwtSecret secret;
+    private Optional<URI> ethUrl = Optional.empty();
+    private Duration timeout = Duration.ofSeconds(8);
+
+    private Builder(URI engineUrl, JwtSecret secret) {
+      this.engineUrl = requireHttp(engineUrl, "Engine API");
+      this.secret = Objects.requireNonNull(secret);
+    }
+
+    /**
+     * Sets the same client's JSON-RPC URL for wallets, usually on port 8545. With it, the members
+     * relay pending transactions to the leader. Without it, the clients must be peered.
+     */
+    public Builder ethUrl(URI url) {
+      ethUrl = Optional.of(requireHttp(url, "JSON-RPC"));
+      return this;
+    }
+
+    /**
+     * Sets how long a call may take. The default is 8 s, as the Engine API specifies for executing
+     * a block. Fetching a built block may take an eighth of the timeout, but at least 1 s.
+     */
+    public Builder timeout(Duration limit) {
+      if (limit.toMillis() < 1) {
+        throw new IllegalArgumentException("the timeout must be at least 1 ms: " + limit);
+      }
+      timeout = limit;
+      return this;
+    }
+
+    /** Creates the client without connecting. */
+    public EngineClient build() {
+      return new EngineClient(this);
+    }
+
+    private static URI requireHttp(URI url, String what) {
+      if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("(?i)https?")) {
+        throw new IllegalArgumentException(
+            "the " + what + " URL must start with http:// or https:// and name a host");
+      }
+      return url;
+    }
+  }
+
+  /**
+   * Returns the hash of the client's block 0, which is the {@linkplain
+   * io.hotshot4j.api.types.Genesis#initialState initial state} of a network for its chain. Blocks.
+   *
+   * @throws EngineException if the client does not answer
+   */
+  public Hash genesisHash() {
+    try {
+      return api.genesis().id().hash();
+    } catch (RpcException e) {
+      throw new EngineException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  EngineApi api() {
+    return api;
+  }
+
+  Optional<JsonRpc> eth() {
+    return eth;
+  }
+
+  /** Aborts all calls and stops the client's threads. */
+  @Override
+  public void close() {
+    http.close();
+  }
+
+  /** Returns the address of the Engine API. */
+  @Override
+  public String toString() {
+    return api.toString();
+  }
+}

@@ -1,0 +1,30 @@
+package io.hotshot4j.engine;
+
+import java.util.Optional;
+
+/** The state of an {@link EngineApplication} and its client at one moment. */
+public interface EngineStatus {
+  /** Returns why this member cannot execute blocks, or empty if it can. */
+  Optional<String> trouble();
+
+  /** Returns the number of the latest decided execution block that the node has passed on. */
+  long decidedNumber();
+
+  /** Returns the number of the block that the client has confirmed as {@code safe}. */
+  long safeNumber();
+
+  /** Returns the number of the block that the client has confirmed as {@code finalized}. */
+  long finalizedNumber();
+
+  /** Returns how many execution blocks this member has built since it started. */
+  long builtBlocks();
+
+  /** Returns how many transactions this member has taken from its client's pool to relay them. */
+  long relayedTransactions();
+
+  /** Returns how many attempts to build, execute or finalize a block or to reconnect failed. */
+  long failedCalls();
+
+  /** Returns whether the client disagrees with the network about a decided block. */
+  boolean diverged();
+}

@@ -1,0 +1,107 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.engine.internal.rpc.Json;
+import io.hotshot4j.engine.internal.rpc.RpcException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The times at which the forks of a chain begin. Cancun must be active from the genesis on. All
+ * members and their clients must have the same schedule.
+ */
+public final class ForkSchedule {
+  private static final long NEVER = Long.MAX_VALUE;
+  private static final int MAX_FILE_BYTES = 64 << 20;
+
+  private final long prague;
+  private final long osaka;
+
+  private ForkSchedule(long prague, long osaka) {
+    if (prague < 0 || osaka < prague) {
+      throw new IllegalArgumentException(
+          prague < 0
+              ? "the time of Prague is negative: " + prague
+              : "Osaka begins at " + osaka + ", so Prague must begin at that time or earlier");
+    }
+    this.prague = prague;
+    this.osaka = osaka;
+  }
+
+  /** Returns the schedule of a chain that stays at Cancun. */
+  public static ForkSchedule cancun() {
+    return new ForkSchedule(NEVER, NEVER);
+  }
+
+  /** Returns a copy in which Prague begins at this Unix time. */
+  public ForkSchedule withPrague(long seconds) {
+    return new ForkSchedule(seconds, osaka);
+  }
+
+  /** Returns a copy in which Osaka begins at this Unix time, which must not precede Prague. */
+  public ForkSchedule withOsaka(long seconds) {
+    return new ForkSchedule(prague, seconds);
+  }
+
+  /**
+   * Reads {@code cancunTime}, {@code pragueTime} and {@code osakaTime} from the {@code config} of
+   * an execution client's genesis file, in the format of Geth and Besu.
+   *
+   * @throws EngineException if the file is unreadable or invalid, or schedules an unsupported fork
+   */
+  public static ForkSchedule read(Path genesis) {
+    String text = TextFiles.read(genesis, "execution genesis", MAX_FILE_BYTES);
+    try {
+      return parse(
+          Json.parseFields(
+              "the file", text.getBytes(StandardCharsets.UTF_8), "config", "timestamp"));
+    } catch (RpcException | IllegalArgumentException e) {
+      throw new EngineException(
+          "cannot use the execution genesis " + genesis + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static ForkSchedule parse(Json genesis) throws RpcException {
+    Json config = genesis.field("config");
+    Map<String, Long> times = new HashMap<>();
+    for (String key : config.keys()) {
+      // Geth and Besu both ignore the case of these names.
+      String name = key.toLowerCase(Locale.ROOT);
+      if (name.matches("(cancun|prague|osaka|amsterdam)time") && !config.field(key).isNull()) {
+        times.put(name, config.field(key).integer());
+      }
+    }
+    if (times.containsKey("amsterdamtime")) {
+      throw new IllegalArgumentException(
+          "it has 'amsterdamTime', but the supported forks are Cancun, Prague and Osaka");
+    }
+    long cancun = times.getOrDefault("cancuntime", NEVER);
+    if (cancun == NEVER || cancun != 0 && cancun > seconds(genesis.field("timestamp"))) {
+      throw new IllegalArgumentException(
+          "Cancun must be active from the genesis on; set 'cancunTime' in 'config' to 0");
+    }
+    return new ForkSchedule(
+        times.getOrDefault("praguetime", NEVER), times.getOrDefault("osakatime", NEVER));
+  }
+
+  private static long seconds(Json timestamp) throws RpcException {
+    if (timestamp.isNull()) {
+      return 0;
+    }
+    return timestamp.isText() ? Long.decode(timestamp.text()) : timestamp.integer();
+  }
+
+  /** Returns the fork of a block with this timestamp. */
+  public Fork at(long seconds) {
+    return seconds >= osaka ? Fork.OSAKA : seconds >= prague ? Fork.PRAGUE : Fork.CANCUN;
+  }
+
+  @Override
+  public String toString() {
+    return "Cancun"
+        + (prague == NEVER ? "" : ", Prague from " + prague)
+        + (osaka == NEVER ? "" : ", Osaka from " + osaka);
+  }
+}

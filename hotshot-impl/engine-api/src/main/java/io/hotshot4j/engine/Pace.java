@@ -1,0 +1,41 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.View;
+
+/**
+ * Determines when an execution block is due. Time is divided into slots of one period, and each
+ * slot has at most one block of an honest leader. Times are Unix milliseconds.
+ */
+record Pace(long periodMillis, long idleMillis) {
+  /** Returns whether several blocks may have the same timestamp. */
+  boolean isSubsecond() {
+    return periodMillis < 1000;
+  }
+
+  /** Returns the start of the first slot after a time. */
+  long nextSlot(long millis) {
+    return (millis / periodMillis + 1) * periodMillis;
+  }
+
+  /** Returns when the child of a block is due. */
+  long due(Tip parent) {
+    return nextSlot(isSubsecond() ? parent.proposedMillis() : 1000 * parent.timestamp());
+  }
+
+  /** Returns when the child of a block is due even if it has no transactions. */
+  long dueIfEmpty(Tip parent) {
+    return due(parent) + idleMillis - periodMillis;
+  }
+
+  /**
+   * Returns whether the leader of a view passes its turn on without waiting. An execution block and
+   * the empty block that decides it take two views, so in a committee of even size only half of the
+   * members would ever build. After every second block, chosen pseudo-randomly, a third view is
+   * added.
+   */
+  boolean passes(Tip parent, View view) {
+    return view.value() == parent.view().value() + 2
+        && (new CanonicalWriter(Long.BYTES).i64(view.value()).sha256().prefix() & 1) == 1;
+  }
+}

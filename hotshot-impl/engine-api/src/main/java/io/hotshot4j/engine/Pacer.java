@@ -1,0 +1,85 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.HotShotNode;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the node for a block when one is due. Every member asks, so all of them start the leader's
+ * timeout at the same moment. Thread-safe.
+ */
+final class Pacer {
+  /** Leaders that cannot build propose empty blocks. This many are tried in one slot. */
+  private static final int REQUESTS_PER_SLOT = 4;
+
+  private final Pace pace;
+  private final InstantSource clock;
+  private final ScheduledExecutorService timer;
+  private final Supplier<Optional<Tip>> decided;
+
+  // Guarded by this.
+  private @Nullable HotShotNode node;
+  private long proposedUntil;
+  private long slotEnd;
+  private int requests;
+
+  /**
+   * Creates a pacer.
+   *
+   * @param decided returns the decided tip, or empty while the client is unusable
+   */
+  Pacer(
+      Pace pace,
+      InstantSource clock,
+      ScheduledExecutorService timer,
+      Supplier<Optional<Tip>> decided) {
+    this.pace = pace;
+    this.clock = clock;
+    this.timer = timer;
+    this.decided = decided;
+  }
+
+  synchronized void start(HotShotNode running) {
+    node = running;
+    timer.execute(this::tick);
+  }
+
+  private void tick() {
+    long now = clock.millis();
+    var unused = timer.schedule(this::tick, pace.nextSlot(now) - now, TimeUnit.MILLISECONDS);
+    consider();
+  }
+
+  /** Records that this slot has a block, although it is not decided yet. */
+  synchronized void onProposed(Tip proposed) {
+    proposedUntil = Math.min(pace.due(proposed), pace.nextSlot(clock.millis()));
+  }
+
+  /** Asks for a block if one is due, or if the current leader is to pass its turn on. */
+  synchronized void consider() {
+    Optional<Tip> tip = decided.get();
+    long now = clock.millis();
+    if (node == null || tip.isEmpty()) {
+      return;
+    }
+    if (now < pace.due(tip.get())) {
+      if (pace.passes(tip.get(), node.status().view())) {
+        node.requestBlock();
+      }
+      return;
+    }
+    if (slotEnd != pace.nextSlot(now)) {
+      slotEnd = pace.nextSlot(now);
+      requests = 0;
+    }
+    int allowed = now >= pace.dueIfEmpty(tip.get()) ? REQUESTS_PER_SLOT : 1;
+    if (slotEnd != proposedUntil && requests < allowed) {
+      requests++;
+      node.requestBlock();
+    }
+  }
+}

@@ -1,0 +1,11 @@
+package io.hotshot4j.engine;
+
+/** What building and validation share. */
+record Parts(
+    EngineApi api,
+    ClientState client,
+    Follower follower,
+    DecidedChain chain,
+    Worker worker,
+    BlockRules rules,
+    Pace pace) {}

@@ -1,0 +1,26 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.View;
+
+/**
+ * The latest execution block of a chain, and the HotShot block that carries it.
+ *
+ * @param timestamp the execution block's time in seconds
+ * @param proposedMillis the timestamp of the HotShot block
+ */
+record Tip(BlockId id, long timestamp, BlockHeight height, View view, long proposedMillis) {
+  static Tip of(ExecutionBlock block, Block carrier) {
+    return new Tip(
+        block.id(),
+        block.timestamp(),
+        carrier.height(),
+        carrier.view(),
+        carrier.header().timestampMillis());
+  }
+
+  static Tip genesis(BlockId id, long timestamp) {
+    return new Tip(id, timestamp, BlockHeight.GENESIS, View.GENESIS, 1000 * timestamp);
+  }
+}

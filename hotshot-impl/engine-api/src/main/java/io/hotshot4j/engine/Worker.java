@@ -1,0 +1,216 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.DivergenceException;
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.engine.internal.rpc.RpcException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs all Engine API calls on one thread, and tracks whether the client is usable. While it is
+ * not, tasks fail at once instead of piling up, and synchronization is retried in the background.
+ * Thread-safe.
+ */
+final class Worker {
+  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+  private static final long FIRST_RETRY_MILLIS = 50;
+  private static final long LONGEST_RETRY_MILLIS = 500;
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final ScheduledExecutorService thread;
+  private final Step synchronization;
+  private final CompletableFuture<Void> attached = new CompletableFuture<>();
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final AtomicLong failures = new AtomicLong();
+  private volatile Optional<String> trouble = Optional.empty();
+  private volatile Optional<RuntimeException> fatal = Optional.empty();
+
+  /** Completes when the client is next synchronized. */
+  private volatile CompletableFuture<Void> usable = new CompletableFuture<>();
+
+  // On the thread.
+  private boolean retrying;
+  private long loggedNanos;
+
+  interface Step {
+    void run() throws RpcException;
+  }
+
+  interface Task<T> {
+    T run() throws RpcException;
+  }
+
+  /** The executor has one thread, and discards tasks once it is shut down. */
+  Worker(ScheduledExecutorService thread, Step synchronization) {
+    this.thread = thread;
+    this.synchronization = synchronization;
+  }
+
+  /** Synchronizes the client, and then runs the tasks that have been waiting. */
+  void start() {
+    thread.execute(
+        () -> {
+          synchronize();
+          attached.complete(null);
+        });
+  }
+
+  /** Runs a task, unless the client is unusable. */
+  <T> CompletableFuture<T> call(Task<T> task) {
+    if (trouble.isPresent()) {
+      return CompletableFuture.failedFuture(unusable());
+    }
+    return run(
+        () -> {
+          if (trouble.isPresent()) {
+            throw unusable();
+          }
+          return task.run();
+        });
+  }
+
+  private RuntimeException unusable() {
+    return new EngineException(trouble.orElse("the execution client was unavailable"));
+  }
+
+  /** Runs a task whether or not the client is usable. */
+  <T> CompletableFuture<T> run(Task<T> task) {
+    return attached.thenApplyAsync(
+        started -> {
+          try {
+            return task.run();
+          } catch (RpcException e) {
+            failures.incrementAndGet();
+            throw new EngineException(String.valueOf(e.getMessage()), e);
+          } catch (ClientState.Refusal e) {
+            stop(e.reason());
+            throw e.reason();
+          }
+        },
+        thread);
+  }
+
+  /** Returns a future that completes after a delay. */
+  CompletableFuture<Void> after(Duration delay) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    var unused = thread.schedule(() -> done.complete(null), delay.toNanos(), TimeUnit.NANOSECONDS);
+    return done;
+  }
+
+  /**
+   * Runs a step that synchronization can replace. On the thread.
+   *
+   * @return completes once either has succeeded, and fails only if the member must stop
+   */
+  CompletableFuture<Void> ensure(Step step) {
+    if (trouble.isEmpty()) {
+      try {
+        step.run();
+      } catch (RpcException e) {
+        failures.incrementAndGet();
+        LOG.debug("synchronizing the execution client: {}", e.getMessage());
+        synchronize();
+      }
+    }
+    return fatal.isPresent() ? CompletableFuture.failedFuture(fatal.get()) : usable;
+  }
+
+  /** Synchronizes the client, or throws if it is unusable. On the thread. */
+  void resynchronize() {
+    synchronize();
+    if (trouble.isPresent()) {
+      throw unusable();
+    }
+  }
+
+  private void synchronize() {
+    if (fatal.isPresent()) {
+      return;
+    }
+    try {
+      synchronization.run();
+      if (trouble.isPresent()) {
+        LOG.info("the execution client is up to date");
+      }
+      trouble = Optional.empty();
+      usable.complete(null);
+    } catch (ClientState.Refusal e) {
+      stop(e.reason());
+    } catch (RpcException | HotShotException | UncheckedIOException e) {
+      failures.incrementAndGet();
+      report("the execution client is unavailable: " + e.getMessage());
+      if (!retrying) {
+        retrying = true;
+        retryAfter(FIRST_RETRY_MILLIS);
+      }
+    } catch (RuntimeException e) {
+      // Failure policy: a defect stops the member. Otherwise it would wait for ever in silence.
+      stop(e);
+    }
+  }
+
+  private void retryAfter(long millis) {
+    Runnable retry =
+        () -> {
+          synchronize();
+          retrying = trouble.isPresent() && fatal.isEmpty();
+          if (retrying) {
+            retryAfter(Math.min(2 * millis, LONGEST_RETRY_MILLIS));
+          }
+        };
+    var unused = thread.schedule(retry, millis, TimeUnit.MILLISECONDS);
+  }
+
+  /** Marks the client as unusable until synchronization has succeeded. On the thread. */
+  void report(String problem) {
+    long now = System.nanoTime();
+    if (!thread.isShutdown() && (trouble.isEmpty() || now - loggedNanos >= LOG_INTERVAL_NANOS)) {
+      LOG.warn("{}", problem);
+      loggedNanos = now;
+    }
+    trouble = Optional.of(problem);
+    if (usable.isDone()) {
+      usable = new CompletableFuture<>();
+    }
+  }
+
+  private void stop(RuntimeException reason) {
+    fatal = Optional.of(reason);
+    trouble = Optional.of(String.valueOf(reason.getMessage()));
+    usable.completeExceptionally(reason);
+    ended.completeExceptionally(reason);
+  }
+
+  Optional<String> trouble() {
+    return trouble.or(
+        () ->
+            attached.isDone()
+                ? Optional.empty()
+                : Optional.of("connecting to the execution client"));
+  }
+
+  boolean hasDiverged() {
+    return fatal.filter(DivergenceException.class::isInstance).isPresent();
+  }
+
+  long failures() {
+    return failures.get();
+  }
+
+  /** Returns a stage that fails when the member must stop, and completes on close. */
+  CompletionStage<Void> ended() {
+    return ended.minimalCompletionStage();
+  }
+
+  void onClosed() {
+    ended.complete(null);
+  }
+}

@@ -1,0 +1,127 @@
+package io.hotshot4j.engine.internal.relay;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.engine.internal.rpc.Json;
+import io.hotshot4j.engine.internal.rpc.JsonRpc;
+import io.hotshot4j.engine.internal.rpc.RpcException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The transaction pool of an execution client. New transactions are found with a filter or, if the
+ * client has none, by listing the whole pool. Not thread-safe.
+ */
+final class ClientPool {
+  private static final Logger LOG = LoggerFactory.getLogger(ClientPool.class);
+
+  private final JsonRpc rpc;
+  private boolean subscribed;
+  private @Nullable String filter;
+
+  ClientPool(JsonRpc rpc) {
+    this.rpc = rpc;
+  }
+
+  /** Adds a transaction. It is no failure if the client rejects it or has it already. */
+  void add(Bytes raw) throws RpcException {
+    try {
+      rpc.call("eth_sendRawTransaction", raw);
+    } catch (RpcException e) {
+      requireAnswer(e);
+      LOG.debug("the execution client did not take a transaction: {}", e.getMessage());
+    }
+  }
+
+  /** Passes on the pending transactions whose hashes {@code isNew} accepts. */
+  void poll(Predicate<Hash> isNew, Consumer<Bytes> found) throws RpcException {
+    try {
+      if (!subscribed) {
+        subscribe(isNew, found);
+      } else if (filter == null) {
+        list(isNew, found);
+      } else {
+        changes(filter, isNew, found);
+      }
+    } catch (RpcException e) {
+      subscribed = false;
+      throw e;
+    }
+  }
+
+  private void subscribe(Predicate<Hash> isNew, Consumer<Bytes> found) throws RpcException {
+    try {
+      filter = rpc.call("eth_newPendingTransactionFilter").text();
+    } catch (RpcException e) {
+      requireAnswer(e);
+      filter = null;
+    }
+    subscribed = true;
+    try {
+      list(isNew, found); // A filter does not report what is in the pool already.
+    } catch (RpcException e) {
+      if (filter == null) {
+        requireAnswer(e);
+        throw new RpcException(
+            "the client offers neither eth_newPendingTransactionFilter nor txpool_content; enable"
+                + " one of them ("
+                + e.getMessage()
+                + ")");
+      }
+    }
+  }
+
+  private void changes(String id, Predicate<Hash> isNew, Consumer<Bytes> found)
+      throws RpcException {
+    List<Json> hashes;
+    try {
+      hashes = rpc.call("eth_getFilterChanges", id).items();
+    } catch (RpcException e) {
+      requireAnswer(e);
+      subscribe(isNew, found); // The filter has expired, or the client has restarted.
+      return;
+    }
+    for (Json item : hashes) {
+      Hash hash = item.hash();
+      if (isNew.test(hash)) {
+        Json transaction = rpc.call("eth_getTransactionByHash", hash);
+        if (!transaction.isNull() && transaction.field("blockNumber").isNull()) {
+          encode(hash, transaction, found);
+        }
+      }
+    }
+  }
+
+  private void list(Predicate<Hash> isNew, Consumer<Bytes> found) throws RpcException {
+    List<Json> transactions = new ArrayList<>();
+    for (Json account : rpc.call("txpool_content").field("pending").values()) {
+      transactions.addAll(account.values());
+    }
+    for (Json transaction : transactions) {
+      Hash hash = transaction.field("hash").hash();
+      if (isNew.test(hash)) {
+        encode(hash, transaction, found);
+      }
+    }
+  }
+
+  private static void encode(Hash hash, Json transaction, Consumer<Bytes> found) {
+    try {
+      found.accept(RawTransactions.encode(transaction));
+    } catch (RpcException e) {
+      LOG.debug("transaction {} waits until this member leads: {}", hash, e.getMessage());
+    }
+  }
+
+  /** Rethrows a failure unless it is an error that the client has returned. */
+  private static void requireAnswer(RpcException failure) throws RpcException {
+    if (failure.code().isEmpty()) {
+      throw failure;
+    }
+  }
+}

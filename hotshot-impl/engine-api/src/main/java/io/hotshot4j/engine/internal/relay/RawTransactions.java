@@ -1,0 +1,129 @@
+package io.hotshot4j.engine.internal.relay;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.engine.internal.rpc.Json;
+import io.hotshot4j.engine.internal.rpc.RpcException;
+import java.util.ArrayList;
+import java.util.List;
+import org.bouncycastle.crypto.digests.KeccakDigest;
+
+/** Signed Ethereum transactions in their binary form (EIP-2718). */
+public final class RawTransactions {
+  private static final int LEGACY = 0;
+  private static final int ACCESS_LIST = 1;
+  private static final int DYNAMIC_FEE = 2;
+  private static final int BLOB = 3;
+  private static final int SET_CODE = 4;
+  private static final int FIELDS_BEFORE_BLOB_HASHES = 10;
+
+  private RawTransactions() {}
+
+  /** Returns the hash by which Ethereum knows a transaction. */
+  public static Hash hash(Bytes raw) {
+    KeccakDigest digest = new KeccakDigest(256);
+    digest.update(raw.toByteArray(), 0, raw.length());
+    byte[] hash = new byte[Hash.LENGTH];
+    digest.doFinal(hash, 0);
+    return Hash.of(hash);
+  }
+
+  /** Returns the versioned hashes of a transaction's blobs; most transactions have none. */
+  public static List<Hash> blobHashes(Bytes raw) throws DecodeException {
+    if (raw.isEmpty() || raw.get(0) != BLOB) {
+      return List.of();
+    }
+    CanonicalReader fields =
+        new CanonicalReader(Rlp.content(new CanonicalReader(raw.slice(1, raw.length() - 1))));
+    for (int i = 0; i < FIELDS_BEFORE_BLOB_HASHES; i++) {
+      Rlp.content(fields);
+    }
+    List<Hash> hashes = new ArrayList<>();
+    for (var list = new CanonicalReader(Rlp.content(fields)); list.remaining() > 0; ) {
+      CanonicalReader item = new CanonicalReader(Rlp.content(list));
+      hashes.add(item.hash());
+      item.end();
+    }
+    return hashes;
+  }
+
+  /**
+   * Encodes a transaction that a client has listed. No method that returns the bytes of a pending
+   * transaction is common to all clients.
+   *
+   * @throws RpcException if it has blobs, is of an unknown type, or does not match its hash
+   */
+  public static Bytes encode(Json transaction) throws RpcException {
+    long type = transaction.field("type").isNull() ? LEGACY : transaction.field("type").counter();
+    if (type == BLOB || type > SET_CODE) {
+      throw new RpcException("transactions of type " + type + " are not relayed");
+    }
+    List<Bytes> fields = new ArrayList<>();
+    if (type != LEGACY) {
+      addNumbers(fields, transaction, "chainId");
+    }
+    if (type < DYNAMIC_FEE) {
+      addNumbers(fields, transaction, "nonce", "gasPrice", "gas");
+    } else {
+      addNumbers(fields, transaction, "nonce", "maxPriorityFeePerGas", "maxFeePerGas", "gas");
+    }
+    Json to = transaction.field("to");
+    fields.add(Rlp.string(to.isNull() ? Bytes.EMPTY : to.bytes()));
+    addNumbers(fields, transaction, "value");
+    fields.add(Rlp.string(transaction.field("input").bytes()));
+    if (type >= ACCESS_LIST) {
+      fields.add(accessList(transaction.field("accessList")));
+    }
+    if (type == SET_CODE) {
+      fields.add(authorizations(transaction.field("authorizationList")));
+    }
+    addSignature(fields, transaction, type != LEGACY);
+    Bytes list = Rlp.list(fields);
+    Bytes raw =
+        type == LEGACY
+            ? list
+            : new CanonicalWriter(1 + list.length()).u8((int) type).raw(list).toBytes();
+    if (!hash(raw).equals(transaction.field("hash").hash())) {
+      throw new RpcException("the transaction's fields do not match its hash");
+    }
+    return raw;
+  }
+
+  private static Bytes accessList(Json list) throws RpcException {
+    List<Bytes> entries = new ArrayList<>();
+    for (Json entry : list.isNull() ? List.<Json>of() : list.items()) {
+      List<Bytes> keys = entry.field("storageKeys").byteArrays().stream().map(Rlp::string).toList();
+      entries.add(Rlp.list(List.of(Rlp.string(entry.field("address").bytes()), Rlp.list(keys))));
+    }
+    return Rlp.list(entries);
+  }
+
+  private static Bytes authorizations(Json list) throws RpcException {
+    List<Bytes> entries = new ArrayList<>();
+    for (Json entry : list.items()) {
+      List<Bytes> fields = new ArrayList<>();
+      addNumbers(fields, entry, "chainId");
+      fields.add(Rlp.string(entry.field("address").bytes()));
+      addNumbers(fields, entry, "nonce");
+      addSignature(fields, entry, true);
+      entries.add(Rlp.list(fields));
+    }
+    return Rlp.list(entries);
+  }
+
+  private static void addSignature(List<Bytes> fields, Json signed, boolean typed)
+      throws RpcException {
+    addNumbers(
+        fields, signed, typed && !signed.field("yParity").isNull() ? "yParity" : "v", "r", "s");
+  }
+
+  private static void addNumbers(List<Bytes> fields, Json object, String... names)
+      throws RpcException {
+    for (String name : names) {
+      fields.add(Rlp.number(object.field(name).quantity()));
+    }
+  }
+}

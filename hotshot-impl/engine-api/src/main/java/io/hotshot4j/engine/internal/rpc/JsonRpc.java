@@ -1,0 +1,116 @@
+package io.hotshot4j.engine.internal.rpc;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One JSON-RPC endpoint. */
+public final class JsonRpc {
+  private static final int OK = 200;
+  private static final int UNAUTHORIZED = 401;
+  private static final int FORBIDDEN = 403;
+
+  private final Http http;
+  private final URI url;
+  private final Optional<Supplier<String>> tokens;
+  private final Duration timeout;
+  private final AtomicLong ids = new AtomicLong();
+
+  /**
+   * Creates an endpoint.
+   *
+   * @param tokens provides a bearer token for each request
+   */
+  public JsonRpc(Http http, URI url, Optional<Supplier<String>> tokens, Duration timeout) {
+    this.http = http;
+    this.url = url;
+    this.tokens = tokens;
+    this.timeout = timeout;
+  }
+
+  /** Calls a method and returns its result, which may be null. */
+  public Json call(String method, @Nullable Object... parameters) throws RpcException {
+    return callWithin(timeout, method, parameters);
+  }
+
+  /** Calls a method with a timeout of its own. */
+  public Json callWithin(Duration limit, String method, @Nullable Object... parameters)
+      throws RpcException {
+    long id = ids.incrementAndGet();
+    long code;
+    String message;
+    try {
+      Json response = exchange(id, method, Arrays.asList(parameters), limit);
+      Json error = response.field("error");
+      if (error.isNull()) {
+        if (response.field("id").integer() != id) {
+          throw new RpcException("the response belongs to another request");
+        }
+        return response.unwrap("result");
+      }
+      code = error.field("code").integer();
+      message = error.field("message").isNull() ? "" : error.field("message").text();
+    } catch (RpcException e) {
+      String text = describe(method, String.valueOf(e.getMessage()));
+      throw e.isTimeout() ? RpcException.timeout(text) : new RpcException(text);
+    }
+    throw RpcException.error(
+        code, describe(method, "error " + code + ": " + Json.excerpt(message)));
+  }
+
+  private Json exchange(long id, String method, Object parameters, Duration limit)
+      throws RpcException {
+    byte[] body;
+    try {
+      body = Json.write(Map.of("jsonrpc", "2.0", "id", id, "method", method, "params", parameters));
+    } catch (IOException e) {
+      throw new IllegalArgumentException("cannot encode the parameters of " + method, e);
+    }
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(url)
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofByteArray(body));
+    tokens.ifPresent(token -> request.header("Authorization", "Bearer " + token.get()));
+    HttpResponse<byte[]> response = http.send(request.build(), limit);
+    int status = response.statusCode();
+    if (status == UNAUTHORIZED || status == FORBIDDEN) {
+      throw new RpcException(
+          "access denied with HTTP status %d; check %sthat the client allows this host name"
+              .formatted(
+                  status,
+                  tokens.isPresent()
+                      ? "that both sides have the same JWT secret, that their clocks agree, and "
+                      : "that this is not the Engine API's port, and "));
+    }
+    try {
+      // Some clients send JSON-RPC errors with a status of 400.
+      Json parsed = Json.parse("the response", response.body());
+      if (status == OK || !parsed.field("error").isNull()) {
+        return parsed;
+      }
+    } catch (RpcException e) {
+      if (status == OK) {
+        throw e;
+      }
+    }
+    throw new RpcException("HTTP status " + status);
+  }
+
+  private String describe(String method, String problem) {
+    return method + " at " + this + ": " + problem;
+  }
+
+  /** Returns the server's address. The rest of a URL may contain a secret. */
+  @Override
+  public String toString() {
+    return url.getScheme() + "://" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
+  }
+}

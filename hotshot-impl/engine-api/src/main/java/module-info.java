@@ -1,0 +1,13 @@
+/** An application that drives an Ethereum execution client through the Engine API. */
+module io.hotshot4j.engine {
+  requires static transitive org.jspecify;
+  requires transitive io.hotshot4j.api;
+  requires io.hotshot4j.client;
+  requires org.bouncycastle.provider;
+  requires org.slf4j;
+
+  // The published jar has a copy of its own.
+  requires static com.fasterxml.jackson.core;
+
+  exports io.hotshot4j.engine;
+}
