@@ -132,7 +132,7 @@ final class EngineMethods {
         && !ownBlocks.contains(block.hash())) {
       return status("SYNCING", null, null);
     }
-    if (block.number() != parent.number() + 1 || block.timestamp() <= parent.timestamp()) {
+    if (block.number() != parent.number() + 1 || isTooEarly(block.timestamp(), parent)) {
       return status("INVALID", parent.hash(), "invalid number or timestamp");
     }
     Hash root = parent.execute(transactions, salt);
@@ -205,10 +205,14 @@ final class EngineMethods {
     Json.data(attributes, "prevRandao", 32);
     Json.data(attributes, "parentBeaconBlockRoot", 32);
     Json.data(attributes, "suggestedFeeRecipient", 20);
-    if (Json.number(attributes.path("timestamp")) <= parent.timestamp()
+    if (isTooEarly(Json.number(attributes.path("timestamp")), parent)
         || !attributes.path("withdrawals").isArray()) {
       throw error(-38003, -32602, "Invalid payload attributes");
     }
+  }
+
+  private boolean isTooEarly(long timestamp, ToyBlock parent) {
+    return timestamp < parent.timestamp() + (setup.has(Quirk.EQUAL_TIMESTAMPS) ? 0 : 1);
   }
 
   private String startBuild(ToyBlock parent, JsonNode attributes) {

@@ -32,6 +32,8 @@ public enum Quirk {
   SIDE_BRANCH_ACCEPTED,
   /** A payload that is fetched within 20 ms of the start of its build has no transactions. */
   STARTS_EMPTY,
+  /** A block may have the timestamp of its parent, as in a client that is changed for that. */
+  EQUAL_TIMESTAMPS,
   /** There are no filters. */
   NO_FILTERS,
   /** There is no {@code txpool_content}. */

@@ -1,6 +1,7 @@
 package io.hotshot4j.engine.scripted;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.EnumSet;
 import java.util.Set;
 
 /**
@@ -11,7 +12,7 @@ public record Setup(
   /** The time of a fork that is not scheduled. */
   public static final long NEVER = Long.MAX_VALUE;
 
-  /** The start of 2024, so that blocks can follow each other faster than one a second. */
+  /** The start of 2024. */
   public static final long GENESIS_TIME = 1_704_067_200L;
 
   public static Setup cancun() {
@@ -40,6 +41,13 @@ public record Setup(
 
   public Setup withQuirks(Set<Quirk> all) {
     return new Setup(chainName, genesisTime, pragueTime, osakaTime, all);
+  }
+
+  /** For a block period below one second. Call it after {@link #withQuirks}. */
+  public Setup subsecond() {
+    Set<Quirk> all = EnumSet.of(Quirk.EQUAL_TIMESTAMPS);
+    all.addAll(quirks);
+    return withQuirks(all);
   }
 
   boolean has(Quirk quirk) {
