@@ -45,8 +45,11 @@ public final class Guest {
   private final List<MeshTransport> meshes = new ArrayList<>();
   private final List<HotShotNode> nodes = new ArrayList<>();
 
-  /** Fails unless every member decides the transaction. */
+  /** Fails unless every member decides the transaction. An argument adds the Engine API check. */
   public static void main(String[] arguments) throws Exception {
+    if (arguments.length > 0) {
+      EngineCheck.run();
+    }
     Timestamp sent = Timestamp.newBuilder().setSeconds(1_800_000_000).build();
     String text = "at " + Timestamp.parseFrom(sent.toByteArray()).getSeconds();
     NioEventLoopGroup loops = new NioEventLoopGroup(1);

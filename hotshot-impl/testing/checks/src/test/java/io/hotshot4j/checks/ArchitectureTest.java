@@ -62,6 +62,7 @@ class ArchitectureTest {
             LayerRules.internalsAreTheirOwn(Part.STORAGE, ROOT),
             LayerRules.internalsAreTheirOwn(Part.VID, ROOT),
             LayerRules.internalsAreTheirOwn(Part.QUERY, ROOT),
+            LayerRules.internalsAreTheirOwn(Part.ENGINE, ROOT),
             LayerRules.protobufStaysInTheCodec(ROOT),
             LayerRules.nettyStaysInTheTransports(ROOT),
             LayerRules.packagesHaveNoCycles(ROOT),

@@ -25,6 +25,7 @@ final class LogLines {
           "hotshot-impl/transport/netty",
           "hotshot-impl/transport/tcp",
           "hotshot-impl/query",
+          "hotshot-impl/engine-api",
           "examples/common",
           "examples/sequencer",
           "examples/l2-adaptor");

@@ -57,6 +57,11 @@ enum Part {
   MICROMETER(
       "hotshot-impl/micrometer", "micrometer..", List.of(API), List.of("io.micrometer.core..")),
   CLIENT("hotshot-impl/client", "client..", List.of(API, LIGHT, CRYPTO), List.of()),
+  ENGINE(
+      "hotshot-impl/engine-api",
+      "engine..",
+      List.of(API, LIGHT, CLIENT),
+      List.of("com.fasterxml.jackson.core..", "org.bouncycastle.crypto.digests", "org.slf4j..")),
   QUERY(
       "hotshot-impl/query",
       "query..",

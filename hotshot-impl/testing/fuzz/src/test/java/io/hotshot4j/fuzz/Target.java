@@ -49,6 +49,10 @@ enum Target {
   PROOFS(ProofsFuzz.class, ProofsFuzz::fuzzerTestOneInput, ProofsFuzz::seeds),
   DOCUMENTS(DocumentsFuzz.class, DocumentsFuzz::fuzzerTestOneInput, DocumentsFuzz::seeds),
   STATE(StateFuzz.class, StateFuzz::fuzzerTestOneInput, StateFuzz::seeds),
+  EXECUTION_BLOCKS(
+      ExecutionBlocksFuzz.class,
+      ExecutionBlocksFuzz::fuzzerTestOneInput,
+      ExecutionBlocksFuzz::seeds),
   VID(VidFuzz.class, VidFuzz::fuzzerTestOneInput, VidFuzz::seeds);
 
   private final Class<?> type;
