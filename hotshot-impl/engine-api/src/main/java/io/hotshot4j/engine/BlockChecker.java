@@ -19,9 +19,9 @@ import java.util.function.Consumer;
  */
 final class BlockChecker {
   private final Parts parts;
-  private final Consumer<Tip> onAccepted;
+  private final Consumer<Carried> onAccepted;
 
-  BlockChecker(Parts parts, Consumer<Tip> onAccepted) {
+  BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
     this.parts = parts;
     this.onAccepted = onAccepted;
   }
@@ -65,34 +65,40 @@ final class BlockChecker {
         && parts.chain().block(block.height().value()).block().equals(block);
   }
 
+  /** INVALID counts only if the client repeats it once it is known to be on this chain. */
   private Verdict execute(Carried proposed) throws RpcException {
-    if (!executesAtOnce(proposed)) {
-      // Even INVALID counts only from a client that is known to be on this chain.
-      parts.worker().resynchronize();
-      Status status = parts.follower().executeWithAncestors(proposed);
-      if (status.isInvalid()) {
-        return Verdict.reject(
-            "for %s, the execution client %s"
-                .formatted(proposed.block(), parts.client().rejection(status)));
-      }
-      if (!status.isValid()) {
-        throw new RpcException("the client answers " + status + " for " + proposed.block());
-      }
+    Optional<Status> first = firstAttempt(proposed);
+    Status status = first.isPresent() && first.get().isValid() ? first.get() : retry(proposed);
+    if (status.isInvalid() && first.filter(Status::isInvalid).isEmpty()) {
+      status = retry(proposed);
     }
-    onAccepted.accept(proposed.tip());
+    if (status.isInvalid()) {
+      return Verdict.reject(
+          "for %s, the execution client %s"
+              .formatted(proposed.block(), parts.client().rejection(status)));
+    }
+    if (!status.isValid()) {
+      throw new RpcException("the client answers " + status + " for " + proposed.block());
+    }
+    onAccepted.accept(proposed);
     return accept(proposed.block().hash());
   }
 
-  private boolean executesAtOnce(Carried proposed) throws RpcException {
+  private Optional<Status> firstAttempt(Carried proposed) throws RpcException {
     try {
-      return parts.follower().execute(proposed);
+      return Optional.of(parts.follower().execute(proposed));
     } catch (RpcException e) {
       if (e.isTimeout()) {
         parts.worker().resynchronize();
         throw e; // A second attempt would hold up the next view's block as well.
       }
-      return false;
+      return Optional.empty();
     }
+  }
+
+  private Status retry(Carried proposed) throws RpcException {
+    parts.worker().resynchronize();
+    return parts.follower().executeWithAncestors(proposed);
   }
 
   private static Verdict accept(Hash executionBlock) {

@@ -22,7 +22,7 @@ import java.util.function.Function;
  */
 final class BlockProducer {
   private final Parts parts;
-  private final Duration buildTime;
+  private final BuildTime buildTime;
   private final InstantSource clock;
   private final Function<BuildContext, CompletableFuture<Void>> fillPool;
   private final AtomicLong built = new AtomicLong();
@@ -38,7 +38,7 @@ final class BlockProducer {
       InstantSource clock,
       Function<BuildContext, CompletableFuture<Void>> fillPool) {
     this.parts = parts;
-    this.buildTime = buildTime;
+    this.buildTime = new BuildTime(buildTime);
     this.clock = clock;
     this.fillPool = fillPool;
   }
@@ -67,7 +67,7 @@ final class BlockProducer {
           .thenApply(over -> empty(context));
     }
     Job job = new Job(context, stamp, parent.get());
-    Duration wait = shorter(buildTime, context.timeLeft().dividedBy(4));
+    Duration wait = shorter(buildTime.current(), context.timeLeft().dividedBy(4));
     CompletableFuture<Void> filled = fillPool.apply(context);
     return (filled.isDone() ? filled : CompletableFuture.anyOf(filled, parts.worker().after(wait)))
         .thenCompose(ready -> parts.worker().call(job::start))
@@ -144,6 +144,7 @@ final class BlockProducer {
       if (violation.isPresent()) {
         throw new RpcException("the client has built the wrong block: " + violation.get());
       }
+      buildTime.onBuilt(!context.pending().isEmpty(), block.transactions().isEmpty());
       if (block.transactions().isEmpty()
           && place.timestampMillis() < parts.pace().dueIfEmpty(parent)) {
         return empty(context);

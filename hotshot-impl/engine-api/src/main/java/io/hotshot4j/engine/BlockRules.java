@@ -44,7 +44,10 @@ record BlockRules(ForkSchedule forks, FeeRecipients recipients, int minStep) {
     if (block.timestamp() < earliest || block.timestamp() > latest(place)) {
       return Optional.of(
           "%s has the timestamp %d, but it must be from %d to %d"
-              .formatted(block, block.timestamp(), earliest, latest(place)));
+                  .formatted(block, block.timestamp(), earliest, latest(place))
+              + (block.timestamp() == parent.timestamp() && minStep > 0
+                  ? "; check that all members have the same block period"
+                  : ""));
     }
     if (!block.requests().isEmpty() && !forks.at(block.timestamp()).hasRequests()) {
       return Optional.of(block + " has execution requests, but Prague has not begun");

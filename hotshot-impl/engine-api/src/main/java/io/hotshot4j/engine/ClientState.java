@@ -23,6 +23,9 @@ final class ClientState {
   private final BlockId genesis;
   private volatile ForkChoice confirmed;
 
+  /** What the client reported last. Even if it is busy and does not confirm this, it is a floor. */
+  private ForkChoice claimed;
+
   /** Signals a client that must not be used, however often it is asked. */
   static final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -44,6 +47,7 @@ final class ClientState {
     this.forks = forks;
     this.genesis = new BlockId(0, genesisHash);
     this.confirmed = new ForkChoice(genesis, genesis, genesis);
+    this.claimed = confirmed;
   }
 
   /** Returns the confirmed fork choice. Any thread. */
@@ -77,9 +81,13 @@ final class ClientState {
    */
   long locate() throws RpcException {
     BlockId latest = api.block("latest").orElse(genesis);
-    BlockId finalized = upTo(latest, api.marked("finalized"), genesis);
-    ForkChoice claimed =
-        new ForkChoice(latest, upTo(latest, api.marked("safe"), finalized), finalized);
+    Optional<BlockId> finalized = api.marked("finalized");
+    Optional<BlockId> safe = api.marked("safe");
+    if (finalized.isEmpty() && safe.isPresent()) {
+      finalized = api.marked("finalized"); // We always set both, so the error may be transient.
+    }
+    BlockId lowest = upTo(latest, finalized, genesis);
+    claimed = new ForkChoice(latest, upTo(latest, safe, lowest), lowest);
     confirmed = new ForkChoice(genesis, genesis, genesis);
     choose(claimed);
     return latest.number();
@@ -108,8 +116,8 @@ final class ClientState {
         !status.isValid()
             && !status.isInvalid()
             && !parent.equals(confirmed.head())
-            && parent.number() >= confirmed.safe().number();
-    return movesHead && choose(confirmed.withHead(parent)).isValid() ? execute(block) : status;
+            && parent.number() >= marks().safe().number();
+    return movesHead && choose(marks().withHead(parent)).isValid() ? execute(block) : status;
   }
 
   /** Returns whether the client is ahead of the node, and has a block as safe already. */
@@ -134,24 +142,37 @@ final class ClientState {
    * @param finalized the block to finalize, unless a higher one is finalized already
    */
   Status advance(BlockId safe, BlockId finalized) throws RpcException {
-    if (safe.number() < confirmed.safe().number()) {
+    ForkChoice floor = marks();
+    if (safe.number() < floor.safe().number()) {
       return EXECUTED;
     }
-    BlockId last =
-        finalized.number() > confirmed.finalized().number() ? finalized : confirmed.finalized();
-    ForkChoice choice = new ForkChoice(safe, safe, last);
+    ForkChoice choice = new ForkChoice(safe, safe, highest(floor.finalized(), finalized));
     boolean keepsHead =
         confirmed.head().number() > safe.number()
             && api.block(Json.quantity(safe.number())).equals(Optional.of(safe));
     return choose(keepsHead ? choice.withHead(confirmed.head()) : choice);
   }
 
+  /**
+   * Returns the confirmed head, and the highest blocks that the client has as safe and finalized.
+   */
+  private ForkChoice marks() {
+    return new ForkChoice(
+        confirmed.head(),
+        highest(confirmed.safe(), claimed.safe()),
+        highest(confirmed.finalized(), claimed.finalized()));
+  }
+
+  private static BlockId highest(BlockId one, BlockId other) {
+    return other.number() > one.number() ? other : one;
+  }
+
   /** Starts to build on the safe block, and returns the payload's ID. */
   Bytes startBuilding(BlockId parent, Attributes attributes) throws RpcException {
-    if (!parent.equals(confirmed.safe())) {
-      throw new RpcException("the client is ahead of the node, at " + confirmed.safe());
+    if (!parent.equals(marks().safe())) {
+      throw new RpcException("the client is ahead of the node, at " + marks().safe());
     }
-    ForkChoice choice = confirmed.withHead(parent);
+    ForkChoice choice = marks().withHead(parent);
     if (!choice.equals(confirmed)) {
       choose(choice); // In a call of its own: a client that refuses to build may keep its head.
     }

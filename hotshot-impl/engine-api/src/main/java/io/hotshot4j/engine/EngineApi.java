@@ -6,7 +6,6 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.engine.internal.rpc.Json;
 import io.hotshot4j.engine.internal.rpc.JsonRpc;
 import io.hotshot4j.engine.internal.rpc.RpcException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,6 @@ final class EngineApi {
   private static final long INVALID_FORK_CHOICE = -38002;
 
   private final JsonRpc rpc;
-  private final Duration fetchTimeout;
 
   /** The three blocks that a fork choice names. */
   record ForkChoice(BlockId head, BlockId safe, BlockId finalized) {
@@ -73,10 +71,8 @@ final class EngineApi {
     }
   }
 
-  EngineApi(JsonRpc rpc, Duration timeout) {
+  EngineApi(JsonRpc rpc) {
     this.rpc = rpc;
-    this.fetchTimeout =
-        Duration.ofMillis(Math.min(timeout.toMillis(), Math.max(1000, timeout.toMillis() / 8)));
   }
 
   /** Returns the methods for a fork that the client does not have. */
@@ -162,7 +158,7 @@ final class EngineApi {
 
   /** Fetches a built block. Call it once for an ID: a second answer may lack the requests. */
   ExecutionBlock getPayload(Bytes id, Hash beaconRoot, Fork fork) throws RpcException {
-    Json result = rpc.callWithin(fetchTimeout, fork.getPayload(), id);
+    Json result = rpc.call(fork.getPayload(), id);
     Json payload = result.field("executionPayload");
     try {
       return new ExecutionBlock(

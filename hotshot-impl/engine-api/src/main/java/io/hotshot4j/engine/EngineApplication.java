@@ -1,6 +1,7 @@
 package io.hotshot4j.engine;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
@@ -54,10 +55,13 @@ import org.slf4j.LoggerFactory;
 public final class EngineApplication implements Application, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EngineApplication.class);
 
+  /** How far ahead of the clock a block can be dated, with a second for rounding. */
+  private static final Duration DATING_AHEAD = Duration.ofSeconds(13);
+
   private final ClientThreads threads = new ClientThreads("hotshot-engine");
   private final List<ScheduledExecutorService> executors = new ArrayList<>();
   private final InstantSource clock;
-  private final Duration buildTime;
+  private final Duration period;
   private final ClientState client;
   private final Follower follower;
   private final Worker worker;
@@ -74,13 +78,14 @@ public final class EngineApplication implements Application, AutoCloseable {
 
   private EngineApplication(Builder builder) {
     EngineApi api = builder.client.api();
-    Duration period = builder.blockPeriod;
+    period = builder.blockPeriod;
     Pace pace = new Pace(period.toMillis(), builder.idlePeriod.orElse(period).toMillis());
     BlockRules rules =
         new BlockRules(builder.forks, builder.recipients, pace.isSubsecond() ? 0 : 1);
     DecidedChain chain = new DecidedChain(height -> Objects.requireNonNull(node).decided(height));
     clock = builder.clock;
-    buildTime = builder.buildTime.orElse(Duration.ofMillis(Math.min(100, period.toMillis() / 4)));
+    Duration buildTime =
+        builder.buildTime.orElse(Duration.ofMillis(Math.min(100, period.toMillis() / 4)));
     proposers = ProposerSchedule.of(builder.genesis);
     client = new ClientState(api, builder.forks, builder.genesis.initialState());
     follower = new Follower(client, chain, builder.finalizesOnSettlement, clock, this::onProgress);
@@ -89,7 +94,14 @@ public final class EngineApplication implements Application, AutoCloseable {
     relay = builder.client.eth().map(eth -> new Relay(eth, newThread(), System::nanoTime, period));
     Parts parts = new Parts(api, client, follower, chain, worker, rules, pace);
     producer = new BlockProducer(parts, buildTime, clock, this::fillPool);
-    checker = new BlockChecker(parts, pacer::onProposed);
+    GasLimitWarning gasLimit = new GasLimitWarning(builder.genesis, builder.forks);
+    checker =
+        new BlockChecker(
+            parts,
+            accepted -> {
+              pacer.onProposed(accepted.tip());
+              gasLimit.check(accepted.block());
+            });
   }
 
   /**
@@ -133,12 +145,15 @@ public final class EngineApplication implements Application, AutoCloseable {
     }
 
     /**
-     * Sets the time between execution blocks: whole seconds up to an hour, or 10 to 999 ms. The
+     * Sets the time between execution blocks: whole seconds up to 10 minutes, or 10 to 999 ms. The
      * default is 1 s. Use the same value on all members. Below a second, consecutive blocks may
      * have the same timestamp, which unmodified clients reject.
      */
     public Builder blockPeriod(Duration period) {
-      requireRange("block period", period, Duration.ofMillis(10));
+      if (period.toMillis() < 10 || period.compareTo(Duration.ofMinutes(10)) > 0) {
+        throw new IllegalArgumentException(
+            "the block period must be from 10 ms to 10 minutes, not " + period.toMillis() + " ms");
+      }
       if (period.toSeconds() > 0 && period.getNano() != 0) {
         throw new IllegalArgumentException(
             "a block period above 1 s must be whole seconds, not " + period.toMillis() + " ms");
@@ -153,7 +168,7 @@ public final class EngineApplication implements Application, AutoCloseable {
      * less.
      */
     public Builder buildTime(Duration time) {
-      buildTime = Optional.of(requireRange("build time", time, Duration.ZERO));
+      buildTime = Optional.of(requireRange("build time", time));
       return this;
     }
 
@@ -162,7 +177,7 @@ public final class EngineApplication implements Application, AutoCloseable {
      * default is the block period.
      */
     public Builder idlePeriod(Duration period) {
-      idlePeriod = Optional.of(requireRange("idle period", period, Duration.ZERO));
+      idlePeriod = Optional.of(requireRange("idle period", period));
       return this;
     }
 
@@ -205,10 +220,10 @@ public final class EngineApplication implements Application, AutoCloseable {
       return new EngineApplication(this);
     }
 
-    private static Duration requireRange(String what, Duration value, Duration least) {
-      if (value.compareTo(least) < 0 || value.compareTo(LONGEST) > 0) {
+    private static Duration requireRange(String what, Duration value) {
+      if (value.isNegative() || value.compareTo(LONGEST) > 0) {
         throw new IllegalArgumentException(
-            "the %s must be from %d ms to 1 h, not %s".formatted(what, least.toMillis(), value));
+            "the %s must be from 0 to 1 h, not %s".formatted(what, value));
       }
       return value;
     }
@@ -222,20 +237,22 @@ public final class EngineApplication implements Application, AutoCloseable {
   }
 
   /**
-   * Returns the timing that the node needs: only the block period triggers a block, and the view
-   * timeout leaves enough time to build one.
+   * Returns the timing that the node needs: only the block period triggers a block, and the upper
+   * limit of the view timeout is at least five times the period plus 65 s. The adaptive timeout
+   * still ends the view of a failed leader after about a second.
    *
-   * @param base provides the view timeout, its backoff and the maximum propose time
+   * @param base provides the view timeout, if that is longer, and its backoff
    */
   public Timing timing(Timing base) {
     // Above zero, so that no block is built on an uncertified parent.
     Duration least = Duration.ofNanos(1);
-    Duration timeout = longer(base.viewTimeout(), buildTime.multipliedBy(16));
+    // A leader has a quarter of the timeout, and may have to wait out a parent that is dated ahead.
+    Duration timeout = longer(base.viewTimeout(), period.plus(DATING_AHEAD).multipliedBy(5));
     return new Timing(
-        timeout.toHours() > 0 ? Duration.ofHours(1) : timeout,
+        timeout,
         base.timeoutRatio(),
         least,
-        longer(base.maxProposeTime(), least),
+        timeout.dividedBy(2),
         Integer.MAX_VALUE,
         Duration.ZERO);
   }
@@ -257,12 +274,12 @@ public final class EngineApplication implements Application, AutoCloseable {
     node = running;
     worker.start();
     pacer.start(running);
-    relay.ifPresent(
-        started ->
-            started.start(
-                raw ->
-                    running.submit(
-                        ExecutionBlock.entry(ExecutionBlock.TRANSACTIONS_NAMESPACE, raw))));
+    relay.ifPresent(started -> started.start(raw -> submit(running, raw)));
+  }
+
+  private static CompletionStage<Boolean> submit(HotShotNode node, Bytes raw) {
+    return node.submit(ExecutionBlock.entry(ExecutionBlock.TRANSACTIONS_NAMESPACE, raw))
+        .thenApply(result -> result != SubmitResult.POOL_FULL);
   }
 
   /**

@@ -24,7 +24,7 @@ public final class EngineClient implements AutoCloseable {
             builder.engineUrl,
             Optional.of(() -> secret.token(Instant.now().getEpochSecond())),
             builder.timeout);
-    this.api = new EngineApi(engine, builder.timeout);
+    this.api = new EngineApi(engine);
     this.eth = builder.ethUrl.map(url -> new JsonRpc(http, url, Optional.empty(), builder.timeout));
   }
 
@@ -59,8 +59,7 @@ public final class EngineClient implements AutoCloseable {
     }
 
     /**
-     * Sets how long a call may take. The default is 8 s, as the Engine API specifies for executing
-     * a block. Fetching a built block may take an eighth of the timeout, but at least 1 s.
+     * Sets how long a call may take. The default is 8 s, the longest that the Engine API specifies.
      */
     public Builder timeout(Duration limit) {
       if (limit.toMillis() < 1) {

@@ -36,6 +36,9 @@ final class Follower {
 
   private BlockHeight height = BlockHeight.GENESIS;
 
+  /** The decided block that the client has rejected once during synchronization. */
+  private Optional<BlockId> rejected = Optional.empty();
+
   /**
    * Creates a follower that has not talked to the client yet.
    *
@@ -75,11 +78,14 @@ final class Follower {
   /** Records that the blocks up to a height are decided, without telling the client. */
   void record(BlockHeight decided, Optional<Carried> carried) {
     height = decided;
-    carried.ifPresent(
-        latest -> {
-          tip = latest.tip();
-          executed.values().removeIf(each -> each.number() < latest.number());
-        });
+    carried.ifPresent(latest -> tip = latest.tip());
+    Optional<Hash> kept = carried.map(latest -> latest.block().hash());
+    executed
+        .values()
+        .removeIf(
+            each ->
+                !each.carrier().height().isAfter(decided)
+                    && !kept.equals(Optional.of(each.block().hash())));
   }
 
   /** Executes the block that was just recorded, if necessary, and makes it safe. */
@@ -151,10 +157,18 @@ final class Follower {
     return client.advance(safe, settled.filter(l1 -> l1.number() < safe.number()).orElse(safe));
   }
 
-  /** The client is identified and has the parent, so a rejection shows that it has diverged. */
+  /**
+   * The client is identified and has the parent, so a rejection shows that it has diverged. One is
+   * not enough, because some clients answer INVALID to a fault of their own.
+   */
   private void requireExecuted(Status status, Carried decided) throws RpcException {
     if (status.isInvalid()) {
-      throw client.diverged(decided, client.rejection(status), Optional.empty());
+      if (rejected.equals(Optional.of(decided.block().id()))) {
+        throw client.diverged(decided, client.rejection(status), Optional.empty());
+      }
+      rejected = Optional.of(decided.block().id());
+    } else if (status.isValid() && rejected.equals(Optional.of(decided.block().id()))) {
+      rejected = Optional.empty();
     }
     require(status, decided);
   }
@@ -165,9 +179,9 @@ final class Follower {
     }
   }
 
-  /** Executes a proposed block, and returns whether the client has answered VALID. */
-  boolean execute(Carried proposed) throws RpcException {
-    return remember(proposed, client.execute(proposed.block())).isValid();
+  /** Executes a proposed block. */
+  Status execute(Carried proposed) throws RpcException {
+    return remember(proposed, client.execute(proposed.block()));
   }
 
   /** Executes a proposed block after its undecided ancestors, on a synchronized client. */

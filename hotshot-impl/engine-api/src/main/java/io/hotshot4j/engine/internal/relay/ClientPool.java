@@ -7,8 +7,7 @@ import io.hotshot4j.engine.internal.rpc.JsonRpc;
 import io.hotshot4j.engine.internal.rpc.RpcException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +23,14 @@ final class ClientPool {
   private boolean subscribed;
   private @Nullable String filter;
 
+  /** Takes the pool's transactions. */
+  interface Receiver {
+    boolean knows(Hash hash);
+
+    /** Takes a transaction, whose bytes are absent if it cannot be relayed. */
+    void accept(Hash hash, Optional<Bytes> raw);
+  }
+
   ClientPool(JsonRpc rpc) {
     this.rpc = rpc;
   }
@@ -38,15 +45,15 @@ final class ClientPool {
     }
   }
 
-  /** Passes on the pending transactions whose hashes {@code isNew} accepts. */
-  void poll(Predicate<Hash> isNew, Consumer<Bytes> found) throws RpcException {
+  /** Passes on the pending transactions that the receiver does not know. */
+  void poll(Receiver receiver) throws RpcException {
     try {
       if (!subscribed) {
-        subscribe(isNew, found);
+        subscribe(receiver);
       } else if (filter == null) {
-        list(isNew, found);
+        list(receiver);
       } else {
-        changes(filter, isNew, found);
+        changes(filter, receiver);
       }
     } catch (RpcException e) {
       subscribed = false;
@@ -54,7 +61,12 @@ final class ClientPool {
     }
   }
 
-  private void subscribe(Predicate<Hash> isNew, Consumer<Bytes> found) throws RpcException {
+  /** Makes the next poll list the whole pool. */
+  void rescan() {
+    subscribed = false;
+  }
+
+  private void subscribe(Receiver receiver) throws RpcException {
     try {
       filter = rpc.call("eth_newPendingTransactionFilter").text();
     } catch (RpcException e) {
@@ -63,7 +75,7 @@ final class ClientPool {
     }
     subscribed = true;
     try {
-      list(isNew, found); // A filter does not report what is in the pool already.
+      list(receiver); // A filter does not report what is in the pool already.
     } catch (RpcException e) {
       if (filter == null) {
         requireAnswer(e);
@@ -76,45 +88,45 @@ final class ClientPool {
     }
   }
 
-  private void changes(String id, Predicate<Hash> isNew, Consumer<Bytes> found)
-      throws RpcException {
+  private void changes(String id, Receiver receiver) throws RpcException {
     List<Json> hashes;
     try {
       hashes = rpc.call("eth_getFilterChanges", id).items();
     } catch (RpcException e) {
       requireAnswer(e);
-      subscribe(isNew, found); // The filter has expired, or the client has restarted.
+      subscribe(receiver); // The filter has expired, or the client has restarted.
       return;
     }
     for (Json item : hashes) {
       Hash hash = item.hash();
-      if (isNew.test(hash)) {
+      if (!receiver.knows(hash)) {
         Json transaction = rpc.call("eth_getTransactionByHash", hash);
         if (!transaction.isNull() && transaction.field("blockNumber").isNull()) {
-          encode(hash, transaction, found);
+          encode(hash, transaction, receiver);
         }
       }
     }
   }
 
-  private void list(Predicate<Hash> isNew, Consumer<Bytes> found) throws RpcException {
+  private void list(Receiver receiver) throws RpcException {
     List<Json> transactions = new ArrayList<>();
     for (Json account : rpc.call("txpool_content").field("pending").values()) {
       transactions.addAll(account.values());
     }
     for (Json transaction : transactions) {
       Hash hash = transaction.field("hash").hash();
-      if (isNew.test(hash)) {
-        encode(hash, transaction, found);
+      if (!receiver.knows(hash)) {
+        encode(hash, transaction, receiver);
       }
     }
   }
 
-  private static void encode(Hash hash, Json transaction, Consumer<Bytes> found) {
+  private static void encode(Hash hash, Json transaction, Receiver receiver) {
     try {
-      found.accept(RawTransactions.encode(transaction));
+      receiver.accept(hash, Optional.of(RawTransactions.encode(transaction)));
     } catch (RpcException e) {
       LOG.debug("transaction {} waits until this member leads: {}", hash, e.getMessage());
+      receiver.accept(hash, Optional.empty());
     }
   }
 

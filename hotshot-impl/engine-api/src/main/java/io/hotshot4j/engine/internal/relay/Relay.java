@@ -5,14 +5,15 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.engine.internal.rpc.JsonRpc;
 import io.hotshot4j.engine.internal.rpc.RpcException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,9 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class Relay {
   private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
   private static final long POLL_MILLIS = 40;
-  private static final int MAX_REMEMBERED = 100_000;
-  private static final long MAX_QUEUED_BYTES = 16 << 20;
-  private static final int QUEUE_OVERHEAD_BYTES = 200;
+  private static final long RESCAN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** While the client is unreachable, each queued transaction would wait for the timeout. */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -35,20 +34,17 @@ public final class Relay {
   private final ClientPool pool;
   private final ScheduledExecutorService thread;
   private final LongSupplier nanoTime;
-  private final long retryNanos;
-  private final long lifetimeNanos;
+  private final Backlog backlog;
   private final AtomicLong relayed = new AtomicLong();
+  private final AtomicBoolean sending = new AtomicBoolean();
 
-  // Guarded by this.
-  private final Map<Hash, Seen> seen = new LinkedHashMap<>();
-  private long queuedBytes;
+  /** Whether the node has had no capacity for a transaction since the pool was last listed. */
+  private final AtomicBoolean missed = new AtomicBoolean();
 
   // On the thread.
   private boolean failing;
   private long failedNanos;
-
-  /** When a transaction was first seen, and when the client last had it or was sent it. */
-  private record Seen(long firstNanos, long lastNanos) {}
+  private long rescannedNanos;
 
   /**
    * Creates a relay.
@@ -61,24 +57,50 @@ public final class Relay {
     this.pool = new ClientPool(client);
     this.thread = thread;
     this.nanoTime = nanoTime;
-    this.retryNanos = 2 * period.toNanos();
-    this.lifetimeNanos = Math.max(TimeUnit.MINUTES.toNanos(1), 10 * period.toNanos());
+    this.backlog = new Backlog(nanoTime, period);
+    this.rescannedNanos = nanoTime.getAsLong() - RESCAN_NANOS;
   }
 
-  /** Starts to pass the client's new transactions to the node. */
-  public void start(Consumer<Bytes> node) {
-    Consumer<Bytes> counted =
-        raw -> {
-          node.accept(raw);
-          relayed.incrementAndGet();
+  /**
+   * Starts to pass the client's new transactions to the node.
+   *
+   * @param node takes a transaction, and answers false if it has no capacity now
+   */
+  public void start(Function<Bytes, CompletionStage<Boolean>> node) {
+    ClientPool.Receiver receiver =
+        new ClientPool.Receiver() {
+          @Override
+          public boolean knows(Hash hash) {
+            return backlog.knows(hash);
+          }
+
+          @Override
+          public void accept(Hash hash, Optional<Bytes> raw) {
+            backlog.onInClient(hash);
+            raw.ifPresent(bytes -> node.apply(bytes).thenAccept(taken -> onSubmitted(hash, taken)));
+          }
         };
     var unused =
         thread.scheduleWithFixedDelay(
-            () -> call(() -> poll(counted)), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            () -> call(() -> poll(receiver)), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private void poll(Consumer<Bytes> node) throws RpcException {
-    pool.poll(hash -> remember(hash, Long.MAX_VALUE), node);
+  private void onSubmitted(Hash hash, boolean taken) {
+    if (taken) {
+      relayed.incrementAndGet();
+    } else {
+      backlog.forget(hash);
+      missed.set(true);
+    }
+  }
+
+  private void poll(ClientPool.Receiver receiver) throws RpcException {
+    long now = nanoTime.getAsLong();
+    if (now - rescannedNanos >= RESCAN_NANOS && missed.getAndSet(false)) {
+      rescannedNanos = now;
+      pool.rescan();
+    }
+    pool.poll(receiver);
     if (failing) {
       LOG.info("relaying transactions again");
       failing = false;
@@ -90,65 +112,47 @@ public final class Relay {
     return relayed.get();
   }
 
-  /**
-   * Sends the client a transaction of the node's pool. It is sent again if it is still pending
-   * after two periods, because a client that restarts loses its pool. Does not block.
-   */
+  /** Queues a transaction that the node has received for the client. Does not block. */
   public void offer(Bytes raw) {
-    Hash hash = RawTransactions.hash(raw);
-    long size = raw.length() + QUEUE_OVERHEAD_BYTES;
-    synchronized (this) {
-      if (!remember(hash, retryNanos) || queuedBytes + size > MAX_QUEUED_BYTES) {
-        return;
-      }
-      queuedBytes += size;
-    }
-    Bytes copy = Bytes.wrap(raw.toByteArray()); // A slice would keep its whole frame in memory.
-    thread.execute(
-        () -> {
-          call(() -> pool.add(copy));
-          synchronized (this) {
-            queuedBytes -= size;
-          }
-        });
+    backlog.add(raw);
+    send();
   }
 
-  /** Offers transactions, and returns a future that completes when the queue has been sent. */
+  /**
+   * Queues the transactions for this member's block, ahead of all others. Does not block.
+   *
+   * @return completes when they have been sent
+   */
   public CompletableFuture<Void> offerAll(List<Bytes> transactions) {
-    transactions.forEach(this::offer);
-    synchronized (this) {
-      if (queuedBytes == 0) {
-        return CompletableFuture.completedFuture(null);
-      }
-    }
-    return CompletableFuture.runAsync(() -> {}, thread);
+    CompletableFuture<Void> sent = backlog.prefer(transactions);
+    send();
+    return sent;
   }
 
   /** Returns whether the node should stop offering a transaction that no leader has included. */
   public boolean expire(Bytes raw) {
-    Hash hash = RawTransactions.hash(raw);
-    synchronized (this) {
-      Seen entry = seen.get(hash);
-      if (entry != null && nanoTime.getAsLong() - entry.firstNanos() < lifetimeNanos) {
-        return false;
-      }
-      seen.remove(hash);
-      return true;
+    return backlog.expire(RawTransactions.hash(raw));
+  }
+
+  /** Each transaction is a task of its own, so that polls get their turn. */
+  private void send() {
+    if (!backlog.isEmpty() && sending.compareAndSet(false, true)) {
+      thread.execute(
+          () -> {
+            backlog.next().ifPresent(this::send);
+            sending.set(false);
+            send();
+          });
     }
   }
 
-  /** Records a transaction and returns true, unless it was recorded less than an interval ago. */
-  private synchronized boolean remember(Hash hash, long intervalNanos) {
-    long now = nanoTime.getAsLong();
-    Seen before = seen.get(hash);
-    if (before != null && now - before.lastNanos() < intervalNanos) {
-      return false;
-    }
-    seen.put(hash, new Seen(before == null ? now : before.firstNanos(), now));
-    if (seen.size() > MAX_REMEMBERED) {
-      seen.remove(seen.keySet().iterator().next());
-    }
-    return true;
+  private void send(Backlog.Entry entry) {
+    call(
+        () -> {
+          pool.add(entry.raw());
+          backlog.onInClient(entry.hash());
+        });
+    backlog.remove(entry.hash());
   }
 
   private interface Call {

@@ -38,17 +38,11 @@ public final class JsonRpc {
 
   /** Calls a method and returns its result, which may be null. */
   public Json call(String method, @Nullable Object... parameters) throws RpcException {
-    return callWithin(timeout, method, parameters);
-  }
-
-  /** Calls a method with a timeout of its own. */
-  public Json callWithin(Duration limit, String method, @Nullable Object... parameters)
-      throws RpcException {
     long id = ids.incrementAndGet();
     long code;
     String message;
     try {
-      Json response = exchange(id, method, Arrays.asList(parameters), limit);
+      Json response = exchange(id, method, Arrays.asList(parameters));
       Json error = response.field("error");
       if (error.isNull()) {
         if (response.field("id").integer() != id) {
@@ -66,8 +60,7 @@ public final class JsonRpc {
         code, describe(method, "error " + code + ": " + Json.excerpt(message)));
   }
 
-  private Json exchange(long id, String method, Object parameters, Duration limit)
-      throws RpcException {
+  private Json exchange(long id, String method, Object parameters) throws RpcException {
     byte[] body;
     try {
       body = Json.write(Map.of("jsonrpc", "2.0", "id", id, "method", method, "params", parameters));
@@ -79,7 +72,7 @@ public final class JsonRpc {
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofByteArray(body));
     tokens.ifPresent(token -> request.header("Authorization", "Bearer " + token.get()));
-    HttpResponse<byte[]> response = http.send(request.build(), limit);
+    HttpResponse<byte[]> response = http.send(request.build(), timeout);
     int status = response.statusCode();
     if (status == UNAUTHORIZED || status == FORBIDDEN) {
       throw new RpcException(

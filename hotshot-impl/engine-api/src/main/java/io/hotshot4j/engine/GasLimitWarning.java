@@ -1,0 +1,56 @@
+package io.hotshot4j.engine;
+
+import io.hotshot4j.api.types.Genesis;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns if the gas limit permits blocks that the network cannot carry. A leader cannot trim a
+ * block, so enough large transactions in the clients' pools would stop the chain. Clients move the
+ * limit towards their own target, so every block is checked. On the worker thread.
+ */
+final class GasLimitWarning {
+  private static final Logger LOG = LoggerFactory.getLogger(GasLimitWarning.class);
+  private static final long GAS_PER_TRANSACTION = 21_000;
+  private static final long GAS_PER_ZERO_BYTE = 4;
+
+  /** EIP-7623. */
+  private static final long GAS_PER_ZERO_BYTE_FROM_PRAGUE = 10;
+
+  private static final int RESERVED_BYTES = 16 << 10;
+  private static final int RESERVED_ENTRIES = 4;
+
+  private final Genesis genesis;
+  private final ForkSchedule forks;
+  private boolean warned;
+
+  GasLimitWarning(Genesis genesis, ForkSchedule forks) {
+    this.genesis = genesis;
+    this.forks = forks;
+  }
+
+  /** Returns the highest gas limit with which every block fits. */
+  long highestSafeLimit(Fork fork) {
+    long perByte = fork == Fork.CANCUN ? GAS_PER_ZERO_BYTE : GAS_PER_ZERO_BYTE_FROM_PRAGUE;
+    return Math.max(
+        0,
+        Math.min(
+            perByte * (genesis.maxBlockBytes() - RESERVED_BYTES),
+            GAS_PER_TRANSACTION * (genesis.maxTransactions() - RESERVED_ENTRIES)));
+  }
+
+  void check(ExecutionBlock block) {
+    long safe = highestSafeLimit(forks.at(block.timestamp()));
+    if (!warned && block.fields().gasLimit() > safe) {
+      warned = true;
+      LOG.warn(
+          "the gas limit permits blocks that are too large: it is {}, and the network carries {}"
+              + " bytes and {} entries. Any user can stop the chain by filling a block with data."
+              + " Set the gas limit target of all execution clients to at most {}",
+          block.fields().gasLimit(),
+          genesis.maxBlockBytes(),
+          genesis.maxTransactions(),
+          safe);
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package io.hotshot4j.engine.internal.relay;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * The transactions that the client has yet to be sent, and those that it has had. Any peer can fill
+ * the queue, because the node applies its quotas later. The transactions for a block have passed
+ * the quotas, so they have a queue of their own that goes first. Thread-safe.
+ */
+final class Backlog {
+  private static final int MAX_REMEMBERED = 100_000;
+  private static final long MAX_QUEUED_BYTES = 16 << 20;
+  private static final int ENTRY_OVERHEAD_BYTES = 200;
+
+  private final LongSupplier nanoTime;
+  private final long retryNanos;
+  private final long lifetimeNanos;
+  private final Map<Hash, Seen> seen = new LinkedHashMap<>();
+  private final Map<Hash, Bytes> queued = new LinkedHashMap<>();
+  private final Map<Hash, Bytes> preferred = new LinkedHashMap<>();
+  private CompletableFuture<Void> preferredSent = CompletableFuture.completedFuture(null);
+  private long queuedBytes;
+
+  record Entry(Hash hash, Bytes raw) {}
+
+  /** When a transaction was first seen, and when the client may have lost it. */
+  private record Seen(long firstNanos, long retryNanos) {}
+
+  Backlog(LongSupplier nanoTime, Duration period) {
+    this.nanoTime = nanoTime;
+    this.retryNanos = 2 * period.toNanos();
+    this.lifetimeNanos = Math.max(TimeUnit.MINUTES.toNanos(1), 10 * period.toNanos());
+  }
+
+  /** Queues a transaction, unless the client has had it lately or the queue is full. */
+  void add(Bytes raw) {
+    Hash hash = RawTransactions.hash(raw);
+    synchronized (this) {
+      if (isDue(hash) && !queued.containsKey(hash) && queuedBytes + size(raw) <= MAX_QUEUED_BYTES) {
+        // A slice would keep its whole frame in memory.
+        queued.put(hash, Bytes.wrap(raw.toByteArray()));
+        queuedBytes += size(raw);
+      }
+    }
+  }
+
+  /** Replaces the preferred transactions, and returns a future for when they have been sent. */
+  CompletableFuture<Void> prefer(List<Bytes> transactions) {
+    Map<Hash, Bytes> byHash = new LinkedHashMap<>();
+    transactions.forEach(raw -> byHash.put(RawTransactions.hash(raw), raw));
+    synchronized (this) {
+      byHash.keySet().removeIf(hash -> !isDue(hash));
+      preferred.clear();
+      preferred.putAll(byHash);
+      preferredSent =
+          preferred.isEmpty() ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
+      return preferredSent;
+    }
+  }
+
+  /** A client that restarts loses its pool, so what is still pending is sent again. */
+  private boolean isDue(Hash hash) {
+    Seen entry = seen.get(hash);
+    return entry == null || nanoTime.getAsLong() - entry.retryNanos() >= 0;
+  }
+
+  private static long size(Bytes raw) {
+    return raw.length() + ENTRY_OVERHEAD_BYTES;
+  }
+
+  synchronized boolean isEmpty() {
+    return preferred.isEmpty() && queued.isEmpty();
+  }
+
+  /** Returns the transaction to send next. It stays queued until it is removed. */
+  synchronized Optional<Entry> next() {
+    return (preferred.isEmpty() ? queued : preferred)
+        .entrySet().stream().findFirst().map(first -> new Entry(first.getKey(), first.getValue()));
+  }
+
+  void remove(Hash hash) {
+    CompletableFuture<Void> done;
+    synchronized (this) {
+      Bytes raw = queued.remove(hash);
+      queuedBytes -= raw == null ? 0 : size(raw);
+      preferred.remove(hash);
+      if (!preferred.isEmpty()) {
+        return;
+      }
+      done = preferredSent;
+    }
+    done.complete(null);
+  }
+
+  synchronized boolean knows(Hash hash) {
+    return seen.containsKey(hash);
+  }
+
+  /** Records that the client has a transaction, or has just been sent it. */
+  synchronized void onInClient(Hash hash) {
+    remember(hash, nanoTime.getAsLong() + retryNanos);
+  }
+
+  synchronized void forget(Hash hash) {
+    seen.remove(hash);
+  }
+
+  /** Forgets a transaction and returns true if it is old. An unknown one is new. */
+  synchronized boolean expire(Hash hash) {
+    Seen entry = seen.get(hash);
+    long now = nanoTime.getAsLong();
+    if (entry == null) {
+      remember(hash, now);
+    } else if (now - entry.firstNanos() >= lifetimeNanos) {
+      seen.remove(hash);
+      return true;
+    }
+    return false;
+  }
+
+  private void remember(Hash hash, long retryAtNanos) {
+    Seen before = seen.get(hash);
+    seen.put(
+        hash, new Seen(before == null ? nanoTime.getAsLong() : before.firstNanos(), retryAtNanos));
+    if (seen.size() > MAX_REMEMBERED) {
+      seen.remove(seen.keySet().iterator().next());
+    }
+  }
+}
