@@ -18,6 +18,10 @@ final class EngineApi {
   private static final String FORK_CHOICE = "engine_forkchoiceUpdatedV3";
   private static final int PAYLOAD_ID_LENGTH = 8;
   private static final long INVALID_FORK_CHOICE = -38002;
+  private static final long TOO_DEEP_REORG = -38006;
+
+  /** Besu answers INVALID with this reason for a block that it could not execute. */
+  private static final String MISSING_STATE = "Unable to process block because parent world state";
 
   private final JsonRpc rpc;
 
@@ -62,7 +66,8 @@ final class EngineApi {
     }
 
     boolean isInvalid() {
-      return name.equals("INVALID") || name.equals("INVALID_BLOCK_HASH");
+      return (name.equals("INVALID") || name.equals("INVALID_BLOCK_HASH"))
+          && !error.startsWith(MISSING_STATE);
     }
 
     @Override
@@ -134,6 +139,9 @@ final class EngineApi {
     try {
       return Status.about(choice.head().hash(), update(choice, null).field("payloadStatus"));
     } catch (RpcException e) {
+      if (e.code().orElse(0) == TOO_DEEP_REORG) {
+        throw new RpcException(e.getMessage() + "; start Geth with --engine.maxreorgdepth=0");
+      }
       if (e.code().orElse(0) != INVALID_FORK_CHOICE) {
         throw e;
       }

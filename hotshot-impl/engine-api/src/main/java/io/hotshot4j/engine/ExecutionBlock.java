@@ -35,9 +35,7 @@ public final class ExecutionBlock {
     this.requests = List.copyOf(requests);
     List<Hash> blobs = new ArrayList<>();
     for (Bytes transaction : transactions) {
-      if (transaction.isEmpty()) {
-        throw new DecodeException("a transaction is empty");
-      }
+      RawTransactions.requireEnvelope(transaction);
       blobs.addAll(RawTransactions.blobHashes(transaction));
     }
     this.blobHashes = List.copyOf(blobs);

@@ -175,7 +175,14 @@ final class Follower {
 
   private static void require(Status status, Carried block) throws RpcException {
     if (!status.isValid()) {
-      throw new RpcException("the client answers " + status + " for " + block.block());
+      throw new RpcException(
+          "the client answers %s for %s%s"
+              .formatted(
+                  status,
+                  block.block(),
+                  status.name().equals("SYNCING")
+                      ? "; if that lasts, set its sync mode to full"
+                      : ""));
     }
   }
 

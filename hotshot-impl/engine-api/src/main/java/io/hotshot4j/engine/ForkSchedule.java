@@ -69,13 +69,16 @@ public final class ForkSchedule {
     for (String key : config.keys()) {
       // Geth and Besu both ignore the case of these names.
       String name = key.toLowerCase(Locale.ROOT);
-      if (name.matches("(cancun|prague|osaka|amsterdam)time") && !config.field(key).isNull()) {
-        times.put(name, config.field(key).integer());
+      if (config.field(key).isNull()) {
+        continue;
       }
-    }
-    if (times.containsKey("amsterdamtime")) {
-      throw new IllegalArgumentException(
-          "it has 'amsterdamTime', but the supported forks are Cancun, Prague and Osaka");
+      if (name.matches("(cancun|prague|osaka)time")) {
+        times.put(name, config.field(key).integer());
+      } else if (name.endsWith("time") && !name.matches("(shanghai|bpo1|bpo2)time")) {
+        throw new IllegalArgumentException(
+            "it has '%s', but the supported forks are Cancun, Prague, Osaka, BPO1 and BPO2"
+                .formatted(Json.excerpt(key)));
+      }
     }
     long cancun = times.getOrDefault("cancuntime", NEVER);
     if (cancun == NEVER || cancun != 0 && cancun > seconds(genesis.field("timestamp"))) {

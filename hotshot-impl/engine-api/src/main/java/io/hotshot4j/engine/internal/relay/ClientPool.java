@@ -100,11 +100,22 @@ final class ClientPool {
     for (Json item : hashes) {
       Hash hash = item.hash();
       if (!receiver.knows(hash)) {
-        Json transaction = rpc.call("eth_getTransactionByHash", hash);
-        if (!transaction.isNull() && transaction.field("blockNumber").isNull()) {
-          encode(hash, transaction, receiver);
-        }
+        fetch(hash, receiver);
       }
+    }
+  }
+
+  private void fetch(Hash hash, Receiver receiver) throws RpcException {
+    Json transaction;
+    try {
+      transaction = rpc.call("eth_getTransactionByHash", hash);
+    } catch (RpcException e) {
+      requireAnswer(e);
+      rescan(); // While Geth builds its index, a transaction that has left the pool is an error.
+      return;
+    }
+    if (!transaction.isNull() && transaction.field("blockNumber").isNull()) {
+      encode(hash, transaction, receiver);
     }
   }
 

@@ -31,6 +31,17 @@ public final class RawTransactions {
     return Hash.of(hash);
   }
 
+  /**
+   * Throws unless a transaction starts with a type or is an RLP list. Besu also unwraps one from an
+   * RLP string, which Geth rejects, so a faulty leader could use that form to split them.
+   */
+  public static void requireEnvelope(Bytes raw) throws DecodeException {
+    int first = raw.isEmpty() ? 0 : Byte.toUnsignedInt(raw.get(0));
+    if (first == 0 || first >= Rlp.STRING && first < Rlp.LIST) {
+      throw new DecodeException("a transaction must start with its type or be an RLP list");
+    }
+  }
+
   /** Returns the versioned hashes of a transaction's blobs; most transactions have none. */
   public static List<Hash> blobHashes(Bytes raw) throws DecodeException {
     if (raw.isEmpty() || raw.get(0) != BLOB) {
@@ -61,6 +72,19 @@ public final class RawTransactions {
     if (type == BLOB || type > SET_CODE) {
       throw new RpcException("transactions of type " + type + " are not relayed");
     }
+    Hash expected = transaction.field("hash").hash();
+    Json given = transaction.field("raw"); // Besu has this, but omits a pending authorizationList.
+    Bytes raw =
+        !given.isNull() && hash(given.bytes()).equals(expected)
+            ? given.bytes()
+            : fromFields(transaction, type);
+    if (!hash(raw).equals(expected)) {
+      throw new RpcException("the transaction's fields do not match its hash");
+    }
+    return raw;
+  }
+
+  private static Bytes fromFields(Json transaction, long type) throws RpcException {
     List<Bytes> fields = new ArrayList<>();
     if (type != LEGACY) {
       addNumbers(fields, transaction, "chainId");
@@ -82,14 +106,9 @@ public final class RawTransactions {
     }
     addSignature(fields, transaction, type != LEGACY);
     Bytes list = Rlp.list(fields);
-    Bytes raw =
-        type == LEGACY
-            ? list
-            : new CanonicalWriter(1 + list.length()).u8((int) type).raw(list).toBytes();
-    if (!hash(raw).equals(transaction.field("hash").hash())) {
-      throw new RpcException("the transaction's fields do not match its hash");
-    }
-    return raw;
+    return type == LEGACY
+        ? list
+        : new CanonicalWriter(1 + list.length()).u8((int) type).raw(list).toBytes();
   }
 
   private static Bytes accessList(Json list) throws RpcException {

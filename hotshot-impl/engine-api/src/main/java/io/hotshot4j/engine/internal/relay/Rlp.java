@@ -10,8 +10,8 @@ import java.util.List;
 /** The part of Ethereum's RLP encoding that transactions need. */
 final class Rlp {
   private static final int SHORT = 55;
-  private static final int STRING = 0x80;
-  private static final int LIST = 0xc0;
+  static final int STRING = 0x80;
+  static final int LIST = 0xc0;
 
   private Rlp() {}
 
