@@ -1,7 +1,9 @@
 package io.hotshot4j.examples.sequencer.demo;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -30,6 +34,7 @@ public final class Demo {
   private final Path bin;
   private final DemoFiles files;
   private final PrintWriter out;
+  private final Set<String> logged = ConcurrentHashMap.newKeySet();
   private volatile boolean stopping;
 
   /**
@@ -77,14 +82,7 @@ public final class Demo {
    * @return the first of those further ports
    */
   public int network(String name, Optional<Integer> port, int more) {
-    if (files.started().stream().anyMatch(process -> process.handle().isPresent())) {
-      throw new DemoException("the demo is already running; stop it with: examples/demo down");
-    }
-    files.clear();
-    int count = NODES + 1 + more;
-    int base =
-        port.map(first -> Ports.requireFree(first, count))
-            .orElseGet(() -> Ports.firstOfFree(Math.max(PORTS, count)));
+    int base = begin(port, NODES + 1 + more);
     start(
         "cdn-server",
         base,
@@ -96,6 +94,20 @@ public final class Demo {
     awaitReady(nodes);
     printUrls(nodes);
     return base + NODES + 1;
+  }
+
+  /**
+   * Checks that no demo is running, and returns the first of {@code count} consecutive free ports.
+   *
+   * @param port the first port; empty to find free ones
+   */
+  public int begin(Optional<Integer> port, int count) {
+    if (files.started().stream().anyMatch(process -> process.handle().isPresent())) {
+      throw new DemoException("the demo is already running; stop it with: examples/demo down");
+    }
+    files.clear();
+    return port.map(first -> Ports.requireFree(first, count))
+        .orElseGet(() -> Ports.firstOfFree(Math.max(PORTS, count)));
   }
 
   /** Returns clients for the sequencers that were started. */
@@ -189,7 +201,7 @@ public final class Demo {
   }
 
   /** Starts an additional process, which is logged and stopped like the others. */
-  public void start(
+  public Process start(
       String name,
       int port,
       Path program,
@@ -202,17 +214,34 @@ public final class Demo {
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().putAll(environment);
+    File log = files.log(name).toFile();
     try {
       Process process =
           builder
-              .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
+              .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
               .redirectErrorStream(true)
-              .redirectOutput(files.log(name).toFile())
+              .redirectOutput(logged.add(name) ? Redirect.to(log) : Redirect.appendTo(log))
               .start();
       files.add(Started.of(name, process, port));
+      return process;
     } catch (IOException e) {
       throw new DemoException("cannot start " + program + ": " + e.getMessage(), e);
     }
+  }
+
+  /** Removes a process that has exited from the list, so that it can be started again. */
+  public void remove(String name) {
+    files.remove(name);
+  }
+
+  /** Returns the log of a process. A restarted process appends to it. */
+  public Path log(String name) {
+    return files.log(name);
+  }
+
+  /** Fails with the end of its log if a process has exited. */
+  public void requireAlive() {
+    requireAlive(files.started());
   }
 
   private void awaitReady(List<NodeClient> nodes) {

@@ -45,6 +45,16 @@ final class DemoFiles {
     }
   }
 
+  void remove(String name) {
+    List<String> others =
+        started().stream().filter(each -> !each.name().equals(name)).map(Started::toLine).toList();
+    try {
+      Files.write(list(), others);
+    } catch (IOException e) {
+      throw new DemoException("cannot write " + list() + ": " + e, e);
+    }
+  }
+
   void clear() {
     try {
       Directories.create(directory());
