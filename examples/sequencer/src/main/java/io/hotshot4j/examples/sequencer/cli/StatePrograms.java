@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 
 /** Dispatches subcommands such as {@code sequencer inspect}. */
@@ -20,18 +21,23 @@ final class StatePrograms {
    * @return its exit code, or nothing if none is named
    */
   static Optional<Integer> run(List<String> arguments, Map<String, String> environment) {
+    return run(arguments, environment, program -> program);
+  }
+
+  /** The same, after adapting the command line. */
+  static Optional<Integer> run(
+      List<String> arguments, Map<String, String> environment, UnaryOperator<CommandLine> adapt) {
     if (arguments.isEmpty()) {
       return Optional.empty();
     }
     if (arguments.get(0).equals("members")) {
       return Optional.of(
-          MembersProgram.run(
-              arguments.subList(1, arguments.size()), environment, program -> program));
+          MembersProgram.run(arguments.subList(1, arguments.size()), environment, adapt));
     }
     OutputStream out = new FileOutputStream(FileDescriptor.out);
     String[] rest = arguments.subList(1, arguments.size()).toArray(new String[0]);
     return commandLine(arguments.get(0), environment, System.in, out)
-        .map(program -> program.execute(rest));
+        .map(program -> adapt.apply(program).execute(rest));
   }
 
   /** The program of a name. */

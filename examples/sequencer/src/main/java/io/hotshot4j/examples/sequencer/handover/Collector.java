@@ -69,6 +69,7 @@ final class Collector {
   private final Hash genesis;
   private final EpochHistory epochs;
   private final Function<Epoch, Optional<EthereumCommittee>> committees;
+  private final Function<Block, Optional<Hash>> roots;
   private final EthereumKey key;
   private final SignatureFile file;
   private final Inbox inbox;
@@ -99,10 +100,12 @@ final class Collector {
    * Creates a collector.
    *
    * @param committees gives an epoch's committee, or empty if its addresses are not known yet
+   * @param roots gives the root of the tree below an ending block, or empty if it is not known yet
    */
   Collector(
       EpochHistory epochs,
       Function<Epoch, Optional<EthereumCommittee>> committees,
+      Function<Block, Optional<Hash>> roots,
       EthereumKey key,
       SignatureFile file,
       Inbox inbox,
@@ -111,6 +114,7 @@ final class Collector {
     this.genesis = epochs.latest().genesis().hash();
     this.epochs = epochs;
     this.committees = committees;
+    this.roots = roots;
     this.key = key;
     this.file = file;
     this.inbox = inbox;
@@ -174,9 +178,7 @@ final class Collector {
     ticksLeft = 0;
   }
 
-  /**
-   * Starts on an end with the stored signatures and this node's own, if both committees are known.
-   */
+  /** Starts on an end with the stored signatures and this node's own, if its state is known. */
   private void begin(Epoch end) {
     Optional<EthereumCommittee> signers = committees.apply(end);
     if (signers.isPresent() && !signers.get().canSign()) {
@@ -187,9 +189,12 @@ final class Collector {
     if (signers.isEmpty() || next.isEmpty()) {
       return;
     }
-    // The header of an ending block always has the current root, so no other block is needed.
     Block block = membership(end.next()).root();
-    FinalizedState state = FinalizedState.at(block, block.header().stateCommitment(), next.get());
+    Optional<Hash> root = roots.apply(block);
+    if (root.isEmpty()) {
+      return;
+    }
+    FinalizedState state = FinalizedState.at(block, root.get(), next.get());
     StateCertificate certificate = new StateCertificate(genesis, state, signers.get());
     file.take(end).forEach(certificate::add);
     Optional<EthereumSignature> own =

@@ -2,8 +2,10 @@ package io.hotshot4j.examples.sequencer.handover;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.ethereum.EthereumCommittee;
 import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.transport.Transport;
@@ -57,15 +59,18 @@ public final class Handovers implements AutoCloseable {
    * Starts, after the engine has.
    *
    * @param committees gives an epoch's committee, or empty if its addresses are not known yet
+   * @param roots gives the root of the tree below an ending block, or empty if it is not known yet
    */
   public void begin(
       EpochHistory epochs,
       Function<Epoch, Optional<EthereumCommittee>> committees,
+      Function<Block, Optional<Hash>> roots,
       EthereumKey key) {
     if (epochs.latest().genesis().availability().isDispersed()) {
       return;
     }
-    Collector begun = new Collector(epochs, committees, key, file, inbox, transport, new Random());
+    Collector begun =
+        new Collector(epochs, committees, roots, key, file, inbox, transport, new Random());
     collector = Optional.of(begun);
     thread.scheduleWithFixedDelay(() -> tick(begun), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }

@@ -21,6 +21,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.jetty.server.Server;
 
@@ -55,6 +56,15 @@ public final class ApiServer implements AutoCloseable {
    * @throws ApiServerException if the address or port cannot be bound, or a file not be used
    */
   public static ApiServer start(ApiSettings settings, ChainReader chain, NodeGateway node) {
+    return start(settings, chain, node, Optional.empty());
+  }
+
+  /** The same for a node that may execute blocks. */
+  public static ApiServer start(
+      ApiSettings settings,
+      ChainReader chain,
+      NodeGateway node,
+      Optional<? extends ExecutionApi> execution) {
     Guards guards = Guards.open(settings.access());
     AtomicBoolean closing = new AtomicBoolean();
     LivePage page = new LivePage(node);
@@ -62,7 +72,13 @@ public final class ApiServer implements AutoCloseable {
     BlockAnswers answers = new BlockAnswers(decided);
     Streams streams =
         new Streams(decided, answers, settings.trustedProxies(), settings.pageOrigins());
-    Submission submission = new Submission(node, chain, guards, settings.trustedProxies());
+    Submission submission =
+        new Submission(
+            node,
+            chain,
+            guards,
+            settings.trustedProxies(),
+            execution.map(ExecutionApi::submitRefusal));
     Javalin server =
         Javalin.create(
             config -> {
@@ -85,7 +101,8 @@ public final class ApiServer implements AutoCloseable {
               Lasting lasting = new Lasting(node);
               new Availability(decided, answers, lasting, large).register(config.routes, BASE);
               streams.register(config.routes, BASE);
-              new Proofs(decided, answers, lasting, large).register(config.routes, BASE);
+              new Proofs(decided, answers, lasting, large, execution.isEmpty())
+                  .register(config.routes, BASE);
               new NamespaceRange(decided, large).register(config.routes, BASE);
               new HeaderWindow(decided, answers).register(config.routes, BASE);
               new Explorer(decided, large).register(config.routes, BASE);
@@ -97,6 +114,7 @@ public final class ApiServer implements AutoCloseable {
               new EpochRoutes(decided, node, large).register(config.routes, BASE);
               new EspressoRoutes(decided, answers, node, large).register(config.routes, streams);
               new Operations(node, settings.version()).register(config.routes, BASE);
+              execution.ifPresent(it -> it.register(config.routes, BASE, chain, node));
               page.register(config.routes);
               QueryErrors.register(config.routes, closing::get);
             });

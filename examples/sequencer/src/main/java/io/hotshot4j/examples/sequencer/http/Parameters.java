@@ -7,10 +7,11 @@ import io.javalin.http.Context;
 import org.jspecify.annotations.Nullable;
 
 /** Path parameters; every fault names the parameter and what is allowed. */
-final class Parameters {
+public final class Parameters {
   private Parameters() {}
 
-  static long height(Context context, String name) {
+  /** Returns a path parameter that is a height or another count of blocks. */
+  public static long height(Context context, String name) {
     return height(context.pathParam(name), name);
   }
 

@@ -22,18 +22,26 @@ final class Proofs {
   private final BlockAnswers answers;
   private final Lasting lasting;
   private final Throttle large;
+  private final boolean headersHaveRoots;
 
   /**
    * With what they are about.
    *
    * @param lasting marks what never changes
    * @param large bounds answers for which a whole payload is read
+   * @param headersHaveRoots false if only finalized states have the root of the block tree
    */
-  Proofs(Chain chain, BlockAnswers answers, Lasting lasting, Throttle large) {
+  Proofs(
+      Chain chain,
+      BlockAnswers answers,
+      Lasting lasting,
+      Throttle large,
+      boolean headersHaveRoots) {
     this.chain = chain;
     this.answers = answers;
     this.lasting = lasting;
     this.large = large;
+    this.headersHaveRoots = headersHaveRoots;
   }
 
   void register(RoutesConfig routes, String base) {
@@ -109,7 +117,7 @@ final class Proofs {
     ArchivedBlock block = chain.block(key);
     chain.requireProvable(key);
     BlockProof proof = chain.reader().proofOf(key, height);
-    if (!proof.verify(block.block().leaf(), below.block())) {
+    if (headersHaveRoots && !proof.verify(block.block().leaf(), below.block())) {
       throw ApiError.notFound(
           "no_root",
           "block %s has no block tree root (its leader was late); use another height above %s"

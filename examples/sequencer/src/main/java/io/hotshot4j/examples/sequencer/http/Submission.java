@@ -68,12 +68,19 @@ final class Submission {
 
   private final NodeGateway node;
   private final Optional<SubmitTokens> tokens;
+  private final Optional<ApiError> refusal;
   private final DirectRoutes direct;
   private final Waiters waiters;
   private final List<String> paths = new ArrayList<>();
 
-  /** Takes transactions from everybody, or from those who have a token. */
-  Submission(NodeGateway node, ChainReader chain, Guards guards, TrustedProxies proxies) {
+  /** Takes transactions from everybody, from those who have a token, or if refused, from nobody. */
+  Submission(
+      NodeGateway node,
+      ChainReader chain,
+      Guards guards,
+      TrustedProxies proxies,
+      Optional<String> refusal) {
+    this.refusal = refusal.map(why -> ApiError.notFound("no_submissions", why));
     this.node = node;
     this.tokens = guards.tokens();
     this.direct = new DirectRoutes(proxies, guards.tls().isPresent());
@@ -233,6 +240,9 @@ final class Submission {
 
   /** Checks everything that the head of a request shows. */
   private Admitted admit(Exchange exchange) {
+    if (refusal.isPresent()) {
+      throw refusal.get();
+    }
     Optional<String> submitter = tokens.map(known -> submitter(exchange, known));
     @Nullable String encoding = exchange.header("Content-Encoding");
     if (encoding != null && !encoding.equalsIgnoreCase("identity")) {

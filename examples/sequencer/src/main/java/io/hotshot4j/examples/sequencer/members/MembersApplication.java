@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,8 +40,8 @@ import org.slf4j.LoggerFactory;
 public class MembersApplication implements DispersedApplication {
   private static final Logger LOG = LoggerFactory.getLogger(MembersApplication.class);
 
-  /** The state after an undecided block. */
-  private record State(@Nullable Object tree, MembersState members) {}
+  /** The state after an undecided block; the inner one is the tree or the executor's. */
+  private record State(@Nullable Object inner, MembersState members) {}
 
   private final SequencerApplication blocks;
   private final StoredMembers stored;
@@ -69,7 +70,7 @@ public class MembersApplication implements DispersedApplication {
   }
 
   @Override
-  public final BlockHeight onStart(BlockHeight lastDecided) {
+  public BlockHeight onStart(BlockHeight lastDecided) {
     BlockHeight height = blocks.onStart(lastDecided);
     if (height.value() == 0) {
       resume(new StoredMembers.At(0, MembersState.of(epochs.latest().genesis())));
@@ -118,30 +119,48 @@ public class MembersApplication implements DispersedApplication {
     return state.reference() instanceof State known ? known.members() : decided.state();
   }
 
-  private static StateRef treeOf(StateRef state) {
+  static StateRef innerOf(StateRef state) {
     return new StateRef(
-        state.commitment(), state.reference() instanceof State known ? known.tree() : null);
+        state.commitment(), state.reference() instanceof State known ? known.inner() : null);
+  }
+
+  static StateRef combined(StateRef inner, MembersState members) {
+    return new StateRef(inner.commitment(), new State(inner.reference(), members));
+  }
+
+  /** Applies a validation to the parent's state, unless a snapshot has the block's already. */
+  final MembersState membersAfter(
+      Block block, StateRef parentState, UnaryOperator<MembersState> validation) {
+    MembersState parent = membersOf(parentState);
+    return block.height().value() <= decided.height() && parent == decided.state()
+        ? parent
+        : validation.apply(parent);
+  }
+
+  /** Builds the payload and its state commitment. */
+  CompletionStage<BlockDraft> draft(BuildContext context, BlockStamp stamp) {
+    return blocks.build(context);
   }
 
   @Override
   public final CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
     MembersState parent = membersOf(context.parentState());
     Bytes part = stamp.end().map(parent::ending).orElseGet(() -> members.partAfter(parent, stamp));
-    return blocks
-        .build(
+    return draft(
             new BuildContext(
                 context.view(),
                 context.parent(),
-                treeOf(context.parentState()),
+                innerOf(context.parentState()),
                 context.pending(),
                 context.maxTransactions(),
                 context.maxPayloadBytes(),
-                context.timeLeft()))
+                context.timeLeft()),
+            stamp)
         .thenApply(draft -> new BlockDraft(draft.payload(), draft.stateCommitment(), part));
   }
 
   @Override
-  public final CompletionStage<Verdict> validate(ProposedBlock block) {
+  public CompletionStage<Verdict> validate(ProposedBlock block) {
     String orderError = NamespaceTree.orderError(block.payload());
     return orderError.isEmpty()
         ? validateHeader(block.block(), block.parentState())
@@ -150,17 +169,14 @@ public class MembersApplication implements DispersedApplication {
 
   @Override
   public final CompletionStage<Verdict> validateHeader(Block block, StateRef parentState) {
-    Verdict verdict = blocks.treeVerdict(block, treeOf(parentState));
+    Verdict verdict = blocks.treeVerdict(block, innerOf(parentState));
     if (verdict instanceof Verdict.Accepted accepted) {
       StateRef tree = accepted.state();
-      MembersState parent = membersOf(parentState);
+      boolean repeatsState = tree.commitment().equals(parentState.commitment());
       try {
         MembersState after =
-            block.height().value() <= decided.height() && parent == decided.state()
-                ? parent
-                : parent.validate(block, tree.commitment().equals(parentState.commitment()));
-        verdict =
-            Verdict.accept(new StateRef(tree.commitment(), new State(tree.reference(), after)));
+            membersAfter(block, parentState, parent -> parent.validate(block, repeatsState));
+        verdict = Verdict.accept(combined(tree, after));
       } catch (ChangeException e) {
         verdict = Verdict.reject(String.valueOf(e.getMessage()));
       }
@@ -169,7 +185,7 @@ public class MembersApplication implements DispersedApplication {
   }
 
   @Override
-  public final CompletionStage<Void> onDecide(DecidedBlock block) {
+  public CompletionStage<Void> onDecide(DecidedBlock block) {
     apply(block.block());
     return blocks.onDecide(block);
   }
@@ -221,12 +237,12 @@ public class MembersApplication implements DispersedApplication {
   }
 
   @Override
-  public final long quotaKey(Transaction transaction) {
+  public long quotaKey(Transaction transaction) {
     return blocks.quotaKey(transaction);
   }
 
   @Override
-  public final Optional<String> objectionTo(Transaction transaction) {
+  public Optional<String> objectionTo(Transaction transaction) {
     return blocks.objectionTo(transaction);
   }
 }

@@ -170,7 +170,7 @@ final class MembersState {
    *     fallback block does. Only such a block may omit the summary, and no snapshot is taken at it
    */
   MembersState validate(Block block, boolean repeatsState) {
-    boolean isBare = block.header().application().isEmpty() && block.header().end().isEmpty();
+    boolean isBare = isBare(block);
     if (repeatsState && !isBare) {
       throw ChangeException.invalid("a block that repeats its parent's state must change nothing");
     }
@@ -178,6 +178,18 @@ final class MembersState {
       throw ChangeException.invalid("the header must repeat the number and hash of the change");
     }
     return after(block, true);
+  }
+
+  /**
+   * Like {@link #validate}, for a chain whose blocks are executed. There every block without a
+   * payload repeats its parent's state, so such a block may either be bare or change the members.
+   */
+  MembersState validateExecuted(Block block) {
+    return validate(block, isBare(block) && block.header().payloadLength() == 0);
+  }
+
+  private static boolean isBare(Block block) {
+    return block.header().application().isEmpty() && block.header().end().isEmpty();
   }
 
   /** Returns the state after a decided block, whose signatures a quorum has verified. */

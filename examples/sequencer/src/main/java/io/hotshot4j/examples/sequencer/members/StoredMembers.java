@@ -76,6 +76,7 @@ public final class StoredMembers {
         }
       }
       // The engine's fallback blocks repeat their parent's state commitment and have no summary.
+      // A bare block that changes the commitment shows that the epoch is untouched.
       for (long at = height; at > from.height(); at--) {
         BlockHeader header = block(at).header();
         if (!header.application().isEmpty()) {

@@ -10,6 +10,7 @@ import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.internal.app.BlockArchive;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -22,6 +23,7 @@ final class DecideLog implements BlockArchive {
   private final BlockArchive archive;
   private final Activity activity;
   private final Consumer<String> waitingFor;
+  private final Optional<Execution.Run> run;
 
   // By the thread of the application.
   private final CatchUp catchUp = new CatchUp();
@@ -31,8 +33,14 @@ final class DecideLog implements BlockArchive {
    * Before an archive.
    *
    * @param waitingFor told what a node that is starting waits for
+   * @param run logs the blocks instead, on a node that executes them
    */
-  DecideLog(BlockArchive archive, Activity activity, Consumer<String> waitingFor) {
+  DecideLog(
+      BlockArchive archive,
+      Activity activity,
+      Consumer<String> waitingFor,
+      Optional<Execution.Run> run) {
+    this.run = run;
     this.archive = archive;
     this.activity = activity;
     this.waitingFor = waitingFor;
@@ -77,7 +85,11 @@ final class DecideLog implements BlockArchive {
 
   @Override
   public CompletionStage<Void> add(DecidedBlock block) {
-    log(block.block());
+    if (run.isPresent() && block.height().value() > stored) {
+      run.get().log(block);
+    } else if (run.isEmpty() || block.height().value() < stored) {
+      log(block.block());
+    }
     activity.decided(block.block(), block.proof());
     return archive.add(block);
   }

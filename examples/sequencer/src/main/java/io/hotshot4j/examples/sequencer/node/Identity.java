@@ -30,9 +30,14 @@ import org.slf4j.LoggerFactory;
 record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean hasStorage) {
   private static final Logger LOG = LoggerFactory.getLogger(Identity.class);
 
-  static Identity of(SequencerSettings settings, Optional<StateDirectory> state) {
+  /** Finds the identity of a node, which {@code executes} if it has an {@link Execution}. */
+  static Identity of(SequencerSettings settings, Optional<StateDirectory> state, boolean executes) {
     Optional<Genesis> stored = state.flatMap(StateDirectory::genesis);
     Optional<Genesis> given = settings.genesis().map(GenesisFile::read);
+    stored.ifPresent(
+        it -> ExecutedChain.require(executes, it, "the state directory " + state.get().path()));
+    given.ifPresent(
+        it -> ExecutedChain.require(executes, it, "the genesis file " + settings.genesis().get()));
     if (stored.isPresent() && given.isPresent() && !stored.equals(given)) {
       throw new SequencerException(
           ("the state directory %s belongs to the network with genesis %s, but %s"
@@ -53,6 +58,10 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
               + state.get().path()
               + " holds consensus state but no genesis.json: pass the network's genesis file with"
               + " --genesis, or copy genesis.json from another node");
+    }
+    if (genesis.isEmpty() && executes) {
+      throw new SequencerException(
+          "a new node of an EVM chain needs the chain's genesis file: pass it with --genesis");
     }
     if (genesis.isEmpty() && settings.network().cdn().isEmpty()) {
       throw new SequencerException(

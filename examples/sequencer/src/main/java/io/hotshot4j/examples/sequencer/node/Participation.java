@@ -5,13 +5,16 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.handover.Handovers;
 import io.hotshot4j.examples.sequencer.live.WatchedTransport;
+import io.hotshot4j.examples.sequencer.members.ExecutingMembersApplication;
 import io.hotshot4j.examples.sequencer.members.Members;
 import io.hotshot4j.examples.sequencer.members.MembersApplication;
 import io.hotshot4j.examples.sequencer.members.Roster;
@@ -69,6 +72,7 @@ final class Participation implements AutoCloseable {
   private final QueryDatabase database;
   private final Optional<LogPayloads> payloads;
   private final SequencerGateway gateway;
+  private final Optional<Execution> execution;
   private final Outcome outcome;
   private final Links links;
   private final Retainer retainer;
@@ -88,6 +92,7 @@ final class Participation implements AutoCloseable {
       QueryDatabase database,
       Optional<LogPayloads> payloads,
       SequencerGateway gateway,
+      Optional<Execution> execution,
       Outcome outcome,
       boolean keyInUse) {
     this.settings = settings;
@@ -96,6 +101,7 @@ final class Participation implements AutoCloseable {
     this.database = database;
     this.payloads = payloads;
     this.gateway = gateway;
+    this.execution = execution;
     this.outcome = outcome;
     this.retainer = new Retainer(settings, state, database, payloads);
     try {
@@ -134,6 +140,8 @@ final class Participation implements AutoCloseable {
   private void start(NetworkConfig network) {
     Genesis genesis = network.genesis();
     identity.genesis().ifPresent(known -> requireSame(known, genesis));
+    ExecutedChain.require(
+        execution.isPresent(), genesis, "the genesis from " + settings.network().describe());
     // Before there is consensus state, so that none is ever without it. What is there already shows
     // only at the node's start whether it is of this network.
     state.filter(directory -> !identity.hasRun()).ifPresent(directory -> directory.store(genesis));
@@ -154,6 +162,10 @@ final class Participation implements AutoCloseable {
     ConsensusStorage storage = storage();
     Optional<Backlog> backlog = settings.queryServer().map(server -> backlog(storage));
     EmptyBlocks embedded = parts.add(new EmptyBlocks(database));
+    Optional<Execution.Run> run =
+        execution.map(it -> parts.add(it.begin(genesis, gateway::roster)));
+    Timing timing = run.map(it -> it.timing(network.timing())).orElseGet(network::timing);
+    BlockArchive archive = backlog.isPresent() ? backlog.get() : embedded;
     HotShotNode node =
         parts.add(
             settings
@@ -162,13 +174,13 @@ final class Participation implements AutoCloseable {
                 .crypto(Ed25519.suite(identity.key()))
                 .transport(new WatchedTransport(handovers.transport(), gateway.activity()::onPeer))
                 .storage(storage)
-                .application(
-                    application(genesis, storage, backlog.isPresent() ? backlog.get() : embedded))
-                .options(options(network))
+                .application(application(genesis, storage, archive, run))
+                .options(options(timing))
                 .spinWait(settings.spinWait())
                 .voteBroadcastLimit(settings.voteBroadcastLimit())
                 .forceRejoin(settings.forceRejoin())
                 .start());
+    run.ifPresent(it -> attach(it, node));
     // Added again, so that it stops reading the log before the engine closes that.
     backlog.ifPresent(parts::add);
     if (Retainer.needsSnapshots(settings, state)) {
@@ -178,9 +190,12 @@ final class Participation implements AutoCloseable {
     state.ifPresent(directory -> directory.store(genesis));
     LOG.info("node is running as {} in view {}", node.status().role(), node.status().view());
     handovers.begin(
-        node.epochs(), epoch -> gateway.roster(epoch).map(Roster::ethereum), gateway.ethereumKey());
+        node.epochs(),
+        epoch -> gateway.roster(epoch).map(Roster::ethereum),
+        this::rootBelow,
+        gateway.ethereumKey());
     gateway.collectsWith(handovers);
-    gateway.started(node, network.timing());
+    gateway.started(node, timing);
     Members members = gateway.members().orElseThrow();
     parts.add(
         new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
@@ -188,6 +203,22 @@ final class Participation implements AutoCloseable {
             .sampling(this::observeQueries)
             .begin(members::advance));
     node.termination().thenAccept(this::terminated);
+  }
+
+  private void attach(Execution.Run run, HotShotNode node) {
+    run.attach(node);
+    run.failure().whenComplete((nothing, failure) -> failed(failure));
+  }
+
+  /** A sequencer's ending header has the root. Otherwise it is known once the block is archived. */
+  private Optional<Hash> rootBelow(Block ending) {
+    if (execution.isEmpty()) {
+      return Optional.of(ending.header().stateCommitment());
+    }
+    long height = ending.height().value();
+    return database.height() < height
+        ? Optional.empty()
+        : Optional.of(database.treeBelow(height).root());
   }
 
   private void observeQueries() {
@@ -213,10 +244,15 @@ final class Participation implements AutoCloseable {
     return backlog;
   }
 
-  private Application application(Genesis genesis, ConsensusStorage storage, BlockArchive blocks) {
-    DecideLog archive = new DecideLog(blocks, gateway.activity(), gateway.state()::waitingFor);
+  private Application application(
+      Genesis genesis, ConsensusStorage storage, BlockArchive blocks, Optional<Execution.Run> run) {
+    DecideLog archive = new DecideLog(blocks, gateway.activity(), gateway.state()::waitingFor, run);
     StoredMembers stored = new StoredMembers(storage, this::copyOfBlock);
     Members members = gateway.members().orElseThrow();
+    if (run.isPresent()) {
+      return new ExecutingMembersApplication(
+          genesis, run.get().application(), new SequencerApplication(archive), stored, members);
+    }
     return Retainer.needsSnapshots(settings, state)
         ? new SnapshotMembersApplication(genesis, new ForgettingSequencer(archive), stored, members)
         : new MembersApplication(genesis, new SequencerApplication(archive), stored, members);
@@ -230,10 +266,10 @@ final class Participation implements AutoCloseable {
     }
   }
 
-  private NodeOptions options(NetworkConfig network) {
+  private NodeOptions options(Timing timing) {
     NodeOptions options =
         NodeOptions.defaults()
-            .withTiming(network.timing())
+            .withTiming(timing)
             .withStartMode(settings.rejoin() ? StartMode.REJOINING : StartMode.JOINING)
             .withRetrieval(settings.retrieval());
     // What the engine needs no more is kept as long as the database has it.

@@ -26,7 +26,7 @@ final class RunState {
     this.nanoClock = nanoClock;
   }
 
-  /** Makes the node unready while the supplier gives a reason why queries fail. */
+  /** Makes the node unready while the supplier gives a reason why queries or the execution fail. */
   void needs(Supplier<Optional<String>> queries) {
     trouble = queries;
   }

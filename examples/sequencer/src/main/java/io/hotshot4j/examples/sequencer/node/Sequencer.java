@@ -24,6 +24,7 @@ public final class Sequencer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sequencer.class);
 
   private final SequencerSettings settings;
+  private final Optional<Execution> execution;
   private final Optional<StateDirectory> state;
   private final Identity identity;
   private final QueryDatabase database;
@@ -51,12 +52,17 @@ public final class Sequencer implements AutoCloseable {
   /** Whether an engine has run in this process. */
   private volatile boolean hasRun;
 
-  private Sequencer(SequencerSettings settings, Function<Path, DiskWatch.Disk> disks) {
+  private Sequencer(
+      SequencerSettings settings,
+      Optional<Execution> execution,
+      Function<Path, DiskWatch.Disk> disks) {
+    this.execution = execution;
     this.settings = settings;
+    execution.ifPresent(parts::add);
     try {
       state = settings.storage().map(StateDirectory::open);
       state.ifPresent(parts::add);
-      identity = Identity.of(settings, state);
+      identity = Identity.of(settings, state, execution.isPresent());
       gateway =
           new SequencerGateway(
               new RunState(waitingForNetwork(), System::nanoTime),
@@ -70,17 +76,21 @@ public final class Sequencer implements AutoCloseable {
       database =
           parts.add(settings.queryServer().map(QueryDatabase::onServer).orElseGet(this::embedded));
       gateway.state().lag().bindTo(gateway.registry().registry());
-      gateway.state().needs(database::trouble);
+      gateway
+          .state()
+          .needs(() -> database.trouble().or(() -> execution.flatMap(Execution::trouble)));
+      execution.ifPresent(it -> it.bindTo(gateway.registry().registry()));
       database.retain(settings.retention());
       identity.genesis().ifPresent(this::learn);
       state.ifPresent(directory -> gateway.registry().watchDisk(directory.path()));
       state.ifPresent(
           directory -> parts.add(gateway.submissions().keepIn(directory.accepted(), database)));
-      api = parts.add(ApiServer.start(settings.api(), database.reader(), gateway));
+      api = parts.add(ApiServer.start(settings.api(), database.reader(), gateway, execution));
       api.bindTo(gateway.registry().registry());
       disk = state.map(directory -> parts.add(watch(directory, disks)));
       participation =
-          new Participation(settings, identity, state, database, payloads, gateway, outcome, false);
+          new Participation(
+              settings, identity, state, database, payloads, gateway, execution, outcome, false);
     } catch (RuntimeException e) {
       // Whatever it was, what is open already must not stay so.
       parts.close();
@@ -98,9 +108,28 @@ public final class Sequencer implements AutoCloseable {
     return start(settings, DiskWatch.Disk::of);
   }
 
+  /**
+   * Starts a node that executes blocks. The node closes the execution, even if it fails to start.
+   */
+  public static Sequencer start(SequencerSettings settings, Execution execution) {
+    if (!settings.retention().isAll() || settings.queryServer().isPresent()) {
+      execution.close();
+      throw new IllegalArgumentException(
+          "a node that executes blocks must keep them all, in an embedded query database");
+    }
+    return start(settings, Optional.of(execution), DiskWatch.Disk::of);
+  }
+
   /** The same on a disk that has as much room as a test says. */
   static Sequencer start(SequencerSettings settings, Function<Path, DiskWatch.Disk> disks) {
-    Sequencer sequencer = new Sequencer(settings, disks);
+    return start(settings, Optional.empty(), disks);
+  }
+
+  static Sequencer start(
+      SequencerSettings settings,
+      Optional<Execution> execution,
+      Function<Path, DiskWatch.Disk> disks) {
+    Sequencer sequencer = new Sequencer(settings, execution, disks);
     LogOutput.setNode(sequencer.identity.key().publicKey().toString());
     LOG.info(
         "node {} is serving on port {}, connecting to {}",
@@ -263,7 +292,15 @@ public final class Sequencer implements AutoCloseable {
       SequencerSettings now = hasRun ? settings.withoutRejoin() : settings;
       Participation next =
           new Participation(
-              now, Identity.of(now, state), state, database, payloads, gateway, outcome, keyInUse);
+              now,
+              Identity.of(now, state, execution.isPresent()),
+              state,
+              database,
+              payloads,
+              gateway,
+              execution,
+              outcome,
+              keyInUse);
       synchronized (this) {
         if (!closed) {
           participation = next;

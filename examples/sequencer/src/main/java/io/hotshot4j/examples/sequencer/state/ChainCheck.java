@@ -14,6 +14,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.sequencer.members.MembersSnapshot;
+import io.hotshot4j.examples.sequencer.node.ExecutedChain;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.PayloadVerifier;
 import io.hotshot4j.query.internal.app.ForgettingSequencer;
@@ -32,6 +33,9 @@ final class ChainCheck {
   private static final Hash CLOSING = BlockHeader.closing().commitment();
 
   private final Epochs epochs;
+
+  /** Whether headers commit to an execution's state, which only a node can check. */
+  private final boolean isExecuted;
 
   /** The block below the next one; absent before one that begins a chain. */
   private @Nullable Leaf last;
@@ -59,6 +63,7 @@ final class ChainCheck {
   ChainCheck(Epochs epochs) {
     this.epochs = epochs;
     Genesis genesis = epochs.latest().genesis();
+    this.isExecuted = ExecutedChain.is(genesis);
     this.last = genesis.block().leaf();
     this.tree = BlockTree.EMPTY.append(genesis.block().commitment());
     this.lastState = genesis.block().header().stateCommitment();
@@ -187,7 +192,11 @@ final class ChainCheck {
     }
     BlockTree below = tree;
     Snapshot expected = snapshot;
-    if (below != null && !hasRoot(block, below)) {
+    if (isExecuted) {
+      if (block.header().payloadLength() == 0 && parent != null && !repeatsState(block)) {
+        return Optional.of("it is empty, but changes the state commitment");
+      }
+    } else if (below != null && !hasRoot(block, below)) {
       return Optional.of("its block Merkle root is not " + below.root());
     }
     if (expected != null && block.height().equals(expected.block().height())) {
@@ -209,9 +218,12 @@ final class ChainCheck {
 
   /** In an empty block the engine may repeat the root of the one below. */
   private boolean hasRoot(Block block, BlockTree below) {
-    Hash said = block.header().stateCommitment();
-    return said.equals(below.root())
-        || block.header().payloadLength() == 0 && said.equals(lastState);
+    return block.header().stateCommitment().equals(below.root()) || repeatsState(block);
+  }
+
+  private boolean repeatsState(Block block) {
+    return block.header().payloadLength() == 0
+        && block.header().stateCommitment().equals(lastState);
   }
 
   /** Whether every block so far is final: the last ones may be so by one that is still to come. */

@@ -67,6 +67,7 @@ class CollectorTest {
           new Collector(
               chain.epochs(),
               epoch -> Optional.ofNullable(committees.get(epoch)),
+              block -> Optional.of(block.header().stateCommitment()),
               key(number),
               new SignatureFile(Optional.of(file(number))),
               inbox,

@@ -128,7 +128,7 @@ class IdentityTest {
             Retention.ALL,
             "test");
     try (StateDirectory state = StateDirectory.open(directory)) {
-      return Identity.of(settings, Optional.of(state)).key().publicKey();
+      return Identity.of(settings, Optional.of(state), false).key().publicKey();
     }
   }
 }

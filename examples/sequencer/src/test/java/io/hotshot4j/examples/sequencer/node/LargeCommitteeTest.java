@@ -21,6 +21,7 @@ import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +53,8 @@ class LargeCommitteeTest {
               .storage(MemoryStorage.create())
               .application(
                   new SequencerApplication(
-                      new DecideLog(database, new Activity(Clock.systemUTC()), text -> {})))
+                      new DecideLog(
+                          database, new Activity(Clock.systemUTC()), text -> {}, Optional.empty())))
               .start()) {
         assertEquals(NodeState.RUNNING, node.status().state());
       }

@@ -1,0 +1,109 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.Sources;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * Offers the sequencer's options and commands under the name of another {@link NodeProgram}.
+ *
+ * @param name the program's name
+ * @param variables the environment variables of its own options
+ * @param refused the sequencer's options that it hides and refuses, each with the reason
+ * @param descriptions replaces the help text of some of the sequencer's options
+ */
+public record DerivedProgram(
+    String name,
+    Map<String, String> variables,
+    Map<String, String> refused,
+    Map<String, String> descriptions) {
+  /** The environment variable that holds the password of an encrypted key. */
+  public static final String PASSWORD_VARIABLE = SequencerArguments.PASSWORD_VARIABLE;
+
+  /** Creates the command line that runs the node. */
+  public CommandLine commandLine(NodeProgram program, Map<String, String> environment) {
+    CommandSpec spec = CommandSpec.forAnnotatedObject(program);
+    adaptArguments(spec);
+    Map<String, String> all = new HashMap<>(SequencerArguments.VARIABLES);
+    all.putAll(variables);
+    return Programs.commandLine(spec, all, environment);
+  }
+
+  /**
+   * Checks a parsed command line.
+   *
+   * @throws ParameterException if a refused option is set in any way
+   */
+  public void requireNoRefusedOption(CommandLine program) {
+    new TreeMap<>(refused)
+        .forEach(
+            (option, reason) -> {
+              Optional<String> set = Sources.whereSet(program.getCommandSpec(), option);
+              if (set.isPresent()) {
+                throw new ParameterException(
+                    program, "%s is not supported, because %s".formatted(set.get(), reason));
+              }
+            });
+  }
+
+  /**
+   * Runs {@code members} or a command for a state directory, if the first argument names one.
+   *
+   * @param streams may redirect the command's output
+   * @return its exit code
+   */
+  public Optional<Integer> runCommand(
+      List<String> arguments, Map<String, String> environment, UnaryOperator<CommandLine> streams) {
+    return StatePrograms.run(arguments, environment, program -> streams.apply(renamed(program)));
+  }
+
+  private CommandLine renamed(CommandLine program) {
+    CommandSpec spec = program.getCommandSpec();
+    UsageMessageSpec usage = spec.usageMessage();
+    spec.name(renamed(spec.name())[0]);
+    usage
+        .customSynopsis(renamed(usage.customSynopsis()))
+        .description(renamed(usage.description()))
+        .footer(renamed(usage.footer()));
+    adaptArguments(spec);
+    return program;
+  }
+
+  private String[] renamed(String... lines) {
+    return Stream.of(lines)
+        .map(line -> line.replaceAll("(?<![\\w/])sequencer(?= |$)", name))
+        .toArray(String[]::new);
+  }
+
+  /** Arguments are immutable, so all are replaced, which keeps their order. */
+  private void adaptArguments(CommandSpec spec) {
+    for (ArgSpec argument : List.copyOf(spec.args())) {
+      if (argument instanceof OptionSpec option) {
+        String text = descriptions.get(option.longestName());
+        spec.remove(option);
+        spec.addOption(
+            option.toBuilder()
+                .hidden(option.hidden() || refused.containsKey(option.longestName()))
+                .description(text == null ? renamed(option.description()) : new String[] {text})
+                .build());
+      } else if (argument instanceof PositionalParamSpec parameter) {
+        spec.remove(parameter);
+        spec.addPositional(
+            parameter.toBuilder().description(renamed(parameter.description())).build());
+      }
+    }
+  }
+}

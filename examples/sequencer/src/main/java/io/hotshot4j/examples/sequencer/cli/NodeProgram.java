@@ -1,0 +1,139 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Passwords;
+import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.ServiceArguments;
+import io.hotshot4j.examples.common.cli.Version;
+import io.hotshot4j.examples.common.file.Directories;
+import io.hotshot4j.examples.sequencer.node.EpochOptions;
+import io.hotshot4j.examples.sequencer.node.Sequencer;
+import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.internal.db.DatabaseAddress;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options and the life cycle of a program that runs a node. */
+public abstract class NodeProgram implements Callable<Integer> {
+  private static final Logger LOG = LoggerFactory.getLogger(SequencerProgram.class);
+
+  private final Map<String, String> environment;
+
+  @Spec private @Nullable CommandSpec spec;
+  @Mixin private SequencerArguments arguments = new SequencerArguments();
+  @Mixin private ServiceArguments service = new ServiceArguments();
+
+  /** Creates a program that reads passwords from these environment variables. */
+  protected NodeProgram(Map<String, String> environment) {
+    this.environment = environment;
+  }
+
+  /** Returns the program's command line. */
+  protected final CommandLine program() {
+    return Objects.requireNonNull(spec).commandLine();
+  }
+
+  /** Opens the log and prepares the process for a node with these settings. */
+  protected final void prepare(SequencerSettings settings) {
+    service.begin();
+    refuseMisspeltVariables(settings);
+    if (settings.queryServer().isEmpty()) {
+      SqliteLibrary.place(settings.storage());
+    }
+    if (settings.host().isEmpty()) {
+      LOG.warn(
+          "the HTTP API listens on all interfaces, so anyone who can reach port {} can use it: set"
+              + " --host 127.0.0.1 for local access only, or --host 0.0.0.0 to suppress this"
+              + " warning",
+          settings.port());
+    }
+  }
+
+  /** Starts a node, waits until it has ended and returns the exit code. */
+  protected static int runUntilEnd(Supplier<Sequencer> start) {
+    try (Sequencer sequencer = Programs.expecting(start, QueryException.class)) {
+      Programs.closeAtExit(sequencer);
+      sequencer.ended().toCompletableFuture().join();
+      return 0;
+    } catch (CompletionException e) {
+      throw new ProgramException(Programs.message(e), e);
+    }
+  }
+
+  /** Unknown variables are ignored, so one that was meant to name the key would give a new key. */
+  private void refuseMisspeltVariables(SequencerSettings settings) {
+    if (settings.key().isPresent()
+        || settings.storage().filter(Directories::holdsState).isPresent()) {
+      return;
+    }
+    for (String name : environment.keySet()) {
+      if (name.matches("ESPRESSO_SEQUENCER_(KEY_?(FILE|PATH)|PRIVATE_KEY(_FILE|_PATH)?)")) {
+        throw misspelt(name, "ESPRESSO_SEQUENCER_KEY");
+      }
+      if (arguments.storage == null
+          && name.matches("ESPRESSO_SEQUENCER_(STORAGE|STATE|DATA)_?(DIR|PATH)")) {
+        throw misspelt(name, "ESPRESSO_SEQUENCER_STORAGE");
+      }
+    }
+  }
+
+  private ParameterException misspelt(String name, String meant) {
+    return new ParameterException(
+        program(),
+        "unknown environment variable %s: the node would generate a new key; set %s instead"
+            .formatted(name, meant));
+  }
+
+  /** Returns the settings that the options describe. */
+  protected final SequencerSettings settings() {
+    return new SequencerSettings(
+        arguments.chainId == null ? OptionalLong.empty() : OptionalLong.of(arguments.chainId),
+        Optional.ofNullable(arguments.host),
+        arguments.port,
+        arguments.trustedProxies,
+        arguments.pageOrigins,
+        arguments.access.get(),
+        arguments.network.get(),
+        Optional.ofNullable(arguments.key),
+        Passwords.find(
+            arguments.keyPasswordFile, SequencerArguments.PASSWORD_VARIABLE, environment),
+        arguments.storageDirectory(),
+        Optional.ofNullable(arguments.genesis),
+        arguments.rejoin || arguments.forceRejoin,
+        arguments.forceRejoin,
+        arguments.retrieval,
+        arguments.spinWait,
+        arguments.voteBroadcastLimit,
+        arguments.retention,
+        Version.current(),
+        Optional.ofNullable(arguments.queryDb).map(this::queryServer),
+        new EpochOptions(
+            arguments.protocolVersion,
+            arguments.changePatience,
+            Optional.ofNullable(arguments.checkpoint)));
+  }
+
+  private DatabaseAddress queryServer(String url) {
+    try {
+      return DatabaseAddress.parse(
+          url, Passwords.find(null, SequencerArguments.QUERY_DB_PASSWORD_VARIABLE, environment));
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(
+          program(), "Invalid value for option '--query-db': " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.examples.sequencer.http.ExecutionApi;
+import io.hotshot4j.examples.sequencer.members.Roster;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * Makes a {@link Sequencer} a node of an {@link ExecutedChain}: another application builds and
+ * executes the payloads, and headers commit to its state instead of the block tree. The node still
+ * provides transports, storage, queries and changes of members. It must keep all blocks and use the
+ * embedded query database. Implementations must be thread-safe.
+ */
+public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
+  /**
+   * Prepares for one run of the engine. A node has several runs, one after the other, if it leaves
+   * the network and returns.
+   *
+   * @param rosters gives the members of an epoch, or empty if the node does not know them yet
+   */
+  Run begin(Genesis genesis, Function<Epoch, Optional<Roster>> rosters);
+
+  /** Returns why blocks cannot be executed now, which makes the node unready. */
+  Optional<String> trouble();
+
+  /** Called after the last run has been closed. */
+  @Override
+  void close();
+
+  /** The execution during one run of the engine. It is closed after the engine. */
+  interface Run extends AutoCloseable {
+    /**
+     * Returns the application. It must commit to payloads as a sequencer does, change its state
+     * commitment in exactly the blocks that have a payload, ignore the application's part of
+     * headers, and accept decided blocks that it has applied before.
+     */
+    Application application();
+
+    /** Returns the timing that the engine must use instead of the configured one. */
+    Timing timing(Timing configured);
+
+    /** Connects the engine, right after it has started. */
+    void attach(HotShotNode node);
+
+    /** Logs a newly decided block. */
+    void log(DecidedBlock block);
+
+    /** Returns a stage that fails if the node must stop. */
+    CompletionStage<Void> failure();
+
+    @Override
+    void close();
+  }
+}
