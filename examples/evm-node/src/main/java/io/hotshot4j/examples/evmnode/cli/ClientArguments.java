@@ -1,0 +1,51 @@
+package io.hotshot4j.examples.evmnode.cli;
+
+import io.hotshot4j.engine.EngineClient;
+import io.hotshot4j.engine.EngineException;
+import io.hotshot4j.engine.JwtSecret;
+import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.cli.Programs;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say how to reach an execution client's Engine API. */
+final class ClientArguments {
+  @Option(
+      names = "--engine-url",
+      required = true,
+      paramLabel = "URL",
+      converter = HttpUrl.class,
+      description =
+          "Engine API of this node's own execution client, such as http://127.0.0.1:8551."
+              + " Required.")
+  private @Nullable URI url;
+
+  @Option(
+      names = "--jwt-secret",
+      required = true,
+      paramLabel = "FILE",
+      description = "File with the client's JWT secret, as 64 hex digits. Required.")
+  private @Nullable Path secret;
+
+  @Option(
+      names = "--engine-timeout",
+      defaultValue = "8s",
+      paramLabel = "DURATION",
+      converter = Converters.Timeout.class,
+      description = "How long a call to the client may take. [default: 8s]")
+  private Duration timeout = Duration.ZERO;
+
+  /** Reads the secret and returns a builder with these options. */
+  EngineClient.Builder builder() {
+    return Programs.expecting(
+        () ->
+            EngineClient.builder(
+                    Objects.requireNonNull(url), JwtSecret.read(Objects.requireNonNull(secret)))
+                .timeout(timeout),
+        EngineException.class);
+  }
+}

@@ -1,0 +1,115 @@
+package io.hotshot4j.examples.evmnode.cli;
+
+import io.hotshot4j.engine.EngineClient;
+import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.Version;
+import io.hotshot4j.examples.evmnode.node.EngineExecution;
+import io.hotshot4j.examples.evmnode.node.ExecutionSettings;
+import io.hotshot4j.examples.sequencer.cli.NodeProgram;
+import io.hotshot4j.examples.sequencer.node.Sequencer;
+import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Runs one member of an EVM chain until it is told to stop. */
+@Command(
+    name = EvmNodeProgram.NAME,
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    usageHelpAutoWidth = true,
+    versionProvider = Version.class,
+    description =
+        "Runs a node of an EVM chain, which drives an execution client through the Engine API."
+            + " Wallets talk to that client. A new node needs --genesis, and --peers, --cdn-url or"
+            + " --nats-url. An option overrides its environment variable.",
+    footer = {
+      "",
+      "Commands, each with its own --help:",
+      "  evm-node genesis ENTRY...   print the genesis of a new chain",
+      "  evm-node fee-key FILE       export the key of a member's fee account",
+      "  evm-node members propose | approve | submit | status",
+      "  evm-node inspect | check | backup | restore | export | import"
+    })
+public final class EvmNodeProgram extends NodeProgram {
+  static final String NAME = "evm-node";
+
+  @Mixin private ClientArguments client = new ClientArguments();
+  @Mixin private ExecutionArguments blocks = new ExecutionArguments();
+
+  private EvmNodeProgram(Map<String, String> environment) {
+    super(environment);
+  }
+
+  /** Runs the program. */
+  public static void main(String[] arguments) {
+    System.exit(run(List.of(arguments), System.getenv(), program -> program));
+  }
+
+  /**
+   * Runs the command that the first argument names, or else the node.
+   *
+   * @param streams may redirect the output
+   * @return the exit code
+   */
+  public static int run(
+      List<String> arguments, Map<String, String> environment, UnaryOperator<CommandLine> streams) {
+    Optional<CommandLine> own =
+        arguments.stream().findFirst().flatMap(name -> command(name, environment));
+    String[] rest = arguments.stream().skip(own.isPresent() ? 1 : 0).toArray(String[]::new);
+    return NodeOptions.PROGRAM
+        .runCommand(arguments, environment, streams)
+        .orElseGet(
+            () -> streams.apply(own.orElseGet(() -> commandLine(environment))).execute(rest));
+  }
+
+  /** Returns the command line of a command that a sequencer does not have. */
+  static Optional<CommandLine> command(String name, Map<String, String> environment) {
+    return switch (name) {
+      case "genesis" ->
+          Optional.of(
+              Programs.commandLine(new GenesisProgram(), NodeOptions.VARIABLES, environment));
+      case "fee-key" ->
+          Optional.of(
+              Programs.commandLine(
+                  new FeeKeyProgram(environment), FeeKeyProgram.VARIABLES, environment));
+      default -> Optional.empty();
+    };
+  }
+
+  /** Returns the command line that runs the node. */
+  static CommandLine commandLine(Map<String, String> environment) {
+    return NodeOptions.PROGRAM.commandLine(new EvmNodeProgram(environment), environment);
+  }
+
+  /**
+   * Starts a node in this process, which the caller must close. It leaves the log as it is.
+   *
+   * @param arguments the node's options
+   * @throws RuntimeException with a message for the operator if the node cannot start
+   */
+  public static Sequencer start(List<String> arguments) {
+    CommandLine program = commandLine(Map.of());
+    program.parseArgs(arguments.toArray(String[]::new));
+    return program.<EvmNodeProgram>getCommand().start(settings -> {});
+  }
+
+  @Override
+  public Integer call() {
+    return runUntilEnd(() -> start(this::prepare));
+  }
+
+  private Sequencer start(Consumer<SequencerSettings> preparation) {
+    NodeOptions.PROGRAM.requireNoRefusedOption(program());
+    SequencerSettings settings = settings();
+    ExecutionSettings execution = blocks.get();
+    EngineClient.Builder engine = client.builder();
+    preparation.accept(settings);
+    return Sequencer.start(settings, new EngineExecution(blocks.connect(engine), execution));
+  }
+}

@@ -1,0 +1,117 @@
+package io.hotshot4j.examples.evmnode.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.engine.EngineClient;
+import io.hotshot4j.engine.EngineException;
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.common.cli.Version;
+import io.hotshot4j.examples.common.text.StrictJson;
+import io.hotshot4j.examples.common.text.UserText;
+import io.hotshot4j.examples.sequencer.node.ExecutedChain;
+import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Prints the genesis of a new EVM chain. */
+@Command(
+    name = "evm-node genesis",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    versionProvider = Version.class,
+    description =
+        "Prints the genesis file of a new EVM chain. It names the members, in the given order, and"
+            + " the hash of block 0 of a running execution client. Give the same file to every"
+            + " node.")
+final class GenesisProgram implements Callable<Integer> {
+  private static final int MAX_ENTRY_BYTES = 4096;
+
+  @Spec private @Nullable CommandSpec spec;
+  @Mixin private ClientArguments client = new ClientArguments();
+
+  @Parameters(
+      paramLabel = "ENTRY",
+      arity = "1..*",
+      description = "File with one member's entry, as 'keygen --member' prints it.")
+  private List<Path> files = new ArrayList<>();
+
+  @Override
+  public Integer call() {
+    CommandLine program = Objects.requireNonNull(spec).commandLine();
+    Genesis members = members(program);
+    try (EngineClient engine = client.builder().build()) {
+      Genesis genesis =
+          ExecutedChain.of(members, Programs.expecting(engine::genesisHash, EngineException.class));
+      program.getOut().print(GenesisFile.format(genesis));
+      if (program.getOut().checkError()) {
+        throw new ProgramException("cannot write the genesis to standard output");
+      }
+      return 0;
+    }
+  }
+
+  private Genesis members(CommandLine program) {
+    List<String> entries = new ArrayList<>();
+    Map<PublicKey, Path> seen = new HashMap<>();
+    for (Path file : files) {
+      Genesis single;
+      try {
+        String entry = entry(file);
+        single = parse(List.of(entry));
+        entries.add(entry);
+      } catch (IOException e) {
+        throw new ProgramException("cannot read " + file + ": " + e, e);
+      } catch (IllegalArgumentException e) {
+        throw new ProgramException(
+            "%s is not an entry from 'keygen --member': %s"
+                .formatted(file, String.valueOf(e.getMessage()).replaceFirst("^member 0\\W+", "")),
+            e);
+      }
+      Path before = seen.put(single.committee().member(0).key(), file);
+      if (before != null) {
+        throw new ProgramException(
+            "%s and %s have the same key: list each member once".formatted(before, file));
+      }
+      if (single.application().isEmpty()) {
+        program
+            .getErr()
+            .printf("warning: %s has no 'ethereum' field, so that member's fees are lost%n", file)
+            .flush();
+      }
+    }
+    return Programs.expecting(() -> parse(entries));
+  }
+
+  private static String entry(Path file) throws IOException {
+    String text = UserText.read(file, MAX_ENTRY_BYTES);
+    if (text.contains("PRIVATE KEY")) {
+      throw new IllegalArgumentException(
+          "it is a private key; 'keygen --member " + file + "' prints its entry");
+    }
+    JsonNode entry = StrictJson.tree(text.getBytes(StandardCharsets.UTF_8));
+    if (!entry.isObject()) {
+      throw new IllegalArgumentException("expected one JSON object");
+    }
+    return entry.toString();
+  }
+
+  private static Genesis parse(List<String> entries) {
+    return GenesisFile.parse("{\"members\": [" + String.join(",", entries) + "]}");
+  }
+}

@@ -1,0 +1,112 @@
+package io.hotshot4j.examples.evmnode.http;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Proposer;
+import io.hotshot4j.engine.ExecutionBlock;
+import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.Json;
+import io.hotshot4j.examples.common.http.Throttle;
+import io.hotshot4j.examples.evmnode.http.ExecutionIndex.Found;
+import io.hotshot4j.examples.sequencer.http.NodeGateway;
+import io.hotshot4j.examples.sequencer.http.Parameters;
+import io.hotshot4j.query.internal.db.ChainReader;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+
+/** Says which HotShot block carries an execution block, and what made it final. */
+public final class BlockRoute {
+  /** Each search holds whole payloads in memory. */
+  private static final int SEARCHES = 4;
+
+  private final ExecutionIndex index;
+  private final NodeGateway node;
+
+  /** Creates the route. */
+  public BlockRoute(ChainReader chain, NodeGateway node) {
+    this.index = new ExecutionIndex(chain);
+    this.node = node;
+  }
+
+  /** Adds the route under the path of the API's version. */
+  public void register(RoutesConfig routes, String base) {
+    routes.get(base + "/evm/block/{number}", new Throttle(SEARCHES).around(this::answer));
+  }
+
+  record Answer(
+      long number,
+      String hash,
+      String parentHash,
+      String stateRoot,
+      long timestamp,
+      int transactionCount,
+      String feeRecipient,
+      long height,
+      long view,
+      long epoch,
+      String leaf,
+      Leader proposer,
+      Finality finality) {}
+
+  record Leader(int index, String key) {}
+
+  /** The certificate of a block whose parent is from the view before, which decides the parent. */
+  record Finality(long height, long view, List<Integer> signers) {
+    static Finality of(CommitProof proof) {
+      return new Finality(
+          proof.child().height().value(),
+          proof.child().view().value(),
+          Arrays.stream(proof.childQc().signers().indices()).boxed().toList());
+    }
+  }
+
+  private void answer(Context context) throws IOException {
+    Found found = find(context);
+    ExecutionBlock block = found.block();
+    Block carrier = found.carrier().block();
+    Proposer proposer =
+        node.epochs()
+            .flatMap(epochs -> epochs.membership(carrier.leaf().epoch()))
+            .orElseThrow(node::notStarted)
+            .leader(carrier.view());
+    Json.write(
+        context,
+        new Answer(
+            block.number(),
+            block.hash().toString(),
+            block.parentHash().toString(),
+            block.stateRoot().toString(),
+            block.timestamp(),
+            block.transactions().size(),
+            "0x" + block.feeRecipient().toHex(),
+            carrier.height().value(),
+            carrier.view().value(),
+            carrier.leaf().epoch().value(),
+            carrier.commitment().toString(),
+            new Leader(proposer.index(), "0x" + proposer.key()),
+            Finality.of(found.carrier().proof().orElseThrow())));
+  }
+
+  private Found find(Context context) {
+    if (context.pathParam("number").equals("latest")) {
+      return index.latest().orElseThrow(() -> unknown(1));
+    }
+    long number = Parameters.height(context, "number");
+    if (number == 0) {
+      throw ApiError.notFound(
+          "genesis_block",
+          "no HotShot block carries execution block 0; its hash is the genesis's initialState");
+    }
+    return index.find(number).orElseThrow(() -> unknown(number));
+  }
+
+  private ApiError unknown(long number) {
+    return ApiError.notFound(
+        "unknown_number",
+        "execution block %s has not been decided yet (the latest is %s); try again later"
+            .formatted(number, index.latest().map(it -> it.block().number()).orElse(0L)));
+  }
+}

@@ -1,0 +1,60 @@
+package io.hotshot4j.examples.evmnode.node;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.engine.EngineApplication;
+import io.hotshot4j.engine.ExecutionBlock;
+import io.hotshot4j.examples.sequencer.node.Execution;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** The application of one run of the engine. */
+record EngineRun(EngineApplication application) implements Execution.Run {
+  private static final Logger LOG = LoggerFactory.getLogger(EngineRun.class);
+
+  @Override
+  public Timing timing(Timing configured) {
+    return application.timing(configured);
+  }
+
+  @Override
+  public void attach(HotShotNode node) {
+    application.attach(node);
+  }
+
+  /** Execution blocks without transactions are logged at DEBUG level. */
+  @Override
+  public void log(DecidedBlock decided) {
+    try {
+      ExecutionBlock.of(decided.payload()).ifPresent(block -> log(decided, block));
+    } catch (DecodeException e) {
+      // The application reports that and stops the node.
+    }
+  }
+
+  private static void log(DecidedBlock decided, ExecutionBlock block) {
+    int count = block.transactions().size();
+    LOG.atLevel(count > 0 ? Level.INFO : Level.DEBUG)
+        .log(
+            "decided execution block {} at height {} in view {}: {} transactions, hash {}",
+            block.number(),
+            decided.height(),
+            decided.view(),
+            count,
+            block.hash());
+  }
+
+  @Override
+  public CompletionStage<Void> failure() {
+    return application.failure();
+  }
+
+  @Override
+  public void close() {
+    application.close();
+  }
+}

@@ -1,0 +1,16 @@
+package io.hotshot4j.examples.evmnode.node;
+
+import io.hotshot4j.engine.ForkSchedule;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * How a node builds execution blocks.
+ *
+ * @param forks the times of the chain's forks
+ * @param blockPeriod the time between blocks
+ * @param buildTime how long the client may fill a block; empty for the library's default
+ * @param idlePeriod the time between blocks while there are no transactions
+ */
+public record ExecutionSettings(
+    ForkSchedule forks, Duration blockPeriod, Optional<Duration> buildTime, Duration idlePeriod) {}
