@@ -6,6 +6,7 @@ import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
@@ -23,6 +24,12 @@ import java.util.concurrent.CompletionStage;
  */
 public final class ExecutingMembersApplication extends MembersApplication {
   private final Application executor;
+
+  /**
+   * Where the executor has resumed. Blocks up to there are replayed for the archive only, during
+   * the engine's start, when the executor cannot answer yet.
+   */
+  private BlockHeight resumed = BlockHeight.GENESIS;
 
   /** Creates the application. */
   public ExecutingMembersApplication(
@@ -44,7 +51,8 @@ public final class ExecutingMembersApplication extends MembersApplication {
   public BlockHeight onStart(BlockHeight lastDecided) {
     // First, because the executor may ask for the members.
     BlockHeight archived = super.onStart(lastDecided);
-    if (archived.isAfter(executor.onStart(lastDecided))) {
+    resumed = executor.onStart(lastDecided);
+    if (!resumed.equals(lastDecided)) {
       throw new IllegalStateException("the executor must resume at the last decided block");
     }
     return archived;
@@ -65,6 +73,10 @@ public final class ExecutingMembersApplication extends MembersApplication {
     } catch (ChangeException e) {
       return CompletableFuture.completedStage(Verdict.reject(String.valueOf(e.getMessage())));
     }
+    if (!block.height().isAfter(resumed)) {
+      StateRef decided = StateRef.of(block.header().stateCommitment());
+      return CompletableFuture.completedStage(Verdict.accept(combined(decided, after)));
+    }
     return executor
         .validate(new ProposedBlock(block, proposed.payload(), innerOf(proposed.parentState())))
         .thenApply(
@@ -77,6 +89,9 @@ public final class ExecutingMembersApplication extends MembersApplication {
   @Override
   public CompletionStage<Void> onDecide(DecidedBlock block) {
     CompletionStage<Void> archived = super.onDecide(block);
+    if (!block.height().isAfter(resumed)) {
+      return archived;
+    }
     CompletionStage<Void> executed =
         executor.onDecide(
             new DecidedBlock(

@@ -40,7 +40,7 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
     /**
      * Returns the application. It must commit to payloads as a sequencer does, change its state
      * commitment in exactly the blocks that have a payload, ignore the application's part of
-     * headers, and accept decided blocks that it has applied before.
+     * headers, and resume at the last decided block.
      */
     Application application();
 
