@@ -11,14 +11,22 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The packages of this module's lock file, installed into a directory by npm. */
+/** The packages of a lock file, installed into a directory by npm. */
 final class Packages {
   private static final String LOCK = "package-lock.json";
 
   private final Path directory;
   private final Path npm;
+  private final Class<?> owner;
 
+  /** The packages of this module. */
   Packages(Path directory, Path npm) {
+    this(directory, npm, Packages.class);
+  }
+
+  /** The packages of the lock file that is a resource next to {@code owner}. */
+  Packages(Path directory, Path npm, Class<?> owner) {
+    this.owner = owner;
     this.directory = directory;
     this.npm = npm;
   }
@@ -91,10 +99,10 @@ final class Packages {
     }
   }
 
-  private static String resource(String name) throws IOException {
-    try (InputStream in = Packages.class.getResourceAsStream(name)) {
+  private String resource(String name) throws IOException {
+    try (InputStream in = owner.getResourceAsStream(name)) {
       if (in == null) {
-        throw new IOException(name + " is missing next to " + Packages.class);
+        throw new IOException(name + " is missing next to " + owner);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }

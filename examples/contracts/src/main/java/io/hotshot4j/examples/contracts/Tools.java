@@ -54,13 +54,26 @@ public final class Tools {
    * @throws IOException if it cannot be installed; the message says what is missing
    */
   public static Path wallets(Path cache, boolean all) throws IOException, InterruptedException {
+    return packages(cache, Tools.class, all);
+  }
+
+  /**
+   * Installs the packages of {@code package.json} and {@code package-lock.json}, which are
+   * resources next to {@code owner}, and returns the directory in which scripts find them.
+   *
+   * @param cache a directory for nothing else; made if missing
+   * @param all whether to include the development dependencies
+   * @throws IOException if they cannot be installed; the message says what is missing
+   */
+  public static Path packages(Path cache, Class<?> owner, boolean all)
+      throws IOException, InterruptedException {
     Path npm =
         onPath("npm", searchPath())
             .orElseThrow(
                 () ->
                     new IOException(
                         "npm is not on the PATH; install Node.js 20 or later with npm"));
-    new Packages(cache, npm).install(all);
+    new Packages(cache, npm, owner).install(all);
     return cache.toAbsolutePath();
   }
 
