@@ -26,6 +26,11 @@ public final class Contracts {
     return bytecode("Rollup");
   }
 
+  /** {@code ExecutionBlocks(address lightClient)}. */
+  public static Bytes executionBlocks() {
+    return bytecode("ExecutionBlocks");
+  }
+
   private static Bytes bytecode(String contract) {
     String file = contract + ".json";
     try (InputStream in = Contracts.class.getResourceAsStream(file)) {

@@ -11,7 +11,8 @@ class ContractsTest {
   /** A chain refuses creation code of more than 48 KiB, and code that begins with EF. */
   @Test
   void bytecodeCanBeDeployed() {
-    for (Bytes code : List.of(Contracts.lightClient(), Contracts.rollup())) {
+    for (Bytes code :
+        List.of(Contracts.lightClient(), Contracts.rollup(), Contracts.executionBlocks())) {
       assertTrue(code.length() > 1000 && code.length() <= 48 * 1024, code::toString);
       assertNotEquals((byte) 0xef, code.get(0));
     }

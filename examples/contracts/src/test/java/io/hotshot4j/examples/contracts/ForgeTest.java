@@ -35,7 +35,10 @@ class ForgeTest {
     Path forge = Tools.program(packages.modules(), "forge").orElseThrow();
 
     run(List.of(forge.toString(), "test"));
-    assertAll(() -> assertIsCommitted("LightClient"), () -> assertIsCommitted("Rollup"));
+    assertAll(
+        () -> assertIsCommitted("LightClient"),
+        () -> assertIsCommitted("Rollup"),
+        () -> assertIsCommitted("ExecutionBlocks"));
   }
 
   private static void run(List<String> command) throws IOException, InterruptedException {
