@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What can be said to {@code l2-adaptor}. */
@@ -142,23 +143,7 @@ final class AdaptorArguments {
               + "that an idle rollup does not open the escape hatch. 0s means never. [default: 5 batch intervals]")
   @Nullable Duration maxStateAge;
 
-  @Option(
-      names = "--gas-per-day",
-      defaultValue = "500000000",
-      paramLabel = "GAS",
-      converter = Converters.Height.class,
-      description =
-          "Maximum L1 gas to spend in 24 hours; submitting to HotShot is free for others. "
-              + "[default: 500000000]")
-  long gasPerDay;
-
-  @Option(
-      names = "--max-gas-price",
-      defaultValue = "500",
-      paramLabel = "GWEI",
-      converter = Converters.Count.class,
-      description = "Maximum L1 gas price. Batches wait while the price is higher. [default: 500]")
-  int maxGasPrice;
+  @Mixin GasArguments gas = new GasArguments();
 
   @Option(
       names = {"-p", "--port"},

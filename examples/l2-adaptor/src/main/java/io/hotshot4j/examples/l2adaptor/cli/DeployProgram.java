@@ -69,7 +69,7 @@ final class DeployProgram extends Subcommand {
   }
 
   @Override
-  void run() throws IOException, InterruptedException {
+  protected void run() throws IOException, InterruptedException {
     Terms terms = chosen.terms(l1.requiredKey().address());
     Deployment deployment = new Deployment(l1.clients().get(0), l1.requiredKey());
     if (phase != 1 && phase != 2) {

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** How to reach L1 and who pays there. */
-final class L1Arguments {
-  static final Duration TIMEOUT = Duration.ofSeconds(30);
+public final class L1Arguments {
+  /** The time limit for a provider's response. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @Option(
       names = "--l1-provider",
@@ -34,8 +35,13 @@ final class L1Arguments {
               + "variable: other users of this machine can read options.")
   private @Nullable String mnemonic;
 
+  /** Returns the providers' URLs, which may hold API keys. */
+  public List<URI> providers() {
+    return providers;
+  }
+
   /** Returns a client for each provider, of which there must be at least one. */
-  List<JsonRpcClient> clients() {
+  public List<JsonRpcClient> clients() {
     return clients(providers);
   }
 
@@ -46,11 +52,13 @@ final class L1Arguments {
     return providers.stream().map(provider -> new JsonRpcClient(provider, TIMEOUT)).toList();
   }
 
-  EthereumKey requiredKey() {
+  /** Returns the key that pays, which must be given. */
+  public EthereumKey requiredKey() {
     return key().orElseThrow(() -> new ProgramException("--sequencer-mnemonic is required"));
   }
 
-  Optional<EthereumKey> key() {
+  /** Returns the key that pays, if one is given. */
+  public Optional<EthereumKey> key() {
     try {
       return Optional.ofNullable(mnemonic).map(words -> Mnemonic.account(words, 0));
     } catch (IllegalArgumentException e) {

@@ -45,7 +45,6 @@ import picocli.CommandLine.Mixin;
     })
 public final class L2AdaptorProgram implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(L2AdaptorProgram.class);
-  private static final long WEI_PER_GWEI = 1_000_000_000;
   private static final Map<String, Function<Map<String, String>, Subcommand>> SUBCOMMANDS =
       Map.of(
           "deploy",
@@ -76,6 +75,11 @@ public final class L2AdaptorProgram implements Callable<Integer> {
         subcommand.isPresent()
             ? subcommand.get().execute(Arrays.copyOfRange(arguments, 1, arguments.length))
             : commandLine(System.getenv()).execute(arguments));
+  }
+
+  /** Returns the environment variable of an option, for programs that share it. */
+  public static String variable(String option) {
+    return Objects.requireNonNull(AdaptorArguments.VARIABLES.get(option), option);
   }
 
   /** Returns the subcommand with this name. */
@@ -144,8 +148,8 @@ public final class L2AdaptorProgram implements Callable<Integer> {
             arguments.contract,
             arguments.interval,
             L1Arguments.TIMEOUT,
-            arguments.gasPerDay,
-            arguments.maxGasPrice * WEI_PER_GWEI,
+            arguments.gas.gasPerDay(),
+            arguments.gas.maxGasPrice(),
             Objects.requireNonNullElse(
                 arguments.maxStateAge, WriterSettings.defaultMaxStateAge(arguments.interval))));
   }

@@ -34,7 +34,7 @@ final class OperatorProgram extends Subcommand {
   private boolean accept;
 
   @Override
-  void run() throws IOException, InterruptedException {
+  protected void run() throws IOException, InterruptedException {
     if (proposed != null && accept) {
       throw new ProgramException("--propose and --accept need different accounts; use one of them");
     }

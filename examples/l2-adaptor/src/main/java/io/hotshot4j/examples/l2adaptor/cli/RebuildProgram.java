@@ -50,7 +50,7 @@ final class RebuildProgram extends Subcommand {
   private URI rollup = URI.create("");
 
   @Override
-  void run() throws IOException, InterruptedException {
+  protected void run() throws IOException, InterruptedException {
     List<JsonRpcClient> l1 = L1Arguments.clients(providers);
     if (KnownContract.read(l1, contract.address).isOfRelease2()) {
       throw new ProgramException(

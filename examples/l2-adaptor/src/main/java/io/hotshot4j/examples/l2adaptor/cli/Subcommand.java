@@ -14,16 +14,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A subcommand of {@code l2-adaptor}: it does one job and exits. */
+/** A subcommand that works with L1: it does one job and exits. */
 @Command(
     mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpAutoWidth = true,
     versionProvider = Version.class)
-abstract class Subcommand implements Callable<Integer> {
+public abstract class Subcommand implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
 
-  abstract void run() throws IOException, InterruptedException;
+  /** Does the job. */
+  protected abstract void run() throws IOException, InterruptedException;
 
   @Override
   public final Integer call() throws InterruptedException {
@@ -40,12 +41,12 @@ abstract class Subcommand implements Callable<Integer> {
   }
 
   /** Prints a result to standard output. */
-  final void say(String line) {
+  protected final void say(String line) {
     print(Objects.requireNonNull(spec).commandLine().getOut(), line);
   }
 
   /** Prints to standard error, so that scripts that read the results do not see it. */
-  final void note(String line) {
+  protected final void note(String line) {
     print(Objects.requireNonNull(spec).commandLine().getErr(), line);
   }
 

@@ -58,7 +58,7 @@ final class UpgradeProgram extends Subcommand {
   }
 
   @Override
-  void run() throws IOException, InterruptedException {
+  protected void run() throws IOException, InterruptedException {
     EthereumKey key = l1.requiredKey();
     Terms terms = chosen.terms(key.address());
     ContractFacts facts = KnownContract.read(l1.clients(), contract.address);

@@ -8,11 +8,11 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Values of options; each failure says what is allowed. */
-final class Values {
+public final class Values {
   private Values() {}
 
   /** The address of an HTTP server. */
-  static final class Http implements ITypeConverter<URI> {
+  public static final class Http implements ITypeConverter<URI> {
     @Override
     public URI convert(String value) {
       try {
@@ -42,7 +42,7 @@ final class Values {
   }
 
   /** An address of Ethereum. */
-  static final class Address implements ITypeConverter<EthereumAddress> {
+  public static final class Address implements ITypeConverter<EthereumAddress> {
     @Override
     public EthereumAddress convert(String value) {
       try {

@@ -1,6 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
@@ -13,18 +15,21 @@ import io.hotshot4j.examples.l2adaptor.Worker;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes batches to the rollup contract periodically. Each round reads the contract's state, builds
- * the next batch, simulates the call and sends it. Rounds rotate through the providers, so a stale
- * or dishonest provider costs one round or the gas of a reverted transaction.
+ * Writes batches to a rollup contract, or states to a light client, periodically. Each round reads
+ * the contract's state, builds the next batch, simulates the call and sends it. Rounds rotate
+ * through the providers, so a stale or dishonest provider costs one round or the gas of a reverted
+ * transaction.
  */
 public final class BatchWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
@@ -33,8 +38,7 @@ public final class BatchWriter implements AutoCloseable {
   private final WriterSettings settings;
   private final List<JsonRpcClient> providers;
   private final Account account;
-  private final Batches phase1;
-  private final Batches phase2;
+  private final Destination destination;
   private final Worker worker = new Worker("batch-writer", this::round, this::failed);
   private final AtomicLong batches = new AtomicLong();
   private final AtomicLong stateUpdates = new AtomicLong();
@@ -54,14 +58,6 @@ public final class BatchWriter implements AutoCloseable {
       Progress progress,
       TransactionBatches phase1,
       Supplier<StateSignatures> signatures) {
-    Account account =
-        new Account(
-            key,
-            settings.patience(),
-            settings.maxGasPrice(),
-            settings.gasPerDay(),
-            System::nanoTime,
-            Thread::sleep);
     Batches phase2 =
         new StateBatches(
             hotshot::height,
@@ -69,21 +65,57 @@ public final class BatchWriter implements AutoCloseable {
             new Backlog(Backlog.of(hotshot, id.namespace()), id, rules, progress::stage),
             StateSignatures.onDemand(signatures),
             settings.maxStateAge());
-    BatchWriter writer = new BatchWriter(settings, account, phase1, phase2);
+    return new BatchWriter(settings, account(settings, key), phase1, phase2).started();
+  }
+
+  /**
+   * Starts a writer for a light client without a rollup contract. It posts the state at the decided
+   * height once in each interval, after the ends of all earlier epochs.
+   *
+   * @param members API URLs of nodes, which must include a quorum of the current members
+   */
+  public static BatchWriter startForLightClient(
+      WriterSettings settings,
+      EthereumKey key,
+      EpochHistory epochs,
+      LongSupplier decidedHeight,
+      List<URI> members) {
+    Genesis genesis = epochs.latest().genesis();
+    EpochEnds ends =
+        new EpochEnds(
+            () -> epochs, StateSignatures.onDemand(() -> new StateSignatures(genesis, members)));
+    Destination states = new StateUpdates(genesis.hash(), decidedHeight, ends, Thread::sleep);
+    return new BatchWriter(settings, account(settings, key), states).started();
+  }
+
+  private static Account account(WriterSettings settings, EthereumKey key) {
+    return new Account(
+        key,
+        settings.patience(),
+        settings.maxGasPrice(),
+        settings.gasPerDay(),
+        System::nanoTime,
+        Thread::sleep);
+  }
+
+  private BatchWriter started() {
     LOG.info("writing batches to {} from account {}", settings.rollup(), account.address());
-    writer.worker.start();
-    return writer;
+    worker.start();
+    return this;
   }
 
   BatchWriter(WriterSettings settings, Account account, Batches phase1, Batches phase2) {
+    this(settings, account, new RollupPhases(account.address(), phase1, phase2));
+  }
+
+  private BatchWriter(WriterSettings settings, Account account, Destination destination) {
     this.settings = settings;
     this.providers =
         settings.providers().stream()
             .map(provider -> new JsonRpcClient(provider, settings.patience()))
             .toList();
     this.account = account;
-    this.phase1 = phase1;
-    this.phase2 = phase2;
+    this.destination = destination;
   }
 
   /** Returns why the writer cannot write, or an empty string if it can. */
@@ -139,14 +171,9 @@ public final class BatchWriter implements AutoCloseable {
     return Duration.ofSeconds(10);
   }
 
-  private Duration step(Contract rollup) throws IOException, InterruptedException {
-    Optional<EthereumAddress> operator = rollup.operator();
-    readCursor(rollup, operator.isPresent());
-    if (operator.isPresent() && !operator.get().equals(account.address())) {
-      throw new IOException(
-          "the contract's operator is " + operator.get() + ", not " + account.address());
-    }
-    Optional<Batches.Batch> next = (operator.isPresent() ? phase1 : phase2).next(rollup);
+  private Duration step(Contract contract) throws IOException, InterruptedException {
+    writtenUntil = destination.writtenUntil(contract);
+    Optional<Batches.Batch> next = destination.next(contract);
     if (next.isEmpty()) {
       simulationFailed = false;
       report("");
@@ -156,24 +183,20 @@ public final class BatchWriter implements AutoCloseable {
     Optional<EthereumAddress> to = Optional.of(batch.lightClient().orElse(settings.rollup()));
     long gas;
     try {
-      gas = account.estimate(rollup.provider(), to, batch.call());
+      gas = account.estimate(contract.provider(), to, batch.call());
       simulationFailed = false;
     } catch (JsonRpcException e) {
       if (simulationFailed) {
         throw new IOException(
-            rollup.provider().server() + " cannot simulate the call: " + Problems.text(e), e);
+            contract.provider().server() + " cannot simulate the call: " + Problems.text(e), e);
       }
       // Another writer may have been faster, which the contract will show in the next round.
       simulationFailed = true;
       return Duration.ZERO;
     }
-    boolean succeeded = count(batch, account.send(rollup.provider(), to, batch.call(), gas));
-    readCursor(rollup, operator.isPresent());
+    boolean succeeded = count(batch, account.send(contract.provider(), to, batch.call(), gas));
+    writtenUntil = destination.writtenUntil(contract);
     return succeeded && batch.isFull() ? Duration.ZERO : settings.interval();
-  }
-
-  private void readCursor(Contract rollup, boolean operated) throws IOException {
-    writtenUntil = Cursor.read(rollup, operated, "latest").height();
   }
 
   /** Logs and counts a mined call, and returns whether it succeeded. */
@@ -195,14 +218,14 @@ public final class BatchWriter implements AutoCloseable {
     return true;
   }
 
-  /** Logs each new problem once, and its end. Prices and balances in it change with each block. */
+  /** Logs each new problem once, and its end. */
   private void report(String now) {
     if (worker.isClosed()) {
       return;
     }
     if (now.isEmpty() && !problem.isEmpty()) {
       LOG.info("writing batches has resumed");
-    } else if (!now.replaceAll("\\d+", "").equals(problem.replaceAll("\\d+", ""))) {
+    } else if (!Problems.isSame(now, problem)) {
       LOG.warn("{}", now);
     }
     problem = now;

@@ -24,7 +24,12 @@ record Contract(JsonRpcClient provider, EthereumAddress address) {
 
   /** Calls a function in the latest block; it must return so many words. */
   Bytes read(String function, AbiWriter arguments, int words) throws IOException {
-    return readAt("latest", function, arguments, words).orElseThrow(() -> unexpected(function));
+    return read("latest", function, arguments, words);
+  }
+
+  /** Calls a function in the block with this tag; it must return so many words. */
+  Bytes read(String block, String function, AbiWriter arguments, int words) throws IOException {
+    return readAt(block, function, arguments, words).orElseThrow(() -> unexpected(function));
   }
 
   /** Calls a function in the block with this tag. Empty if the address has no code there. */
@@ -50,7 +55,7 @@ record Contract(JsonRpcClient provider, EthereumAddress address) {
             + function
             + " on "
             + address
-            + " returned no valid result; check that this is the rollup contract's address");
+            + " returned no valid result; check the contract's address and that this is the right L1");
   }
 
   /** Returns a rollup contract's operator; empty in phase 2. */

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Makes the contracts of a rollup on L1. */
+/** Deploys the contracts of a rollup or an EVM chain on L1. */
 public final class Deployment {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final long MAX_GAS_PRICE = 500_000_000_000L;
@@ -42,6 +42,12 @@ public final class Deployment {
     return create(
         Contracts.lightClient(),
         new AbiWriter().word(genesis.hash()).number(epoch.value()).word(committee.hash()));
+  }
+
+  /** The contract that proves the execution blocks of an EVM chain against its light client. */
+  public EthereumAddress executionBlocks(EthereumAddress lightClient)
+      throws IOException, InterruptedException {
+    return create(Contracts.executionBlocks(), new AbiWriter().address(lightClient));
   }
 
   /** A rollup of phase II, fixed by finalized states that anybody brings. */

@@ -11,13 +11,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows what the rollup contract holds in finalized L1 blocks, with one {@code eth_call} in each
- * interval. Providers are asked in rotation and the height never decreases, so one that fails or
- * lags does no harm. They are trusted not to report too much. Thread-safe.
+ * Follows what a contract holds in finalized L1 blocks, with one poll in each interval. Providers
+ * are asked in rotation and the height never decreases, so one that fails or lags does no harm.
+ * They are trusted not to report too much. Thread-safe.
  */
 public final class Settlement implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Settlement.class);
@@ -30,28 +32,45 @@ public final class Settlement implements AutoCloseable {
     int of(long height) throws IOException, InterruptedException;
   }
 
-  private final List<Contract> contracts;
-  private final Parts parts;
+  /** Reads one kind of contract. */
+  @FunctionalInterface
+  public interface Reader {
+    /**
+     * Passes the height in L1's finalized block to {@code found}, which ignores heights below
+     * {@code known}.
+     */
+    void read(JsonRpcClient provider, long known, LongConsumer found)
+        throws IOException, InterruptedException;
+  }
+
+  private final List<JsonRpcClient> providers;
+  private final Reader reader;
   private final Worker worker;
-  private volatile long finalizedUntil;
+  private final AtomicLong finalizedUntil = new AtomicLong();
   private volatile String problem = "";
-  private Optional<Boolean> operated = Optional.empty();
   private int turn;
 
-  /** Starts polling. */
+  /** Starts polling a rollup contract. */
   public static Settlement start(
       List<URI> providers, EthereumAddress contract, Duration interval, Parts parts) {
-    Settlement settlement = new Settlement(providers, contract, interval, parts);
+    return start(providers, interval, new RollupReader(contract, parts));
+  }
+
+  /** Starts polling any contract. */
+  public static Settlement start(List<URI> providers, Duration interval, Reader reader) {
+    Settlement settlement = new Settlement(providers, interval, reader);
     settlement.worker.start();
     return settlement;
   }
 
   Settlement(List<URI> providers, EthereumAddress contract, Duration interval, Parts parts) {
-    this.contracts =
-        providers.stream()
-            .map(provider -> new Contract(new JsonRpcClient(provider, TIMEOUT), contract))
-            .toList();
-    this.parts = parts;
+    this(providers, interval, new RollupReader(contract, parts));
+  }
+
+  private Settlement(List<URI> providers, Duration interval, Reader reader) {
+    this.providers =
+        providers.stream().map(provider -> new JsonRpcClient(provider, TIMEOUT)).toList();
+    this.reader = reader;
     this.worker =
         new Worker(
             "l1-settlement",
@@ -68,7 +87,7 @@ public final class Settlement implements AutoCloseable {
 
   /** Returns the HotShot height below which everything is in a finalized L1 block; 0 if unknown. */
   public long finalizedUntil() {
-    return finalizedUntil;
+    return finalizedUntil.get();
   }
 
   /** Returns why the last poll failed with every provider, or an empty string if it did not. */
@@ -79,37 +98,55 @@ public final class Settlement implements AutoCloseable {
   /** Asks providers until one answers. */
   void poll() throws InterruptedException {
     List<String> failures = new ArrayList<>();
-    while (failures.size() < contracts.size() && !worker.isClosed()) {
-      Contract rollup = contracts.get(turn);
-      turn = (turn + 1) % contracts.size();
+    while (failures.size() < providers.size() && !worker.isClosed()) {
+      JsonRpcClient provider = providers.get(turn);
+      turn = (turn + 1) % providers.size();
       try {
-        read(rollup);
+        reader.read(
+            provider,
+            finalizedUntil.get(),
+            height -> finalizedUntil.accumulateAndGet(height, Math::max));
         problem = "";
         return;
       } catch (IOException | JsonRpcException | ClientException e) {
-        operated = Optional.empty();
-        failures.add(rollup.provider().server() + ": " + Problems.text(e));
+        failures.add(provider.server() + ": " + Problems.text(e));
       }
     }
     if (!worker.isClosed()) {
-      String reasons = String.join("; ", failures);
-      if (problem.isEmpty()) {
-        LOG.warn("cannot read the finalized L1 block: {}", reasons);
+      String now = "cannot read the finalized L1 block: " + String.join("; ", failures);
+      if (!Problems.isSame(now, problem)) {
+        LOG.warn("{}", now);
       }
-      problem = "cannot read the finalized L1 block: " + reasons;
+      problem = now;
     }
   }
 
-  private void read(Contract rollup) throws IOException, InterruptedException {
-    if (operated.isEmpty()) {
-      operated = Optional.of(rollup.operator().isPresent());
+  private static final class RollupReader implements Reader {
+    private final EthereumAddress address;
+    private final Parts parts;
+
+    /** Read again after a failure. */
+    private Optional<Boolean> phase1 = Optional.empty();
+
+    RollupReader(EthereumAddress address, Parts parts) {
+      this.address = address;
+      this.parts = parts;
     }
-    Cursor cursor = Cursor.read(rollup, operated.orElseThrow(), "finalized");
-    if (cursor.height() >= finalizedUntil) {
-      finalizedUntil = cursor.height();
-      if (cursor.parts() > 0 && cursor.parts() >= parts.of(cursor.height())) {
-        finalizedUntil = cursor.height() + 1;
+
+    @Override
+    public void read(JsonRpcClient provider, long known, LongConsumer found)
+        throws IOException, InterruptedException {
+      Contract rollup = new Contract(provider, address);
+      boolean operated = phase1.isPresent() ? phase1.get() : rollup.operator().isPresent();
+      phase1 = Optional.empty();
+      Cursor cursor = Cursor.read(rollup, operated, "finalized");
+      found.accept(cursor.height());
+      if (cursor.height() >= known
+          && cursor.parts() > 0
+          && cursor.parts() >= parts.of(cursor.height())) {
+        found.accept(cursor.height() + 1);
       }
+      phase1 = Optional.of(operated);
     }
   }
 

@@ -177,7 +177,7 @@ public final class StateSignatures {
         () ->
             ("too few of the members in --sequencer-url have signed block %d of epoch %d (%s). If"
                     + " the members have changed, add the new ones' URLs to --sequencer-url and"
-                    + " restart the adaptor")
+                    + " restart this program")
                 .formatted(height, signers.epoch(), tally.progress()));
   }
 

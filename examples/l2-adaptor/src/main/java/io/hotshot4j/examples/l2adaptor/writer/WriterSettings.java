@@ -9,7 +9,7 @@ import java.util.List;
  * The configuration of a {@link BatchWriter}.
  *
  * @param providers JSON-RPC URLs of one or more L1 providers
- * @param rollup the address of the rollup contract
+ * @param rollup the address of the rollup contract, or of a light client that is used without one
  * @param interval the delay between checks when there is nothing to write
  * @param patience the provider timeout, and how long to wait before raising a transaction's fee
  * @param gasPerDay the maximum gas to spend in 24 hours
