@@ -1,0 +1,74 @@
+package io.hotshot4j.examples.evmnode.settlement;
+
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.ethereum.EthereumCommittee;
+import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
+import io.hotshot4j.examples.l2adaptor.cli.Subcommand;
+import io.hotshot4j.examples.l2adaptor.cli.Values;
+import io.hotshot4j.examples.l2adaptor.writer.Deployment;
+import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
+import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.examples.sequencer.node.SequencerException;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Deploys the chain's contracts on L1 and prints their addresses. */
+@Command(
+    name = "evm-node deploy",
+    description =
+        "Deploys the chain's light client on L1, and the contract that proves execution blocks"
+            + " against it. Prints their addresses.")
+final class DeployProgram extends Subcommand {
+  @Mixin private L1Arguments l1 = new L1Arguments();
+
+  @Option(
+      names = "--genesis",
+      required = true,
+      paramLabel = "FILE",
+      description = "The chain's genesis file, from 'evm-node genesis'. Required.")
+  private Path genesisFile = Path.of("");
+
+  @Option(
+      names = "--sequencer-url",
+      split = ",",
+      paramLabel = "URL",
+      converter = Values.Http.class,
+      description =
+          "Comma-separated API URLs of nodes. The light client then starts in the current epoch"
+              + " and trusts no former member. [default: none; it starts in epoch 1]")
+  private List<URI> nodes = new ArrayList<>();
+
+  @Override
+  protected void run() throws IOException, InterruptedException {
+    Deployment deployment = new Deployment(l1.clients().get(0), l1.requiredKey());
+    Genesis genesis =
+        Programs.expecting(() -> GenesisFile.read(genesisFile), SequencerException.class);
+    Membership first = firstEpoch(genesis);
+    EthereumCommittee committee = new StateSignatures(genesis, nodes).committee(first);
+    note(
+        "Deploying 2 contracts for genesis %s, from epoch %s on."
+            .formatted(genesis.hash(), first.epoch()));
+    EthereumAddress lightClient = deployment.lightClient(genesis, first.epoch(), committee);
+    say("light client " + lightClient);
+    say("execution blocks " + deployment.executionBlocks(lightClient));
+  }
+
+  private Membership firstEpoch(Genesis genesis) {
+    if (nodes.isEmpty()) {
+      return Membership.of(genesis);
+    }
+    try (HotShotClient hotshot = HotShotClient.of(genesis, nodes)) {
+      return hotshot.epochs().latest();
+    }
+  }
+}

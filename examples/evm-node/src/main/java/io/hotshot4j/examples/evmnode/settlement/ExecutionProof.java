@@ -1,0 +1,66 @@
+package io.hotshot4j.examples.evmnode.settlement;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.ethereum.AbiWriter;
+import io.hotshot4j.examples.ethereum.FinalizedState;
+import io.hotshot4j.examples.l2adaptor.writer.LightClient;
+import java.io.IOException;
+
+/**
+ * What the {@code ExecutionBlocks} contract needs to prove a hash.
+ *
+ * @param state a state that the light client has accepted
+ * @param slot its slot in the light client's history
+ * @param block the HotShot block that commits to the execution block
+ * @param path the encoded proof that the block is below the state; empty for the state's own block
+ */
+record ExecutionProof(FinalizedState state, long slot, Block block, Bytes path) {
+  /** Proves the block at a height against the light client's newest state in an L1 block. */
+  static ExecutionProof fetch(NodeApi nodes, long height, LightClient lightClient, String l1Block)
+      throws IOException {
+    LightClient.Newest newest =
+        lightClient
+            .newest(l1Block)
+            .filter(it -> it.height() > 0)
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        "the light client has no state yet; start a node with --light-client and --sequencer-mnemonic"));
+    if (newest.height() < height) {
+      throw new IOException(
+          ("the block is at HotShot height %d, but the light client has only height %d; try again"
+                  + " after the next --batch-interval")
+              .formatted(height, newest.height()));
+    }
+    Block top = nodes.block(newest.height());
+    // The members that signed the state may be gone, so it is put together from its parts.
+    FinalizedState state =
+        new FinalizedState(
+            top.leaf().epoch().value(),
+            newest.height(),
+            top.commitment(),
+            newest.blocks(),
+            newest.timestampMillis(),
+            newest.epoch(),
+            lightClient.committee(l1Block));
+    long slot = lightClient.newestSlot(l1Block);
+    return height == newest.height()
+        ? new ExecutionProof(state, slot, top, Bytes.EMPTY)
+        : new ExecutionProof(
+            state, slot, nodes.block(height), nodes.blockProof(height, newest.height()));
+  }
+
+  /** Returns the data of the call that proves a hash. */
+  Bytes call(Hash blockHash) {
+    return state
+        .write(new AbiWriter().word(blockHash))
+        .number(slot)
+        .bytes(block.leaf().write(new CanonicalWriter(128)).toBytes())
+        .bytes(path)
+        .bytes(block.header().write(new CanonicalWriter(256)).toBytes())
+        .call("prove(bytes32," + LightClient.STATE + ",uint256,bytes,bytes,bytes)");
+  }
+}

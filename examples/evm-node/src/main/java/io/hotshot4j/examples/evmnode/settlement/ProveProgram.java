@@ -1,0 +1,128 @@
+package io.hotshot4j.examples.evmnode.settlement;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.ethereum.AbiWriter;
+import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.examples.ethereum.JsonRpcException;
+import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
+import io.hotshot4j.examples.l2adaptor.cli.Subcommand;
+import io.hotshot4j.examples.l2adaptor.cli.Values;
+import io.hotshot4j.examples.l2adaptor.writer.LightClient;
+import io.hotshot4j.examples.l2adaptor.writer.Problems;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Has the contract on L1 prove the hash of an execution block. */
+@Command(
+    name = "evm-node prove",
+    description =
+        "Fetches the proof of an execution block from a node and has the contract on L1 verify"
+            + " it. This is a read-only call, so it needs no account.")
+final class ProveProgram extends Subcommand {
+  private static final String WRONG_HASH =
+      "0x" + AbiWriter.selector("WrongBlockHash(bytes32,bytes32)").toHex();
+
+  @Parameters(
+      paramLabel = "NUMBER",
+      converter = Converters.Height.class,
+      description = "Number of the execution block.")
+  private long number;
+
+  @Option(
+      names = "--execution-blocks",
+      required = true,
+      paramLabel = "ADDRESS",
+      converter = Values.Address.class,
+      description = "The 'execution blocks' address that 'evm-node deploy' printed. Required.")
+  private EthereumAddress contract = EthereumAddress.ZERO;
+
+  @Option(
+      names = "--l1-provider",
+      required = true,
+      split = ",",
+      paramLabel = "URL",
+      converter = Values.Http.class,
+      description = "JSON-RPC URL of L1. Of a comma-separated list, the first is used. Required.")
+  private List<URI> providers = new ArrayList<>();
+
+  @Option(
+      names = "--sequencer-url",
+      required = true,
+      split = ",",
+      paramLabel = "URL",
+      converter = Values.Http.class,
+      description = "Comma-separated API URLs of nodes, used for failover. Required.")
+  private List<URI> nodes = new ArrayList<>();
+
+  @Option(
+      names = "--hash",
+      paramLabel = "HASH",
+      converter = Converters.HashValue.class,
+      description = "The block hash to prove. [default: the hash that the node reports]")
+  private @Nullable Hash expected;
+
+  @Option(
+      names = "--call-data",
+      description = "Also print the data of the call, to send it from another contract or tool.")
+  private boolean printsCall;
+
+  @Override
+  protected void run() throws IOException {
+    NodeApi api = new NodeApi(nodes);
+    JsonRpcClient l1 = new JsonRpcClient(providers.get(0), L1Arguments.TIMEOUT);
+    LightClient lightClient = LightClient.usedBy(l1, contract);
+    lightClient.requireGenesis(api.genesis());
+    NodeApi.Place place = api.place(number);
+    // All reads name one block, because the light client may get a new state between them.
+    BigInteger l1Number = JsonRpcClient.quantity(l1.call("eth_blockNumber"), "the L1 provider");
+    String l1Block = "0x" + l1Number.toString(16);
+    ExecutionProof proof = ExecutionProof.fetch(api, place.height(), lightClient, l1Block);
+    Hash hash = Objects.requireNonNullElse(expected, place.hash());
+    Bytes call = proof.call(hash);
+    try {
+      Map<String, String> request = Map.of("to", contract.toString(), "data", "0x" + call.toHex());
+      String height = "0x" + new AbiWriter().number(place.height()).toBytes().toHex();
+      if (!l1.call("eth_call", request, l1Block).asText().equalsIgnoreCase(height)) {
+        throw new IOException(
+            contract + " did not return the block's height; check --execution-blocks");
+      }
+    } catch (JsonRpcException e) {
+      throw new IOException(refusal(e, hash, proof), e);
+    }
+    say("execution block %d has hash %s".formatted(number, hash));
+    say(
+        "  committed by HotShot block %d, leaf %s"
+            .formatted(place.height(), proof.block().commitment()));
+    say(
+        "  final by the state at height %d, signed by the members of epoch %d"
+            .formatted(proof.state().height(), proof.state().epoch()));
+    say(
+        "  accepted by the light client %s, history slot %d"
+            .formatted(lightClient.address(), proof.slot()));
+    say("  verified by the contract %s in L1 block %d".formatted(contract, l1Number));
+    if (printsCall) {
+      say("call data 0x" + call.toHex());
+    }
+  }
+
+  private static String refusal(JsonRpcException error, Hash hash, ExecutionProof proof) {
+    if (error.data().asText().startsWith(WRONG_HASH)) {
+      return "the contract refuses the hash %s: HotShot block %s commits to %s"
+          .formatted(hash, proof.block().height(), proof.block().header().stateCommitment());
+    }
+    return "the contract did not accept the proof (%s); check --execution-blocks, or try another node"
+        .formatted(Problems.text(error));
+  }
+}

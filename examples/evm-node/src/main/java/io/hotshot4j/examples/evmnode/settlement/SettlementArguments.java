@@ -1,0 +1,143 @@
+package io.hotshot4j.examples.evmnode.settlement;
+
+import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.l2adaptor.cli.GasArguments;
+import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
+import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
+import io.hotshot4j.examples.l2adaptor.cli.Values;
+import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options of {@code evm-node} for settlement on L1. */
+public final class SettlementArguments {
+  /** Options and their environment variables. Those that l2-adaptor has are named as there. */
+  public static final Map<String, String> VARIABLES = variables();
+
+  private enum Finalized {
+    DECIDED,
+    SETTLED
+  }
+
+  @Option(
+      names = "--light-client",
+      paramLabel = "ADDRESS",
+      converter = Values.Address.class,
+      description =
+          "Address of the light client on L1, from 'evm-node deploy'. The node follows it, and "
+              + "with --sequencer-mnemonic also posts finalized states to it. [default: none]")
+  private @Nullable EthereumAddress lightClient;
+
+  @Mixin private L1Arguments l1 = new L1Arguments();
+
+  @Option(
+      names = "--sequencer-url",
+      split = ",",
+      paramLabel = "URL",
+      converter = Values.Http.class,
+      description =
+          "Comma-separated API URLs of members that hold more than two thirds of the stake. "
+              + "Required with --sequencer-mnemonic, to collect their signatures.")
+  private List<URI> members = new ArrayList<>();
+
+  @Option(
+      names = "--batch-interval",
+      defaultValue = "1m",
+      paramLabel = "DURATION",
+      converter = Converters.Timeout.class,
+      description = "How often to post a state to L1 and to read L1's finality. [default: 1m]")
+  private Duration interval = Duration.ZERO;
+
+  @Mixin private GasArguments gas = new GasArguments();
+
+  @Option(
+      names = "--finalized",
+      defaultValue = "decided",
+      paramLabel = "decided|settled",
+      converter = FinalizedValue.class,
+      description =
+          "The execution client's finalized block: the latest that HotShot has decided, or the "
+              + "latest that the light client has in a finalized L1 block. [default: decided]")
+  private Finalized finalized = Finalized.DECIDED;
+
+  private static final class FinalizedValue implements ITypeConverter<Finalized> {
+    @Override
+    public Finalized convert(String value) {
+      return switch (value.strip()) {
+        case "decided" -> Finalized.DECIDED;
+        case "settled" -> Finalized.SETTLED;
+        default -> throw new TypeConversionException("'" + value + "' is not decided or settled");
+      };
+    }
+  }
+
+  private static Map<String, String> variables() {
+    Map<String, String> all = new HashMap<>();
+    all.put("--light-client", "ESPRESSO_SEQUENCER_LIGHT_CLIENT");
+    all.put("--finalized", "ESPRESSO_SEQUENCER_FINALIZED");
+    for (String shared :
+        List.of(
+            "--l1-provider",
+            "--sequencer-mnemonic",
+            "--sequencer-url",
+            "--batch-interval",
+            "--gas-per-day",
+            "--max-gas-price")) {
+      all.put(shared, L2AdaptorProgram.variable(shared));
+    }
+    return Map.copyOf(all);
+  }
+
+  /**
+   * Returns the settings, or empty if the node does not use L1.
+   *
+   * @throws ProgramException if an option lacks another that it needs
+   */
+  public Optional<SettlementSettings> settings() {
+    Optional<EthereumKey> account = l1.key();
+    boolean finalizes = finalized == Finalized.SETTLED;
+    if (lightClient == null) {
+      refuseWithoutLightClient(finalizes, "--finalized settled");
+      refuseWithoutLightClient(account.isPresent(), "--sequencer-mnemonic");
+      refuseWithoutLightClient(!l1.providers().isEmpty(), "--l1-provider");
+      return Optional.empty();
+    }
+    if (l1.providers().isEmpty()) {
+      throw new ProgramException("--light-client requires --l1-provider, the JSON-RPC URL of L1");
+    }
+    if (account.isPresent() && members.isEmpty()) {
+      throw new ProgramException(
+          "posting states requires --sequencer-url, the members' API URLs; to follow the light"
+              + " client without posting, omit --sequencer-mnemonic");
+    }
+    WriterSettings writer =
+        new WriterSettings(
+            l1.providers(),
+            lightClient,
+            interval,
+            L1Arguments.TIMEOUT,
+            gas.gasPerDay(),
+            gas.maxGasPrice());
+    return Optional.of(new SettlementSettings(writer, account, members, finalizes));
+  }
+
+  private static void refuseWithoutLightClient(boolean given, String option) {
+    if (given) {
+      throw new ProgramException(
+          option + " requires --light-client, the address that 'evm-node deploy' prints");
+    }
+  }
+}
