@@ -5,6 +5,9 @@ import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.evmnode.node.EngineExecution;
 import io.hotshot4j.examples.evmnode.node.ExecutionSettings;
+import io.hotshot4j.examples.evmnode.settlement.SettlementArguments;
+import io.hotshot4j.examples.evmnode.settlement.SettlementPrograms;
+import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.cli.NodeProgram;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
@@ -33,6 +36,8 @@ import picocli.CommandLine.Mixin;
       "Commands, each with its own --help:",
       "  evm-node genesis ENTRY...   print the genesis of a new chain",
       "  evm-node fee-key FILE       export the key of a member's fee account",
+      "  evm-node deploy             deploy the chain's contracts on L1",
+      "  evm-node prove              prove an execution block's hash on L1",
       "  evm-node members propose | approve | submit | status",
       "  evm-node inspect | check | backup | restore | export | import"
     })
@@ -41,6 +46,7 @@ public final class EvmNodeProgram extends NodeProgram {
 
   @Mixin private ClientArguments client = new ClientArguments();
   @Mixin private ExecutionArguments blocks = new ExecutionArguments();
+  @Mixin private SettlementArguments l1 = new SettlementArguments();
 
   private EvmNodeProgram(Map<String, String> environment) {
     super(environment);
@@ -78,7 +84,7 @@ public final class EvmNodeProgram extends NodeProgram {
           Optional.of(
               Programs.commandLine(
                   new FeeKeyProgram(environment), FeeKeyProgram.VARIABLES, environment));
-      default -> Optional.empty();
+      default -> SettlementPrograms.subcommand(name, environment);
     };
   }
 
@@ -108,8 +114,10 @@ public final class EvmNodeProgram extends NodeProgram {
     NodeOptions.PROGRAM.requireNoRefusedOption(program());
     SequencerSettings settings = settings();
     ExecutionSettings execution = blocks.get();
+    Optional<SettlementSettings> settlement = l1.settings();
     EngineClient.Builder engine = client.builder();
     preparation.accept(settings);
-    return Sequencer.start(settings, new EngineExecution(blocks.connect(engine), execution));
+    return Sequencer.start(
+        settings, new EngineExecution(blocks.connect(engine), execution, settlement));
   }
 }

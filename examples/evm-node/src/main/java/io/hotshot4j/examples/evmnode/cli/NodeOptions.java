@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.evmnode.cli;
 
+import com.google.common.collect.ImmutableMap;
+import io.hotshot4j.examples.evmnode.settlement.SettlementArguments;
 import io.hotshot4j.examples.sequencer.cli.DerivedProgram;
 import java.util.Locale;
 import java.util.Map;
@@ -8,7 +10,7 @@ import java.util.stream.Stream;
 
 /** How the options of {@code evm-node} differ from a sequencer's. */
 final class NodeOptions {
-  /** The added options and their environment variables. */
+  /** The options for the execution client and their environment variables. */
   static final Map<String, String> VARIABLES =
       Stream.of(
               "--engine-url",
@@ -48,7 +50,14 @@ final class NodeOptions {
               + " https://explorer.example, or '*' for all. [default: only the node's own origin]");
 
   static final DerivedProgram PROGRAM =
-      new DerivedProgram(EvmNodeProgram.NAME, VARIABLES, REFUSED, DESCRIPTIONS);
+      new DerivedProgram(
+          EvmNodeProgram.NAME,
+          ImmutableMap.<String, String>builder()
+              .putAll(VARIABLES)
+              .putAll(SettlementArguments.VARIABLES)
+              .buildOrThrow(),
+          REFUSED,
+          DESCRIPTIONS);
 
   private NodeOptions() {}
 

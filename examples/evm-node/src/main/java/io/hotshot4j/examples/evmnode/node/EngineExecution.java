@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.evmnode.node;
 
-import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
@@ -11,12 +10,14 @@ import io.hotshot4j.engine.EngineStatus;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.examples.evmnode.http.BlockRoute;
+import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.node.Execution;
 import io.hotshot4j.query.internal.db.ChainReader;
 import io.javalin.config.RoutesConfig;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -24,46 +25,37 @@ import java.util.function.Function;
 public final class EngineExecution implements Execution {
   private final EngineClient client;
   private final ExecutionSettings settings;
-  private final boolean finalizesOnSettlement;
+  private final Optional<SettlementSettings> settlement;
 
-  /** That of the latest run, which may have ended. Written under this. */
+  /** That of the latest run, which may have ended. */
   private volatile Optional<EngineApplication> application = Optional.empty();
 
-  /** Guarded by this. */
-  private BlockHeight settled = BlockHeight.GENESIS;
-
-  /** Creates an execution whose blocks are final once decided. It takes over the client. */
-  public EngineExecution(EngineClient client, ExecutionSettings settings) {
-    this(client, settings, false);
-  }
+  private volatile MeterRegistry meters = new CompositeMeterRegistry();
 
   /**
-   * Creates an execution.
+   * Creates an execution, which takes over the client.
    *
-   * @param finalizesOnSettlement whether the client's finalized block follows {@link #onSettled}
+   * @param settlement empty if the node does not use L1
    */
   public EngineExecution(
-      EngineClient client, ExecutionSettings settings, boolean finalizesOnSettlement) {
+      EngineClient client, ExecutionSettings settings, Optional<SettlementSettings> settlement) {
     this.client = client;
     this.settings = settings;
-    this.finalizesOnSettlement = finalizesOnSettlement;
+    this.settlement = settlement;
   }
 
   @Override
-  public synchronized Run begin(Genesis genesis, Function<Epoch, Optional<Roster>> rosters) {
+  public Run begin(Genesis genesis, Function<Epoch, Optional<Roster>> rosters) {
     EngineApplication.Builder builder =
         EngineApplication.builder(client, genesis, settings.forks())
             .blockPeriod(settings.blockPeriod())
             .idlePeriod(settings.idlePeriod())
-            .finalizeOnSettlement(finalizesOnSettlement)
+            .finalizeOnSettlement(settlement.filter(SettlementSettings::finalizes).isPresent())
             .feeRecipients((epoch, proposer) -> feeRecipient(rosters, epoch, proposer));
     settings.buildTime().ifPresent(builder::buildTime);
     EngineApplication begun = builder.build();
     application = Optional.of(begun);
-    if (settled.isAfter(BlockHeight.GENESIS)) {
-      begun.onSettled(settled);
-    }
-    return new EngineRun(begun);
+    return new EngineRun(begun, settlement, meters);
   }
 
   /** Returns a proposer's address, or the zero address if it has none. */
@@ -81,14 +73,6 @@ public final class EngineExecution implements Execution {
         .bytes();
   }
 
-  /** Reports that L1 has settled the chain up to a HotShot height. Later runs learn it too. */
-  public synchronized void onSettled(BlockHeight height) {
-    if (height.isAfter(settled)) {
-      settled = height;
-      application.ifPresent(running -> running.onSettled(height));
-    }
-  }
-
   @Override
   public Optional<String> trouble() {
     return status().flatMap(EngineStatus::trouble);
@@ -100,6 +84,7 @@ public final class EngineExecution implements Execution {
 
   @Override
   public void bindTo(MeterRegistry registry) {
+    meters = registry;
     new EngineMeters(this::status).bindTo(registry);
   }
 

@@ -6,14 +6,22 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.engine.EngineApplication;
 import io.hotshot4j.engine.ExecutionBlock;
+import io.hotshot4j.examples.evmnode.settlement.SettlementService;
+import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.node.Execution;
+import io.hotshot4j.query.internal.db.ChainReader;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.search.Search;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** The application of one run of the engine. */
-record EngineRun(EngineApplication application) implements Execution.Run {
+/** The application and the settlement of one run of the engine. */
+record EngineRun(
+    EngineApplication application, Optional<SettlementSettings> settlement, MeterRegistry meters)
+    implements Execution.Run {
   private static final Logger LOG = LoggerFactory.getLogger(EngineRun.class);
 
   @Override
@@ -22,8 +30,26 @@ record EngineRun(EngineApplication application) implements Execution.Run {
   }
 
   @Override
-  public void attach(HotShotNode node) {
+  public AutoCloseable attach(HotShotNode node, ChainReader chain) {
     application.attach(node);
+    if (settlement.isEmpty()) {
+      return () -> {};
+    }
+    SettlementService service =
+        SettlementService.start(
+            settlement.get(),
+            node,
+            height -> chain.treeBelow(height).root(),
+            application::onSettled,
+            meters);
+    return () -> {
+      service.close();
+      // Otherwise the registry would keep them and ignore those of the next run.
+      Search.in(meters)
+          .name(name -> name.startsWith("hotshot.settlement."))
+          .meters()
+          .forEach(meters::remove);
+    };
   }
 
   /** Execution blocks without transactions are logged at DEBUG level. */

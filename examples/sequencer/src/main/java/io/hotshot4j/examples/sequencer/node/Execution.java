@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.sequencer.http.ExecutionApi;
 import io.hotshot4j.examples.sequencer.members.Roster;
+import io.hotshot4j.query.internal.db.ChainReader;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -47,8 +48,13 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
     /** Returns the timing that the engine must use instead of the configured one. */
     Timing timing(Timing configured);
 
-    /** Connects the engine, right after it has started. */
-    void attach(HotShotNode node);
+    /**
+     * Connects the engine, right after it has started.
+     *
+     * @param chain the query database, which may be behind the engine
+     * @return what must be closed before the engine
+     */
+    AutoCloseable attach(HotShotNode node, ChainReader chain);
 
     /** Logs a newly decided block. */
     void log(DecidedBlock block);

@@ -206,7 +206,7 @@ final class Participation implements AutoCloseable {
   }
 
   private void attach(Execution.Run run, HotShotNode node) {
-    run.attach(node);
+    parts.add(run.attach(node, database.reader()));
     run.failure().whenComplete((nothing, failure) -> failed(failure));
   }
 

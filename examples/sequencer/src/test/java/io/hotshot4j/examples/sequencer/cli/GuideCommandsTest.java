@@ -66,7 +66,7 @@ class GuideCommandsTest {
                 parse(VerifyProgram.commandLine(Map.of(), InputStream.nullInputStream()), call));
     // With --rollup the demo is a program of the adaptor, and is tested there.
     Guides.calls("demo").stream()
-        .filter(call -> !call.contains("--rollup"))
+        .filter(call -> !call.contains("--rollup") && !call.contains("--evm"))
         .forEach(call -> parse(new CommandLine(DemoProgram.class), call));
   }
 

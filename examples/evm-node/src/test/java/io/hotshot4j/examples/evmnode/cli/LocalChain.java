@@ -1,0 +1,204 @@
+package io.hotshot4j.examples.evmnode.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyFileException;
+import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.engine.scripted.ScriptedClient;
+import io.hotshot4j.engine.scripted.Setup;
+import io.hotshot4j.examples.ethereum.EthereumKey;
+import io.hotshot4j.examples.ethereum.MemberAddress;
+import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.examples.sequencer.node.Sequencer;
+import io.hotshot4j.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** An EVM chain in this process: nodes that are started from their options, on scripted clients. */
+public final class LocalChain implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private final Path directory;
+  private final List<Node> nodes = new ArrayList<>();
+  private final List<Node> founders;
+
+  /** Creates keys, clients and the genesis, but starts no node. */
+  public LocalChain(Path directory, int members) throws IOException, KeyFileException {
+    this.directory = directory;
+    for (int i = 0; i < members; i++) {
+      add();
+    }
+    founders = List.copyOf(nodes);
+    node(0).client.writeJwtFile(file("jwt.hex"));
+    node(0).client.writeGenesisFile(file("evm-genesis.json"));
+    List<String> command = new ArrayList<>(List.of("genesis"));
+    command.addAll(node(0).clientOptions());
+    nodes.forEach(node -> command.add(node.entry().toString()));
+    Files.writeString(file("genesis.json"), Command.run(Map.of(), command).output());
+  }
+
+  public Path file(String name) {
+    return directory.resolve(name);
+  }
+
+  public Genesis genesis() {
+    return GenesisFile.read(file("genesis.json"));
+  }
+
+  public Node node(int index) {
+    return nodes.get(index);
+  }
+
+  public List<Node> nodes() {
+    return List.copyOf(nodes);
+  }
+
+  /** Adds a node with a new key and an empty client, without starting it. */
+  public Node add() throws IOException, KeyFileException {
+    Node node = new Node(nodes.size());
+    nodes.add(node);
+    return node;
+  }
+
+  /** Makes a running node a member, with the approval of all founders. */
+  public void admit(Node newcomer) throws IOException {
+    String url = "--url=http://127.0.0.1:" + node(0).port;
+    Path change = file("change.json");
+    Files.writeString(
+        change, Command.run("members", "propose", url, "--add=" + newcomer.entry()).output());
+    for (Node member : founders) {
+      Command.run("members", "approve", change.toString(), "--key=" + member.keyFile()).output();
+    }
+    Command.run("members", "submit", change.toString(), url, "--timeout=60s").output();
+  }
+
+  /** Waits for a condition, and otherwise fails with the readiness of all nodes. */
+  public void await(String what, BooleanSupplier condition) {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new AssertionError(
+            "timed out until " + what + ": " + nodes.stream().map(n -> n.ask("/readyz")).toList());
+      }
+      LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+    }
+  }
+
+  @Override
+  public void close() {
+    nodes.parallelStream().forEach(Node::stop);
+    nodes.forEach(node -> node.client.close());
+  }
+
+  /** A node with its key, state directory and client. */
+  public final class Node {
+    public final ScriptedClient client = ScriptedClient.start(Setup.prague().subsecond());
+    public final KeyPair key = Ed25519.generate();
+    public final int port = FreePorts.next();
+    private final int peerPort = FreePorts.next();
+    private final NodeClient api = new NodeClient(port);
+    private final int index;
+    private @Nullable Sequencer running;
+
+    private Node(int index) throws IOException, KeyFileException {
+      this.index = index;
+      KeyFiles.write(keyFile(), key, Optional.empty());
+      Files.writeString(
+          entry(),
+          "{\"key\": \"%s\", \"stake\": 1, \"ethereum\": \"0x%s\"}\n"
+              .formatted(key.publicKey(), MemberAddress.of(key).encoded().toHex()));
+    }
+
+    public Path keyFile() {
+      return file(index + ".pem");
+    }
+
+    public Path entry() {
+      return file(index + ".json");
+    }
+
+    public Path storage() {
+      return file("state-" + index);
+    }
+
+    public Bytes address() {
+      return EthereumKey.ofMember(key).address().bytes();
+    }
+
+    List<String> clientOptions() {
+      return List.of("--engine-url=" + client.engineUrl(), "--jwt-secret=" + file("jwt.hex"));
+    }
+
+    /** Returns the options for the mesh with a period of 100 ms. Given ones replace the usual. */
+    public List<String> options(String... given) {
+      List<String> usual = new ArrayList<>(clientOptions());
+      usual.addAll(
+          List.of(
+              "--eth-url=" + client.ethUrl(),
+              "--evm-genesis=" + file("evm-genesis.json"),
+              "--block-period=100ms",
+              "--host=127.0.0.1",
+              "--port=" + port,
+              "--key=" + keyFile(),
+              "--genesis=" + file("genesis.json"),
+              "--storage=" + storage()));
+      if (Stream.of(given).noneMatch(option -> option.startsWith("--transport="))) {
+        usual.add("--peer-port=" + peerPort);
+        usual.add(
+            founders.stream()
+                .map(peer -> "127.0.0.1:" + peer.peerPort)
+                .collect(Collectors.joining(",", "--peers=", "")));
+      }
+      for (String option : given) {
+        usual.removeIf(other -> other.startsWith(option.split("=", 2)[0] + "="));
+      }
+      usual.addAll(List.of(given));
+      return usual;
+    }
+
+    public Sequencer start(String... options) {
+      Sequencer started = EvmNodeProgram.start(options(options));
+      running = started;
+      return started;
+    }
+
+    public void stop() {
+      Optional.ofNullable(running).ifPresent(Sequencer::close);
+      running = null;
+    }
+
+    /** Returns the answer of a route; empty if the node does not run. */
+    public Optional<NodeClient.Answer> ask(String route) {
+      return api.get(route);
+    }
+
+    public boolean answers(String route) {
+      return ask(route).filter(answer -> answer.status() == 200).isPresent();
+    }
+
+    /** Waits until a route succeeds, and returns the body. */
+    public JsonNode get(String route) {
+      await(route + " succeeds on node " + index, () -> answers(route));
+      NodeClient.Answer answer = ask(route).orElseThrow();
+      assertEquals(200, answer.status(), answer.toString());
+      return answer.body();
+    }
+  }
+}
