@@ -3,6 +3,7 @@ package io.hotshot4j.examples.evmnode.settlement;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.ethereum.AbiWriter;
 import io.hotshot4j.examples.ethereum.FinalizedState;
@@ -18,9 +19,10 @@ import java.io.IOException;
  * @param path the encoded proof that the block is below the state; empty for the state's own block
  */
 record ExecutionProof(FinalizedState state, long slot, Block block, Bytes path) {
-  /** Proves the block at a height against the light client's newest state in an L1 block. */
-  static ExecutionProof fetch(NodeApi nodes, long height, LightClient lightClient, String l1Block)
-      throws IOException {
+  /** Proves a block against the light client's newest state in an L1 block. */
+  static ExecutionProof fetch(NodeApi node, Block block, LightClient lightClient, String l1Block)
+      throws IOException, DecodeException {
+    long height = block.height().value();
     LightClient.Newest newest =
         lightClient
             .newest(l1Block)
@@ -35,7 +37,7 @@ record ExecutionProof(FinalizedState state, long slot, Block block, Bytes path) 
                   + " after the next --batch-interval")
               .formatted(height, newest.height()));
     }
-    Block top = nodes.block(newest.height());
+    Block top = node.block(newest.height());
     // The members that signed the state may be gone, so it is put together from its parts.
     FinalizedState state =
         new FinalizedState(
@@ -47,10 +49,8 @@ record ExecutionProof(FinalizedState state, long slot, Block block, Bytes path) 
             newest.epoch(),
             lightClient.committee(l1Block));
     long slot = lightClient.newestSlot(l1Block);
-    return height == newest.height()
-        ? new ExecutionProof(state, slot, top, Bytes.EMPTY)
-        : new ExecutionProof(
-            state, slot, nodes.block(height), nodes.blockProof(height, newest.height()));
+    Bytes path = height == newest.height() ? Bytes.EMPTY : node.blockProof(height, newest.height());
+    return new ExecutionProof(state, slot, block, path);
   }
 
   /** Returns the data of the call that proves a hash. */

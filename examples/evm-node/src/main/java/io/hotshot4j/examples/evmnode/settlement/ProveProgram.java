@@ -1,8 +1,11 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.cli.Converters;
+import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.examples.ethereum.AbiWriter;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
@@ -14,11 +17,14 @@ import io.hotshot4j.examples.l2adaptor.writer.LightClient;
 import io.hotshot4j.examples.l2adaptor.writer.Problems;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.ConnectException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -80,20 +86,49 @@ final class ProveProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException {
-    NodeApi api = new NodeApi(nodes);
     JsonRpcClient l1 = new JsonRpcClient(providers.get(0), L1Arguments.TIMEOUT);
-    LightClient lightClient = LightClient.usedBy(l1, contract);
-    lightClient.requireGenesis(api.genesis());
-    NodeApi.Place place = api.place(number);
+    LightClient lightClient = lightClient(l1);
     // All reads name one block, because the light client may get a new state between them.
     BigInteger l1Number = JsonRpcClient.quantity(l1.call("eth_blockNumber"), "the L1 provider");
+    Map<String, String> nodesByProblem = new LinkedHashMap<>();
+    for (URI node : nodes) {
+      try {
+        prove(new NodeApi(node), l1, lightClient, l1Number);
+        return;
+      } catch (IOException | DecodeException | IllegalArgumentException e) {
+        String problem = e instanceof ConnectException ? "cannot connect" : Problems.text(e);
+        nodesByProblem.merge(problem, Urls.origins(node.toString()), (a, b) -> a + ", " + b);
+      }
+    }
+    throw new IOException(
+        nodesByProblem.entrySet().stream()
+            .map(problem -> problem.getKey() + " (asked " + problem.getValue() + ")")
+            .collect(Collectors.joining("; ")));
+  }
+
+  private LightClient lightClient(JsonRpcClient l1) throws IOException {
+    try {
+      return LightClient.usedBy(l1, contract);
+    } catch (JsonRpcException e) {
+      throw new IOException(
+          "%s does not name a light client (%s); check --execution-blocks"
+              .formatted(contract, Problems.text(e)),
+          e);
+    }
+  }
+
+  /** Prints the result only if the contract accepts this node's proof. */
+  private void prove(NodeApi node, JsonRpcClient l1, LightClient lightClient, BigInteger l1Number)
+      throws IOException, DecodeException {
+    lightClient.requireGenesis(node.genesis());
+    Block carrier = node.carrier(number);
     String l1Block = "0x" + l1Number.toString(16);
-    ExecutionProof proof = ExecutionProof.fetch(api, place.height(), lightClient, l1Block);
-    Hash hash = Objects.requireNonNullElse(expected, place.hash());
+    ExecutionProof proof = ExecutionProof.fetch(node, carrier, lightClient, l1Block);
+    Hash hash = Objects.requireNonNullElse(expected, carrier.header().stateCommitment());
     Bytes call = proof.call(hash);
     try {
       Map<String, String> request = Map.of("to", contract.toString(), "data", "0x" + call.toHex());
-      String height = "0x" + new AbiWriter().number(place.height()).toBytes().toHex();
+      String height = "0x" + new AbiWriter().number(carrier.height().value()).toBytes().toHex();
       if (!l1.call("eth_call", request, l1Block).asText().equalsIgnoreCase(height)) {
         throw new IOException(
             contract + " did not return the block's height; check --execution-blocks");
@@ -104,7 +139,7 @@ final class ProveProgram extends Subcommand {
     say("execution block %d has hash %s".formatted(number, hash));
     say(
         "  committed by HotShot block %d, leaf %s"
-            .formatted(place.height(), proof.block().commitment()));
+            .formatted(carrier.height().value(), carrier.commitment()));
     say(
         "  final by the state at height %d, signed by the members of epoch %d"
             .formatted(proof.state().height(), proof.state().epoch()));

@@ -6,6 +6,7 @@ import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.l2adaptor.writer.LightClient;
 import io.hotshot4j.examples.l2adaptor.writer.Settlement;
+import io.hotshot4j.query.QueryException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -56,7 +57,16 @@ final class SettledHeights implements Settlement.Reader {
   }
 
   private void check(LightClient.Newest state) throws IOException {
-    Optional<Own> own = chain.apply(state.height());
+    Optional<Own> own;
+    try {
+      own = chain.apply(state.height());
+    } catch (QueryException e) {
+      // The query database may be behind the decided height.
+      throw new IOException(
+          "this node cannot check the state at height %d yet: %s"
+              .formatted(state.height(), e.getMessage()),
+          e);
+    }
     if (own.isEmpty()) {
       throw new IOException(
           "the light client is at height %d, which this node has not reached; this ends when the node has caught up"

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
+import io.hotshot4j.examples.common.text.Urls;
 import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.light.Checkpoint;
 import java.net.URI;
@@ -24,8 +25,10 @@ public final class Values {
       } catch (URISyntaxException e) {
         // Said below.
       }
+      // A provider's API key may be in the path, also where the scheme is missing.
+      String shown = Urls.origins(value).replaceFirst("(?s)(?<![:/])/.+", "/...");
       throw new TypeConversionException(
-          "'" + value + "' is not a URL such as http://localhost:8545");
+          "'" + shown + "' is not a URL such as http://localhost:8545");
     }
   }
 

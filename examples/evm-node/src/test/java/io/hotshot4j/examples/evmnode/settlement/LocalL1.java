@@ -1,0 +1,91 @@
+package io.hotshot4j.examples.evmnode.settlement;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.examples.contracts.Tools;
+import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.testkit.FreePorts;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/** Anvil, which mines a block for each transaction, behind a provider that can fail. */
+final class LocalL1 implements AutoCloseable {
+  /** That of anvil's public test accounts. */
+  static final String MNEMONIC = "test ".repeat(11) + "junk";
+
+  /** Bypasses the provider. */
+  final JsonRpcClient direct;
+
+  final AtomicInteger requests = new AtomicInteger();
+  volatile boolean offline;
+
+  private final Process anvil;
+  private final Server provider;
+
+  LocalL1(Path home) throws IOException, InterruptedException {
+    String program = Tools.anvil(Path.of("target", "tools")).toString();
+    int port = FreePorts.next();
+    direct = new JsonRpcClient(URI.create("http://127.0.0.1:" + port), Duration.ofSeconds(30));
+    provider = Server.provider(this::forward);
+    ProcessBuilder builder =
+        new ProcessBuilder(program, "--host=127.0.0.1", "--port=" + port, "--silent");
+    builder.environment().put("HOME", home.toString());
+    anvil =
+        builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+  }
+
+  static void assumeInstallable() {
+    assumeTrue(
+        Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
+            .anyMatch(directory -> Files.isExecutable(Path.of(directory, "npm"))),
+        "npm is not on the PATH; install Node.js 20 or later for this test");
+  }
+
+  private JsonNode forward(JsonNode request) throws IOException {
+    requests.incrementAndGet();
+    if (offline) {
+      throw new IOException("offline");
+    }
+    return direct.post(request);
+  }
+
+  URI url() {
+    return provider.url();
+  }
+
+  boolean answers() {
+    try {
+      return direct.call("eth_chainId").isTextual();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Mines empty blocks. A block is safe after 32 more, and finalized after 64. */
+  void mine(int blocks) throws IOException {
+    direct.call("anvil_mine", blocks);
+  }
+
+  /** Returns a provider for which an earlier block is the latest. */
+  Server asOf(String block) throws IOException {
+    return Server.provider(
+        request ->
+            request.path("method").asText().equals("eth_blockNumber")
+                ? Map.of("result", block)
+                : direct.post(request));
+  }
+
+  @Override
+  public void close() {
+    provider.close();
+    anvil.destroyForcibly().onExit().join();
+  }
+}

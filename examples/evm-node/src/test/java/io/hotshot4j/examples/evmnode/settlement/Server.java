@@ -1,0 +1,80 @@
+package io.hotshot4j.examples.evmnode.settlement;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.hotshot4j.examples.ethereum.BoundedHttp;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+
+/** An HTTP server on loopback whose URL contains an API key, like a hosted provider's. */
+final class Server implements AutoCloseable {
+  static final String API_KEY = "key-0f-the-pr0vider";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  static {
+    System.setProperty("sun.net.httpserver.nodelay", "true");
+  }
+
+  private final HttpServer http;
+
+  /** Answers a JSON-RPC request. An exception closes the connection. */
+  interface Rpc {
+    Object answer(JsonNode request) throws IOException;
+  }
+
+  private interface Handler {
+    BoundedHttp.Answer answer(HttpExchange exchange) throws IOException;
+  }
+
+  private Server(Handler handler) throws IOException {
+    http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    http.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            BoundedHttp.Answer answer = handler.answer(exchange);
+            exchange.sendResponseHeaders(answer.status(), answer.body().length);
+            exchange.getResponseBody().write(answer.body());
+          }
+        });
+    http.start();
+  }
+
+  static Server provider(Rpc rpc) throws IOException {
+    return new Server(
+        exchange ->
+            new BoundedHttp.Answer(
+                200, JSON.writeValueAsBytes(rpc.answer(JSON.readTree(exchange.getRequestBody())))));
+  }
+
+  /** Returns a node that gives an honest node's answers to other routes than those requested. */
+  static Server lyingNode(URI honest, Map<String, String> replacedRoutes) throws IOException {
+    BoundedHttp client = new BoundedHttp(Duration.ofSeconds(30), 1 << 20);
+    return new Server(
+        exchange -> {
+          String route = exchange.getRequestURI().getPath().substring(1 + API_KEY.length());
+          String accept = exchange.getRequestHeaders().getFirst("Accept");
+          return client.send(
+              HttpRequest.newBuilder(honest.resolve(replacedRoutes.getOrDefault(route, route)))
+                  .header("Accept", Objects.requireNonNullElse(accept, "application/json")));
+        });
+  }
+
+  URI url() {
+    return URI.create("http://127.0.0.1:" + http.getAddress().getPort() + "/" + API_KEY);
+  }
+
+  @Override
+  public void close() {
+    http.stop(0);
+  }
+}
