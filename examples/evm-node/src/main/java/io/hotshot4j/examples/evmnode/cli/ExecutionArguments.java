@@ -49,8 +49,8 @@ final class ExecutionArguments {
       paramLabel = "DURATION",
       converter = ToPeriod.class,
       description =
-          "Time between execution blocks: whole seconds up to 1h, or 10ms to 999ms if the clients"
-              + " accept blocks with equal timestamps. Use the same value on all members."
+          "Time between execution blocks: whole seconds up to 10min, or 10ms to 999ms if the"
+              + " clients accept blocks with equal timestamps. Use the same value on all members."
               + " [default: 1s]")
   private Duration blockPeriod = Duration.ZERO;
 
@@ -106,7 +106,7 @@ final class ExecutionArguments {
   static final class ToPeriod implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
-      Duration period = Converters.duration(value, Duration.ofMillis(10), Duration.ofHours(1));
+      Duration period = Converters.duration(value, Duration.ofMillis(10), Duration.ofMinutes(10));
       if (period.toSeconds() > 0 && period.getNano() != 0) {
         throw new TypeConversionException(
             "'" + value + "' is above 1s, so it must be a whole number of seconds");
