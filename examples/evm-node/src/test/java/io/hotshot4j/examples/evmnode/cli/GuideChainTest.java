@@ -1,0 +1,83 @@
+package io.hotshot4j.examples.evmnode.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotshot4j.engine.Fork;
+import io.hotshot4j.engine.ForkSchedule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** The commands and the genesis in the guides. Besu and Geth themselves are not run. */
+class GuideChainTest {
+  @Test
+  void everyCallOfTheNodeIsParsed() throws Exception {
+    for (List<String> call : calls("evm-node", "evm.md", "evm-operations.md")) {
+      UnaryOperator<CommandLine> onlyParse =
+          program ->
+              program.setExecutionStrategy(
+                  parsed -> {
+                    if (program.getCommand() instanceof EvmNodeProgram) {
+                      NodeOptions.PROGRAM.requireNoRefusedOption(program);
+                    }
+                    return 0;
+                  });
+      assertEquals(0, EvmNodeProgram.run(call, Map.of(), onlyParse), call::toString);
+    }
+  }
+
+  @Test
+  void theGenesisIsOnPragueWithItsRequestContracts(@TempDir Path directory) throws IOException {
+    JsonNode genesis = genesis();
+    Path file = Files.writeString(directory.resolve("genesis"), genesis.toString());
+    assertEquals(Fork.PRAGUE, ForkSchedule.read(file).at(0));
+    for (String kind : List.of("withdrawal", "consolidation")) {
+      String address = genesis.at("/config/" + kind + "RequestContractAddress").asText();
+      assertEquals("0x00", genesis.at("/alloc/" + address + "/code").asText(), kind);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "geth, --miner.gaslimit=, --authrpc.jwtsecret=jwt.hex, --syncmode=full",
+    "besu, --target-gas-limit=, --engine-jwt-secret=jwt.hex, --sync-mode=FULL"
+  })
+  void aClientFitsTheGenesisAndTheNode(String client, String target, String secret, String sync)
+      throws Exception {
+    List<String> words = calls(client, "evm.md").stream().flatMap(List::stream).toList();
+    long limit = Long.decode(genesis().path("gasLimit").asText());
+    assertTrue(words.containsAll(List.of(target + limit, secret, sync)), words::toString);
+  }
+
+  private static JsonNode genesis() throws IOException {
+    return new ObjectMapper().readTree(page("evm.md").split("```json\n", 2)[1].split("```", 2)[0]);
+  }
+
+  static String page(String name) throws IOException {
+    return Files.readString(Path.of("../../doc/guide", name));
+  }
+
+  private static List<List<String>> calls(String program, String... pages) throws Exception {
+    ProcessBuilder builder =
+        new ProcessBuilder("../../hotshot-impl/testing/checks/guide-commands", program);
+    Stream.of(pages).forEach(page -> builder.command().add("../../doc/guide/" + page));
+    Process script = builder.redirectErrorStream(true).start();
+    List<String> lines = script.inputReader().lines().toList();
+    assertEquals(0, script.waitFor(), lines::toString);
+    assertFalse(lines.isEmpty(), "no guide calls " + program);
+    return lines.stream().map(line -> List.of(line.split("\t", -1))).toList();
+  }
+}
