@@ -102,6 +102,10 @@ final class EngineApi {
   /** Returns the client's block with a number or a tag such as "latest", if it has one. */
   Optional<BlockId> block(String numberOrTag) throws RpcException {
     Json block = rpc.call("eth_getBlockByNumber", numberOrTag, false);
+    if (block.isNull() && numberOrTag.equals("latest")) {
+      // Taking this for an empty chain would move the client's finalized block back.
+      throw new RpcException("the client does not name its latest block");
+    }
     return block.isNull() ? Optional.empty() : Optional.of(id(block));
   }
 

@@ -62,7 +62,7 @@ public final class EngineClient implements AutoCloseable {
      * Sets how long a call may take. The default is 8 s, the longest that the Engine API specifies.
      */
     public Builder timeout(Duration limit) {
-      if (limit.toMillis() < 1) {
+      if (limit.compareTo(Duration.ofMillis(1)) < 0) {
         throw new IllegalArgumentException("the timeout must be at least 1 ms: " + limit);
       }
       timeout = limit;
@@ -75,9 +75,17 @@ public final class EngineClient implements AutoCloseable {
     }
 
     private static URI requireHttp(URI url, String what) {
-      if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("(?i)https?")) {
+      if (url.getAuthority() == null || !String.valueOf(url.getScheme()).matches("(?i)https?")) {
         throw new IllegalArgumentException(
             "the " + what + " URL must start with http:// or https:// and name a host");
+      }
+      if (url.getHost() == null) {
+        throw new IllegalArgumentException(
+            "the " + what + " URL has an invalid host or port; a host name must not contain '_'");
+      }
+      if (url.getPort() == 0 || url.getPort() > 65_535) {
+        throw new IllegalArgumentException(
+            "the " + what + " URL must have a port from 1 to 65535, not " + url.getPort());
       }
       return url;
     }

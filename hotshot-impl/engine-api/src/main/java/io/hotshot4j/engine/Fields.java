@@ -74,14 +74,23 @@ record Fields(
             in.hash(),
             in.hash(),
             in.raw(BLOOM_LENGTH),
-            in.counter("gas limit"),
-            in.counter("gas used"),
+            gas(in, "gas limit"),
+            gas(in, "gas used"),
             new BigInteger(1, in.raw(WORD).toByteArray()),
-            in.counter("blob gas used"),
-            in.counter("excess blob gas"),
+            gas(in, "blob gas used"),
+            gas(in, "excess blob gas"),
             in.bytes(WORD, "length of the extra data"));
     in.end();
     return fields;
+  }
+
+  /** Ethereum allows a gas limit of up to 2^63 - 1, which is above the range of a counter. */
+  private static long gas(CanonicalReader in, String what) throws DecodeException {
+    long value = in.i64();
+    if (value < 0) {
+      throw new DecodeException("the " + what + " is negative: " + value);
+    }
+    return value;
   }
 
   /** Returns the Engine API's {@code ExecutionPayloadV3}. */

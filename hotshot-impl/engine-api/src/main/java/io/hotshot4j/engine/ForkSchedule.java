@@ -93,12 +93,22 @@ public final class ForkSchedule {
     if (timestamp.isNull()) {
       return 0;
     }
-    return timestamp.isText() ? Long.decode(timestamp.text()) : timestamp.integer();
+    if (!timestamp.isText()) {
+      return timestamp.integer();
+    }
+    String text = timestamp.text().toLowerCase(Locale.ROOT);
+    try {
+      return text.startsWith("0x") ? Long.parseLong(text.substring(2), 16) : Long.parseLong(text);
+    } catch (NumberFormatException e) {
+      throw new RpcException(
+          "'timestamp' must be a decimal or hexadecimal number, but is " + Json.excerpt(text));
+    }
   }
 
   /** Returns the fork of a block with this timestamp. */
   public Fork at(long seconds) {
-    return seconds >= osaka ? Fork.OSAKA : seconds >= prague ? Fork.PRAGUE : Fork.CANCUN;
+    long time = Math.min(seconds, NEVER - 1);
+    return time >= osaka ? Fork.OSAKA : time >= prague ? Fork.PRAGUE : Fork.CANCUN;
   }
 
   @Override

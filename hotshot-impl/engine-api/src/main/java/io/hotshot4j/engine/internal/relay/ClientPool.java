@@ -21,6 +21,7 @@ final class ClientPool {
 
   private final JsonRpc rpc;
   private boolean subscribed;
+  private boolean listed;
   private @Nullable String filter;
 
   /** Takes the pool's transactions. */
@@ -49,24 +50,25 @@ final class ClientPool {
   void poll(Receiver receiver) throws RpcException {
     try {
       if (!subscribed) {
-        subscribe(receiver);
-      } else if (filter == null) {
-        list(receiver);
-      } else {
+        subscribe();
+      }
+      if (filter != null && listed) {
         changes(filter, receiver);
+      } else {
+        scan(receiver);
       }
     } catch (RpcException e) {
-      subscribed = false;
+      subscribed = false; // After a restart, the filter's ID may be that of another user's filter.
       throw e;
     }
   }
 
-  /** Makes the next poll list the whole pool. */
+  /** Makes the next poll list the whole pool. The filter stays, with what it has collected. */
   void rescan() {
-    subscribed = false;
+    listed = false;
   }
 
-  private void subscribe(Receiver receiver) throws RpcException {
+  private void subscribe() throws RpcException {
     try {
       filter = rpc.call("eth_newPendingTransactionFilter").text();
     } catch (RpcException e) {
@@ -74,8 +76,13 @@ final class ClientPool {
       filter = null;
     }
     subscribed = true;
+    rescan(); // A filter does not report what is in the pool already.
+  }
+
+  private void scan(Receiver receiver) throws RpcException {
+    listed = true;
     try {
-      list(receiver); // A filter does not report what is in the pool already.
+      list(receiver);
     } catch (RpcException e) {
       if (filter == null) {
         requireAnswer(e);
@@ -94,18 +101,18 @@ final class ClientPool {
       hashes = rpc.call("eth_getFilterChanges", id).items();
     } catch (RpcException e) {
       requireAnswer(e);
-      subscribe(receiver); // The filter has expired, or the client has restarted.
+      subscribe(); // The filter has expired, or the client has restarted.
       return;
     }
     for (Json item : hashes) {
-      Hash hash = item.hash();
-      if (!receiver.knows(hash)) {
-        fetch(hash, receiver);
-      }
+      fetch(item.hash(), receiver);
     }
   }
 
   private void fetch(Hash hash, Receiver receiver) throws RpcException {
+    if (receiver.knows(hash)) {
+      return;
+    }
     Json transaction;
     try {
       transaction = rpc.call("eth_getTransactionByHash", hash);
@@ -120,8 +127,18 @@ final class ClientPool {
   }
 
   private void list(Receiver receiver) throws RpcException {
+    Json content;
+    try {
+      content = rpc.call("txpool_content");
+    } catch (RpcException e) {
+      requireAnswer(e);
+      for (Json entry : listOnBesu(e)) {
+        fetch(entry.field("hash").hash(), receiver);
+      }
+      return;
+    }
     List<Json> transactions = new ArrayList<>();
-    for (Json account : rpc.call("txpool_content").field("pending").values()) {
+    for (Json account : content.field("pending").values()) {
       transactions.addAll(account.values());
     }
     for (Json transaction : transactions) {
@@ -129,6 +146,16 @@ final class ClientPool {
       if (!receiver.knows(hash)) {
         encode(hash, transaction, receiver);
       }
+    }
+  }
+
+  /** Besu lacks txpool_content. For any other client, the error of that call is the useful one. */
+  private List<Json> listOnBesu(RpcException original) throws RpcException {
+    try {
+      return rpc.call("txpool_besuTransactions").items();
+    } catch (RpcException e) {
+      requireAnswer(e);
+      throw original;
     }
   }
 

@@ -51,7 +51,7 @@ public final class Http implements AutoCloseable {
     } catch (TimeoutException e) {
       throw RpcException.timeout("no response within " + timeout.toMillis() + " ms");
     } catch (ExecutionException e) {
-      throw new RpcException(describe(e.getCause() == null ? e : e.getCause()));
+      throw closed ? closed() : new RpcException(describe(e.getCause() == null ? e : e.getCause()));
     }
   }
 
@@ -62,7 +62,7 @@ public final class Http implements AutoCloseable {
       if (closed) {
         throw new CancellationException();
       }
-      return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      return response.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
     } finally {
       pending.remove(response);
       response.cancel(true);

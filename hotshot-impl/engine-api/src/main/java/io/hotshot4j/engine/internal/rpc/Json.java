@@ -172,6 +172,11 @@ public final class Json {
     return value instanceof String;
   }
 
+  /** Returns whether the value is an object with this field, which may be null. */
+  boolean has(String key) {
+    return value instanceof Map<?, ?> fields && fields.containsKey(key);
+  }
+
   /** Returns a field of this object; a missing field is null. */
   public Json field(String key) throws RpcException {
     return new Json("'" + excerpt(key) + "'", object().get(key));

@@ -48,16 +48,27 @@ public final class JsonRpc {
         if (response.field("id").integer() != id) {
           throw new RpcException("the response belongs to another request");
         }
+        if (!response.has("result")) {
+          throw new RpcException("the response has neither a result nor an error");
+        }
         return response.unwrap("result");
       }
       code = error.field("code").integer();
-      message = error.field("message").isNull() ? "" : error.field("message").text();
+      message = messageOf(error);
     } catch (RpcException e) {
       String text = describe(method, String.valueOf(e.getMessage()));
       throw e.isTimeout() ? RpcException.timeout(text) : new RpcException(text);
     }
     throw RpcException.error(
         code, describe(method, "error " + code + ": " + Json.excerpt(message)));
+  }
+
+  /** The messages of Geth and Besu are general, and the reason is in the data. */
+  private static String messageOf(Json error) throws RpcException {
+    Json data = error.field("data");
+    Json reason = data.has("err") ? data.field("err") : data;
+    return (error.field("message").isNull() ? "" : error.field("message").text())
+        + (reason.isText() ? " (" + reason.text() + ")" : "");
   }
 
   private Json exchange(long id, String method, Object parameters) throws RpcException {
