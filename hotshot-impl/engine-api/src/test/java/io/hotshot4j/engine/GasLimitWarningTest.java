@@ -1,0 +1,60 @@
+package io.hotshot4j.engine;
+
+import static io.hotshot4j.engine.Expect.assertContains;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.engine.scripted.Setup;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class GasLimitWarningTest {
+  private static final Genesis NETWORK = DrivenMember.NETWORK;
+
+  @RegisterExtension final DrivenMembers members = new DrivenMembers();
+
+  private static long limit(Genesis genesis, Fork fork) {
+    return new GasLimitWarning(genesis, ForkSchedule.cancun()).highestSafeLimit(fork);
+  }
+
+  @Test
+  void theSafeLimitFollowsFromTheCheapestBytesAndTransactions() {
+    assertEquals(16_711_680, limit(NETWORK, Fork.CANCUN));
+    assertEquals(41_779_200, limit(NETWORK, Fork.PRAGUE));
+    assertEquals(41_779_200, limit(NETWORK, Fork.OSAKA));
+    assertEquals(2_100_000, limit(NETWORK.withMaxTransactions(104), Fork.PRAGUE));
+    assertEquals(0, limit(NETWORK.withMaxBlockBytes(1024), Fork.PRAGUE));
+  }
+
+  @Test
+  void thirtyMillionGasIsLoggedOnceOnCancunAndNotOnPrague() {
+    assertEquals(List.of(), warningsOfTwoBlocks(Setup.prague()));
+
+    List<String> warnings = warningsOfTwoBlocks(Setup.cancun());
+
+    assertEquals(1, warnings.size());
+    assertContains("it is 30000000", warnings.get(0));
+    assertContains("at most 16711680", warnings.get(0));
+  }
+
+  private List<String> warningsOfTwoBlocks(Setup setup) {
+    DrivenMember member = members.start(setup);
+    PrintStream original = System.err;
+    var log = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(log, true, UTF_8));
+    try {
+      member.lead(1);
+      member.lead(2);
+    } finally {
+      System.setErr(original);
+    }
+    return log.toString(UTF_8)
+        .lines()
+        .filter(line -> line.contains("the gas limit permits"))
+        .toList();
+  }
+}

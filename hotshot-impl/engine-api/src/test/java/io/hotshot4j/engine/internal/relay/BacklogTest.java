@@ -1,0 +1,115 @@
+package io.hotshot4j.engine.internal.relay;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BacklogTest {
+  private static final long SECOND = 1_000_000_000;
+  private static final Bytes A = Bytes.ofHex("c10a");
+  private static final Bytes B = Bytes.ofHex("c10b");
+
+  /** Overflows during the tests, as System.nanoTime may. */
+  private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - SECOND);
+
+  private final Backlog backlog = new Backlog(nanos::get, Duration.ofSeconds(1));
+
+  private List<Bytes> drain() {
+    List<Bytes> sent = new ArrayList<>();
+    while (!backlog.isEmpty()) {
+      Backlog.Entry next = backlog.next().orElseThrow();
+      sent.add(next.raw());
+      backlog.onInClient(next.hash());
+      backlog.remove(next.hash());
+    }
+    return sent;
+  }
+
+  @Test
+  void aTransactionIsSentAgainOnlyAfterTwoPeriods() {
+    List.of(B, A, B).forEach(backlog::add);
+    assertEquals(List.of(B, A), drain());
+
+    for (long step : List.of(0L, 2 * SECOND - 1)) {
+      nanos.addAndGet(step);
+      backlog.add(A);
+      assertTrue(backlog.prefer(List.of(B)).isDone());
+      assertEquals(List.of(), drain());
+    }
+
+    nanos.incrementAndGet();
+    backlog.add(A);
+    assertEquals(List.of(A), drain());
+  }
+
+  @Test
+  void aFloodStopsAt16MiBAndDoesNotHoldUpTheBlocksTransactions() {
+    for (byte i = 0; i < 16; i++) {
+      byte[] raw = new byte[(1 << 20) - 200];
+      raw[0] = i;
+      backlog.add(Bytes.wrap(raw));
+    }
+    backlog.add(B);
+    backlog.prefer(List.of(A));
+
+    List<Bytes> sent = drain();
+
+    assertEquals(0, sent.indexOf(A));
+    assertEquals(17, sent.size());
+    backlog.add(B);
+    assertEquals(List.of(B), drain());
+  }
+
+  @Test
+  void theLatestBlocksTransactionsAreAwaitedToTheLast() {
+    backlog.prefer(List.of(Bytes.ofHex("c0")));
+    CompletableFuture<Void> sent = backlog.prefer(List.of(A, B));
+
+    backlog.remove(RawTransactions.hash(A));
+    assertFalse(sent.isDone());
+    assertEquals(List.of(B), drain());
+    assertTrue(sent.isDone());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 60", "12, 120"})
+  void aTransactionExpiresAfterAMinuteOrTenPeriodsEvenIfItIsSentAgain(int period, int lifetime) {
+    Backlog timed = new Backlog(nanos::get, Duration.ofSeconds(period));
+    assertFalse(timed.expire(Hash.ZERO));
+    nanos.addAndGet(lifetime * SECOND - 1);
+    timed.onInClient(Hash.ZERO);
+    assertFalse(timed.expire(Hash.ZERO));
+
+    nanos.incrementAndGet();
+
+    assertTrue(timed.expire(Hash.ZERO));
+    assertFalse(timed.knows(Hash.ZERO));
+  }
+
+  @Test
+  void onlyTheLast100000HashesAreRemembered() {
+    IntStream.rangeClosed(0, 100_000).forEach(i -> backlog.onInClient(hash(i)));
+
+    assertFalse(backlog.knows(hash(0)));
+    assertTrue(backlog.knows(hash(1)));
+  }
+
+  private static Hash hash(int number) {
+    byte[] bytes = new byte[Hash.LENGTH];
+    new Random(number).nextBytes(bytes);
+    return Hash.of(bytes);
+  }
+}

@@ -1,0 +1,104 @@
+package io.hotshot4j.engine.internal.relay;
+
+import static io.hotshot4j.engine.Expect.assertFails;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.engine.internal.rpc.Json;
+import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.engine.scripted.Transactions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RawTransactionsTest {
+  /** Returns a transaction that a wallet library has signed, and checks our hash of it. */
+  private static Bytes signed(String name) throws IOException {
+    String[] row =
+        Files.readAllLines(Path.of("src/test/resources/signed-transactions.txt")).stream()
+            .filter(line -> line.startsWith(name + " "))
+            .findAny()
+            .orElseThrow()
+            .split(" ");
+    Bytes raw = Bytes.ofHex(row[2]);
+    assertEquals(Hash.parse(row[1]), RawTransactions.hash(raw));
+    return raw;
+  }
+
+  private static Bytes encode(Bytes raw, Consumer<ObjectNode> edit) throws RpcException {
+    ObjectNode listed = Transactions.toJson(raw);
+    edit.accept(listed);
+    return RawTransactions.encode(Json.parse("it", listed.toString().getBytes(UTF_8)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"unprotected", "legacy", "access-list", "dynamic-fee", "creation", "set-code"})
+  void aListedTransactionIsEncodedAsTheWalletSignedIt(String name)
+      throws IOException, DecodeException {
+    Bytes raw = signed(name);
+
+    assertEquals(raw, encode(raw, unchanged -> {}));
+    assertEquals(raw, encode(raw, json -> json.remove("yParity")));
+    assertEquals(List.of(), RawTransactions.blobHashes(raw));
+    assertFails(
+        RpcException.class,
+        "do not match its hash",
+        () -> encode(raw, json -> json.put("value", "0x9")));
+  }
+
+  @Test
+  void optionalAndRedundantFieldsMayDiffer() throws IOException {
+    Bytes legacy = signed("legacy");
+    Bytes typed = signed("dynamic-fee");
+
+    assertEquals(legacy, encode(legacy, json -> json.put("yParity", "0x1").remove("type")));
+    assertEquals(
+        typed,
+        encode(typed, json -> json.put("v", "0x1b").put("nonce", "0x00").remove("accessList")));
+  }
+
+  @Test
+  void blobAndUnknownTypesAreNotRelayed() throws IOException {
+    Bytes raw = signed("blobs");
+
+    assertFails(RpcException.class, "type 3 are not relayed", () -> encode(raw, unchanged -> {}));
+    assertFails(
+        RpcException.class,
+        "type 5 are not relayed",
+        () -> encode(raw, json -> json.put("type", "0x5")));
+  }
+
+  @Test
+  void blobHashesAreReadInOrder() throws IOException, DecodeException {
+    assertEquals(
+        List.of(Hash.parse("0x01" + "aa".repeat(31)), Hash.parse("0x01" + "bb".repeat(31))),
+        RawTransactions.blobHashes(signed("blobs")));
+  }
+
+  @Test
+  void aMalformedBlobTransactionIsRefused() throws IOException {
+    Bytes raw = signed("blobs");
+    List<Bytes> malformed = new ArrayList<>();
+    IntStream.range(1, raw.length()).forEach(length -> malformed.add(raw.slice(0, length)));
+    malformed.add(Bytes.ofHex("03" + "ff".repeat(9)));
+    malformed.add(Bytes.ofHex("03fb7fffffff"));
+    malformed.add(Bytes.ofHex("03cc" + "80".repeat(10) + "c101"));
+    malformed.add(Bytes.ofHex("03ed" + "80".repeat(10) + "e2a1" + "01".repeat(33)));
+
+    malformed.forEach(
+        each -> assertThrows(DecodeException.class, () -> RawTransactions.blobHashes(each)));
+  }
+}
