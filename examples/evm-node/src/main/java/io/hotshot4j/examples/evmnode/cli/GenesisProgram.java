@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.evmnode.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.engine.EngineClient;
@@ -80,7 +79,8 @@ final class GenesisProgram implements Callable<Integer> {
       } catch (IllegalArgumentException e) {
         throw new ProgramException(
             "%s is not an entry from 'keygen --member': %s"
-                .formatted(file, String.valueOf(e.getMessage()).replaceFirst("^member 0\\W+", "")),
+                .formatted(
+                    file, String.valueOf(e.getMessage()).replaceFirst("^member 0[:, ]+", "")),
             e);
       }
       Path before = seen.put(single.committee().member(0).key(), file);
@@ -104,11 +104,11 @@ final class GenesisProgram implements Callable<Integer> {
       throw new IllegalArgumentException(
           "it is a private key; 'keygen --member " + file + "' prints its entry");
     }
-    JsonNode entry = StrictJson.tree(text.getBytes(StandardCharsets.UTF_8));
-    if (!entry.isObject()) {
+    // Checked first, because the parser's error would quote a file that holds a secret.
+    if (!text.strip().startsWith("{")) {
       throw new IllegalArgumentException("expected one JSON object");
     }
-    return entry.toString();
+    return StrictJson.tree(text.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
   private static Genesis parse(List<String> entries) {

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.evmnode.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.examples.common.cli.LogLevel;
 import java.io.PrintWriter;
@@ -35,5 +36,15 @@ public record Command(int exitCode, String out, String err) {
   public String output() {
     assertEquals(0, exitCode, err);
     return out;
+  }
+
+  /** Checks that the command printed nothing but one line of error, which has these parts. */
+  public void assertFails(int code, String... parts) {
+    assertEquals(code, exitCode, err);
+    assertEquals("", out);
+    assertEquals(1, err.lines().count(), err);
+    for (String part : parts) {
+      assertTrue(err.contains(part), err);
+    }
   }
 }
