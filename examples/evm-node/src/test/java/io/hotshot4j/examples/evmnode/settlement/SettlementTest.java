@@ -207,7 +207,8 @@ class SettlementTest {
           Stream.of(
               "--l1-provider=" + l1.url(),
               "--light-client=" + contracts.lightClient(),
-              "--batch-interval=200ms");
+              "--batch-interval=200ms",
+              "--peer-observers=1");
       node.start(Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
     }
 
