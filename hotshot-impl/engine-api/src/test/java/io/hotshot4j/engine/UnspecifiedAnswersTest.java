@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.types.BlockHeight;
@@ -36,8 +37,9 @@ class UnspecifiedAnswersTest {
 
   @RegisterExtension final DrivenMembers members = new DrivenMembers();
 
-  @Test
-  void aLatestBlockThatSyncingHasSetDoesNotCountAsExecuted() throws RpcException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLatestBlockThatSyncingHasSetDoesNotCountAsExecuted(boolean isAlsoSafe) throws RpcException {
     DrivenMember member = members.start(ETHEREUMJS);
     ExecutionBlock second = executionOf(foreign(2));
     member.connection.api().newPayload(second, Fork.PRAGUE);
@@ -45,6 +47,12 @@ class UnspecifiedAnswersTest {
     member.restartClient(0);
     member.assertLabels(2, 0, 0);
     assertFalse(member.client.hasExecuted(second.hash()));
+    member.client.always(
+        call -> isAlsoSafe && call.params().path(0).asText().equals("safe"),
+        (call, usual) -> {
+          ((ArrayNode) call.params()).set(0, "latest");
+          return usual.get();
+        });
 
     member.restart(foreign(1), foreign(2));
 

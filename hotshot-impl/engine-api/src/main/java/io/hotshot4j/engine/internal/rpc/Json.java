@@ -286,6 +286,11 @@ public final class Json {
     return new RpcException(
         value == null
             ? name + " is missing"
-            : name + " must be " + what + ", but is " + excerpt(found));
+            : name
+                + " must be "
+                + what
+                + ", but is "
+                + (isText() ? "the string " : "")
+                + excerpt(found));
   }
 }

@@ -59,7 +59,7 @@ class JsonRpcTest {
             "{'result':1}", "'id' is missing",
             "{'id':2,'result':1}", "belongs to another request",
             "{'id':1}", "neither a result nor an error",
-            "{'id':1,'error':'busy'}", "but is busy",
+            "{'id':1,'error':'busy'}", "but is the string busy",
             "{'id':1,'error':{}}", "'code' is missing")
         .forEach((text, message) -> assertTrue(failure(body(200, text), message).code().isEmpty()));
 

@@ -78,7 +78,8 @@ class JsonTest {
   void aWrongTypeNamesTheField() throws RpcException {
     Json object = json("{'odd':'0x0','bare':'00','short':'0x00','list':[]}");
 
-    assertRefused("'odd' must be hexadecimal bytes, but is 0x0", object.field("odd")::bytes);
+    assertRefused(
+        "'odd' must be hexadecimal bytes, but is the string 0x0", object.field("odd")::bytes);
     assertRefused("'bare' must be hexadecimal bytes", object.field("bare")::bytes);
     assertRefused("'short' must be 32 bytes", object.field("short")::hash);
     assertRefused("'list' must be a string, but is an array", object.field("list")::text);
