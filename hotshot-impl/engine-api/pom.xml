@@ -41,6 +41,11 @@
 
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-crypto</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-runtime</artifactId>
       <scope>test</scope>
     </dependency>

@@ -57,7 +57,7 @@ final class BlockProducer {
             .follower()
             .tip()
             .filter(tip -> tip.id().hash().equals(context.parentState().commitment()));
-    if (parent.isEmpty()) {
+    if (parent.isEmpty() || parts.pace().passes(parent.get(), context.view())) {
       return CompletableFuture.completedFuture(empty(context));
     }
     if (stamp.timestampMillis() < parts.pace().due(parent.get())) {
@@ -85,7 +85,7 @@ final class BlockProducer {
    * honest leaders' views and build every block itself.
    */
   private Duration waitingTime(Tip parent, BuildContext context, BlockStamp stamp) {
-    if (parts.pace().passes(parent, context.view()) || stamp.end().isPresent()) {
+    if (stamp.end().isPresent()) {
       return Duration.ZERO;
     }
     // A stamp that equals the parent's may be ahead of the clock.

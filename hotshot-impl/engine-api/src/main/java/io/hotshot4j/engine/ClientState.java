@@ -81,23 +81,27 @@ final class ClientState {
    */
   long locate() throws RpcException {
     BlockId latest = api.block("latest").orElse(genesis);
-    Optional<BlockId> finalized = api.marked("finalized");
-    Optional<BlockId> safe = api.marked("safe");
-    if (finalized.isEmpty() && safe.isPresent()) {
-      finalized = api.marked("finalized"); // We always set both, so the error may be transient.
-    }
+    BlockId finalized = marked("finalized", marks().finalized());
+    BlockId safe = marked("safe", marks().safe());
     BlockId lowest = upTo(latest, finalized, genesis);
     claimed = new ForkChoice(latest, upTo(latest, safe, lowest), lowest);
-    confirmed = new ForkChoice(genesis, genesis, genesis);
-    choose(claimed);
+    if (!choose(claimed).isValid()) {
+      confirmed = new ForkChoice(genesis, genesis, genesis);
+    }
     return latest.number();
   }
 
+  /** A transient error looks like a missing label, and must not move the label back. */
+  private BlockId marked(String label, BlockId lastKnown) throws RpcException {
+    Optional<BlockId> first = api.marked(label);
+    return first.isPresent() ? first.get() : api.marked(label).orElse(lastKnown);
+  }
+
   /** A client that has lost its last blocks may still name one of them. */
-  private static BlockId upTo(BlockId latest, Optional<BlockId> marked, BlockId lowest) {
-    return marked
-        .filter(block -> block.number() <= latest.number() && block.number() >= lowest.number())
-        .orElse(lowest);
+  private static BlockId upTo(BlockId latest, BlockId marked, BlockId lowest) {
+    return marked.number() <= latest.number() && marked.number() >= lowest.number()
+        ? marked
+        : lowest;
   }
 
   /** Has the client execute a block. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.engine;
 
+import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Timing;
@@ -9,6 +10,7 @@ import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -73,6 +75,7 @@ public final class EngineApplication implements Application, AutoCloseable {
   /** The height that L1 has settled, until the client is told. */
   private final AtomicLong settled = new AtomicLong();
 
+  private volatile BlockHeight resumed = BlockHeight.GENESIS;
   private volatile ProposerSchedule proposers;
   private volatile @Nullable HotShotNode node;
 
@@ -272,9 +275,17 @@ public final class EngineApplication implements Application, AutoCloseable {
       throw new IllegalStateException("a node is attached already");
     }
     node = running;
+    running.termination().thenAccept(ended -> ended.cause().ifPresent(this::onNodeFailed));
     worker.start();
     pacer.start(running);
     relay.ifPresent(started -> started.start(raw -> submit(running, raw)));
+  }
+
+  /** A client usually diverges by rejecting a certified block, which only the node can tell. */
+  private void onNodeFailed(Throwable cause) {
+    if (cause instanceof DivergenceException divergence) {
+      worker.stop(divergence);
+    }
   }
 
   private static CompletionStage<Boolean> submit(HotShotNode node, Bytes raw) {
@@ -326,8 +337,8 @@ public final class EngineApplication implements Application, AutoCloseable {
 
   /**
    * Returns a stage that fails as soon as the member must stop: with an {@link EngineException} if
-   * the client belongs to another chain, or a {@link io.hotshot4j.api.DivergenceException}. The
-   * node itself stops at its next decided block. The stage completes normally on {@link #close}.
+   * the client belongs to another chain, or a {@link DivergenceException}. The node itself stops at
+   * its next decided block. The stage completes normally on {@link #close}.
    */
   public CompletionStage<Void> failure() {
     return worker.ended();
@@ -362,7 +373,16 @@ public final class EngineApplication implements Application, AutoCloseable {
       LOG.debug("starting without the execution client: {}", e.getMessage());
     }
     follower.record(lastDecided, Optional.empty());
+    resumed = lastDecided;
     return lastDecided;
+  }
+
+  /**
+   * An application around this one may resume lower. The node then replays decided blocks during
+   * its start, so they cannot wait until it is attached.
+   */
+  private boolean isReplayed(BlockHeight height) {
+    return node == null && !height.isAfter(resumed);
   }
 
   @Override
@@ -377,12 +397,19 @@ public final class EngineApplication implements Application, AutoCloseable {
 
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock block) {
+    if (isReplayed(block.block().height())) {
+      StateRef decided = StateRef.of(block.block().header().stateCommitment());
+      return CompletableFuture.completedStage(Verdict.accept(decided));
+    }
     return worker.call(() -> checker.validate(block, proposers.proposer(block.block())));
   }
 
   /** Completes once the client has answered VALID, however long it is unavailable. */
   @Override
   public CompletionStage<Void> onDecide(DecidedBlock block) {
+    if (isReplayed(block.height())) {
+      return CompletableFuture.completedStage(null);
+    }
     return worker.run(() -> decide(block)).thenCompose(done -> done).thenRun(pacer::consider);
   }
 

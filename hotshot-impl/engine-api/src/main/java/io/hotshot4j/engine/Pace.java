@@ -32,10 +32,11 @@ record Pace(long periodMillis, long idleMillis) {
    * Returns whether the leader of a view passes its turn on without waiting. An execution block and
    * the empty block that decides it take two views, so in a committee of even size only half of the
    * members would ever build. After every second block, chosen pseudo-randomly, a third view is
-   * added.
+   * added, even if a block is due: on a chain that is slower than its period, one always is.
    */
   boolean passes(Tip parent, View view) {
-    return view.value() == parent.view().value() + 2
+    return parent.id().number() > 0
+        && view.value() == parent.view().value() + 2
         && (new CanonicalWriter(Long.BYTES).i64(view.value()).sha256().prefix() & 1) == 1;
   }
 }

@@ -66,10 +66,11 @@ final class Pacer {
     if (node == null || tip.isEmpty()) {
       return;
     }
+    if (pace.passes(tip.get(), node.status().view())) {
+      node.requestBlock();
+      return;
+    }
     if (now < pace.due(tip.get())) {
-      if (pace.passes(tip.get(), node.status().view())) {
-        node.requestBlock();
-      }
       return;
     }
     if (slotEnd != pace.nextSlot(now)) {

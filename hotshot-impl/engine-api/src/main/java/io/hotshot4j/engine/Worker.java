@@ -182,7 +182,11 @@ final class Worker {
     }
   }
 
-  private void stop(RuntimeException reason) {
+  /** Gives up on the client for good. The first reason counts. Any thread. */
+  synchronized void stop(RuntimeException reason) {
+    if (fatal.isPresent()) {
+      return;
+    }
     fatal = Optional.of(reason);
     trouble = Optional.of(String.valueOf(reason.getMessage()));
     usable.completeExceptionally(reason);
@@ -190,11 +194,14 @@ final class Worker {
   }
 
   Optional<String> trouble() {
-    return trouble.or(
-        () ->
-            attached.isDone()
-                ? Optional.empty()
-                : Optional.of("connecting to the execution client"));
+    return fatal
+        .map(reason -> String.valueOf(reason.getMessage()))
+        .or(() -> trouble)
+        .or(
+            () ->
+                attached.isDone()
+                    ? Optional.empty()
+                    : Optional.of("connecting to the execution client"));
   }
 
   boolean hasDiverged() {

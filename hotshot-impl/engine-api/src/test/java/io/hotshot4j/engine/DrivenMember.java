@@ -117,6 +117,7 @@ final class DrivenMember implements AutoCloseable {
                     submitted.add((Transaction) arguments[0]);
                     yield CompletableFuture.completedFuture(SubmitResult.ACCEPTED);
                   }
+                  case "termination" -> new CompletableFuture<>();
                   case "status" -> idleStatus();
                   case "requestBlock" -> CompletableFuture.completedFuture(null);
                   default -> throw new UnsupportedOperationException(method.getName());

@@ -1,0 +1,59 @@
+package io.hotshot4j.engine.network;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.engine.scripted.Answer;
+import io.hotshot4j.engine.scripted.Quirk;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A network without faults. */
+class NetworkTest {
+  @Test
+  void allMembersBuildAndATransactionReachesTheLeaderFromAnyClient() {
+    try (Network network = new Network(Settings.mixed().withRelay())) {
+      for (Member member : network.members) {
+        network.await(
+            member + " builds a block",
+            () ->
+                network.member(0).client.chain().stream()
+                    .anyMatch(block -> block.feeRecipient().equals(Member.address(member.index))));
+      }
+      for (Member member : network.members) {
+        // Only another member's block can include the transaction.
+        member.hook = (call, client) -> call.is("getPayload") ? Answer.none() : client.get();
+        Bytes transaction = network.send(member);
+        network.await("the transaction is decided", () -> member.client.includes(transaction));
+        member.hook = Member.USUAL;
+      }
+      network.awaitRecovery(network.members);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aPoolThatNeedsMoreThanTheBuildTimeIsDrained() {
+    Settings hasty = Settings.all(Quirk.GETH).withRelay().withBuildTime(Duration.ofMillis(3));
+    try (Network network = new Network(hasty)) {
+      network.awaitBlocks(network.members, 1);
+      Member member = network.member(0);
+      Bytes transaction = network.send(member);
+      network.await("the transaction is decided", () -> member.client.includes(transaction));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void anApplicationAroundTheEnginesMayResumeLower() {
+    try (Network network = new Network(Settings.mixed())) {
+      network.awaitBlocks(network.members, 2);
+      Member member = network.member(0);
+      member.replays = true;
+      member.restart();
+      network.awaitRecovery(List.of(member));
+    }
+  }
+}
