@@ -15,6 +15,9 @@ use_module sequencer
 # The JVM flags that suit the program; a launcher may replace them.
 tuning=-Xms32m
 
+# For a program that mostly waits, or ends before the optimizing compiler would pay off.
+brief_tuning="$tuning -XX:TieredStopAtLevel=1"
+
 say() {
   echo "$(basename "$0"): $*" >&2
 }

@@ -20,7 +20,8 @@ import picocli.CommandLine.Spec;
     versionProvider = Version.class,
     description =
         "Starts a CDN server and five sequencers as local processes, submits sample transactions"
-            + " and runs until you press Ctrl-C.")
+            + " and runs until you press Ctrl-C.",
+    footer = {"", "Other demos, each with its own --help: demo --rollup, demo --evm"})
 public final class DemoProgram implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
 

@@ -137,6 +137,16 @@ public final class Demo {
     }
   }
 
+  /** Waits until the demo is stopped, and fails if a process exits before. */
+  public void watch() {
+    List<Started> processes = files.started();
+    say("press Ctrl-C to stop the demo");
+    while (!stopping) {
+      requireAlive(processes);
+      pause();
+    }
+  }
+
   /** Prints the status of each process. */
   public void status() {
     List<Started> processes = files.started();
@@ -147,7 +157,7 @@ public final class Demo {
     for (Started process : processes) {
       String where = process.handle().isPresent() ? "pid " + process.pid() : "exited";
       String doing =
-          isSequencer(process)
+          isSequencer(process) || process.name().startsWith("member")
               ? new NodeClient(process.port())
                   .get("/v0/status/block-height")
                   .map(answer -> ", block height " + answer.body())
@@ -165,7 +175,7 @@ public final class Demo {
   }
 
   /** Stops only the processes that the demo started, and returns their number. */
-  public int stop() {
+  public synchronized int stop() {
     stopping = true;
     List<ProcessHandle> running =
         files.started().stream().flatMap(process -> process.handle().stream()).toList();
@@ -201,12 +211,15 @@ public final class Demo {
   }
 
   /** Starts an additional process, which is logged and stopped like the others. */
-  public Process start(
+  public synchronized Process start(
       String name,
       int port,
       Path program,
       List<String> arguments,
       Map<String, String> environment) {
+    if (stopping) {
+      throw new DemoException("the demo was stopped");
+    }
     List<String> command = new ArrayList<>();
     // A session of its own: Ctrl-C reaches the demo, which stops the rest in order.
     onPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
@@ -230,7 +243,7 @@ public final class Demo {
   }
 
   /** Removes a process that has exited from the list, so that it can be started again. */
-  public void remove(String name) {
+  public synchronized void remove(String name) {
     files.remove(name);
   }
 

@@ -1,0 +1,114 @@
+package io.hotshot4j.examples.evmnode.demo;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.hotshot4j.examples.common.file.Directories;
+import io.hotshot4j.examples.common.file.FileFaults;
+import io.hotshot4j.examples.contracts.Tools;
+import io.hotshot4j.examples.sequencer.demo.Demo;
+import io.hotshot4j.examples.sequencer.demo.DemoException;
+import io.hotshot4j.examples.sequencer.state.NewFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The directories and ports of a local chain.
+ *
+ * @param bin the directory of the launchers
+ * @param packages the directory in which scripts find the npm packages
+ * @param directory holds the chain's keys and data
+ */
+public record Workspace(Demo demo, Path bin, Path packages, Path directory, int firstPort) {
+  /** The ports of a member and its client, in ascending order. */
+  enum Port {
+    API,
+    ETH,
+    ENGINE,
+    MESH
+  }
+
+  private static final List<Port> PORTS = List.of(Port.values());
+
+  /**
+   * Finds ports for five members, installs the npm packages and empties the directory.
+   *
+   * @param port the first port; empty to find free ones
+   */
+  public static Workspace prepare(
+      Demo demo, Path bin, Path cache, Path directory, Optional<Integer> port) {
+    int first = demo.begin(port, (Chain.FOUNDERS + 1) * PORTS.size());
+    demo.say("installing EthereumJS, viem and ethers (first run only) ...");
+    return attempt(
+        () -> {
+          Path packages = Tools.packages(cache, Workspace.class, false);
+          delete(directory);
+          Directories.create(directory);
+          return new Workspace(demo, bin, packages, directory.toAbsolutePath(), first);
+        });
+  }
+
+  /** Deletes a directory if it exists, without following links. */
+  public static void delete(Path directory) throws IOException {
+    if (Files.exists(directory)) {
+      MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+    }
+  }
+
+  int port(int member, Port kind) {
+    return firstPort + (member - 1) * PORTS.size() + PORTS.indexOf(kind);
+  }
+
+  Path file(String name) {
+    return directory.resolve(name);
+  }
+
+  /** Writes a new file that only its owner can read. */
+  Path write(String name, String text) {
+    return NewFile.write(
+        file(name),
+        out -> {
+          out.write(text.getBytes(StandardCharsets.UTF_8));
+          return file(name);
+        });
+  }
+
+  /** Runs a command of {@code evm-node} and returns its output. */
+  String run(List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of(bin.resolve("evm-node").toString()));
+    command.addAll(arguments);
+    Path errors = demo.log("command");
+    return attempt(
+        () -> {
+          Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
+          process.getOutputStream().close();
+          String output =
+              new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+          if (process.waitFor() != 0) {
+            throw new DemoException(
+                "evm-node " + arguments.get(0) + " failed: " + Files.readString(errors).strip());
+          }
+          return output;
+        });
+  }
+
+  interface Step<T> {
+    T run() throws IOException, InterruptedException;
+  }
+
+  /** Runs a step, and turns its failure into one for the user. */
+  static <T> T attempt(Step<T> step) {
+    try {
+      return step.run();
+    } catch (IOException e) {
+      throw new DemoException(FileFaults.explain(e), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new DemoException("interrupted", e);
+    }
+  }
+}
