@@ -7,7 +7,20 @@ root=$(cd "$bin/../.." && pwd -P)
 use_module() {
   module=$1
   jar=$root/examples/$module/target/hotshot-$module.jar
+  archive=$(dirname "$jar")/classes.jsa
+  classpath=$jar
   package=io.hotshot4j.examples.$(echo "$module" | tr -d -)
+}
+
+# Shortens the start of a module that extends the sequencer. The archive matches only a class path that begins
+# with the sequencer's, so it is used only if the module was built with the same sequencer.
+use_sequencer_archive() {
+  base=$root/examples/sequencer/target
+  if [ -f "$base/classes.jsa" ] &&
+    cmp -s "$base/hotshot-sequencer.jar" "$(dirname "$jar")"/lib/hotshot-sequencer-*.jar; then
+    archive=$base/classes.jsa
+    classpath=$base/hotshot-sequencer.jar:$jar
+  fi
 }
 
 use_module sequencer
@@ -53,7 +66,6 @@ launch() {
   fi
   use_usable_locale
   # The JVM ignores the class data archive if it does not match.
-  archive=$(dirname "$jar")/classes.jsa
   [ -f "$archive" ] || archive=
   class=$1
   shift
@@ -64,5 +76,5 @@ launch() {
     $tuning -Xmx512m -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError \
     --enable-native-access=ALL-UNNAMED \
     ${HOTSHOT4J_JAVA_OPTS:-} "-Dhotshot4j.state=$root/.state" "-Dhotshot4j.bin=$bin" \
-    -cp "$jar" "$package.cli.$class" "$@"
+    -cp "$classpath" "$package.cli.$class" "$@"
 }

@@ -59,7 +59,7 @@ final class Audit {
 
   static void requireSame(int client, ClientBlock block, JsonNode decision) {
     String hash = decision.path("hash").asText();
-    String root = decision.path("stateRoot").asText();
+    String root = decision.path("state_root").asText();
     if (!block.hash().equals(hash) || !block.stateRoot().equals(root)) {
       throw new DemoException(
           "block %s of client %s has hash %s and state root %s, but %s and %s were decided"

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class AuditTest {
   @Test
   void anotherHashOrStateRootFailsTheDrill() {
-    JsonNode decided = new ObjectMapper().valueToTree(Map.of("hash", "0xa", "stateRoot", "0xb"));
+    JsonNode decided = new ObjectMapper().valueToTree(Map.of("hash", "0xa", "state_root", "0xb"));
     Audit.requireSame(3, block("0xa", "0xb"), decided);
     assertThrows(DemoException.class, () -> Audit.requireSame(3, block("0xc", "0xb"), decided));
     assertEquals(
