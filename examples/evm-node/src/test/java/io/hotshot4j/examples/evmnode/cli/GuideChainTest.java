@@ -40,6 +40,16 @@ class GuideChainTest {
   }
 
   @Test
+  void theDemoAndTheDrillTakeTheirOptions() throws Exception {
+    for (List<String> call : calls("demo", "evm.md")) {
+      new CommandLine(new EvmDemoProgram()).parseArgs(call.toArray(String[]::new));
+    }
+    for (List<String> call : calls("evm-drill", "evm-clients.md")) {
+      EvmDrillProgram.commandLine().parseArgs(call.toArray(String[]::new));
+    }
+  }
+
+  @Test
   void theGenesisIsOnPragueWithItsRequestContracts(@TempDir Path directory) throws IOException {
     JsonNode genesis = genesis();
     Path file = Files.writeString(directory.resolve("genesis"), genesis.toString());
