@@ -62,7 +62,7 @@ public final class EthereumJs {
             "--dataDir=" + space.file("client-" + number),
             "--gethGenesis=" + clients.genesis(),
             "--jwtSecret=" + clients.jwtSecret(),
-            "--logFile=false",
+            "--no-logFile",
             "--rpc",
             "--rpcAddr=127.0.0.1",
             "--rpcPort=" + port,

@@ -25,10 +25,19 @@ public record Member(
   /** Calls the client, which must answer. */
   public JsonNode call(String method, Object... parameters) {
     try {
-      return eth.call(method, parameters);
+      return callAgainIfClosed(method, parameters);
     } catch (IOException | JsonRpcException e) {
       throw new DemoException(
           "%s failed on client %s: %s".formatted(method, number, e.getMessage()), e);
+    }
+  }
+
+  /** A client may close an idle connection just as it is reused. */
+  private JsonNode callAgainIfClosed(String method, Object... parameters) throws IOException {
+    try {
+      return eth.call(method, parameters);
+    } catch (IOException e) {
+      return eth.call(method, parameters);
     }
   }
 
