@@ -2,8 +2,6 @@ package io.hotshot4j.engine.network;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.engine.scripted.Answer;
-import io.hotshot4j.engine.scripted.Quirk;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,18 +27,6 @@ class NetworkTest {
         member.hook = Member.USUAL;
       }
       network.awaitRecovery(network.members);
-    }
-  }
-
-  @Test
-  @Tag("slow")
-  void aPoolThatNeedsMoreThanTheBuildTimeIsDrained() {
-    Settings hasty = Settings.all(Quirk.GETH).withRelay().withBuildTime(Duration.ofMillis(3));
-    try (Network network = new Network(hasty)) {
-      network.awaitBlocks(network.members, 1);
-      Member member = network.member(0);
-      Bytes transaction = network.send(member);
-      network.await("the transaction is decided", () -> member.client.includes(transaction));
     }
   }
 

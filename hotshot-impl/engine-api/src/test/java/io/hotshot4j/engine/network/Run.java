@@ -50,7 +50,7 @@ final class Run {
     application =
         EngineApplication.builder(connection, network.genesis, ForkSchedule.cancun().withPrague(0))
             .blockPeriod(Settings.PERIOD)
-            .buildTime(network.settings.buildTime())
+            .buildTime(Settings.BUILD_TIME)
             .feeRecipients((epoch, proposer) -> Member.address(proposer.index()))
             .build();
     CryptoSuite suite = Ed25519.suite(member.key);

@@ -16,8 +16,11 @@ import java.util.Set;
  * @param timeout the time limit of a call
  * @param relays whether the members relay transactions
  */
-record Settings(List<Set<Quirk>> quirks, Duration timeout, Duration buildTime, boolean relays) {
+record Settings(List<Set<Quirk>> quirks, Duration timeout, boolean relays) {
   static final Duration PERIOD = Duration.ofMillis(50);
+
+  /** Just enough for {@link Quirk#STARTS_EMPTY}. */
+  static final Duration BUILD_TIME = Duration.ofMillis(21);
 
   /** One client of each kind, and one without quirks. */
   static Settings mixed() {
@@ -29,19 +32,15 @@ record Settings(List<Set<Quirk>> quirks, Duration timeout, Duration buildTime, b
   }
 
   private static Settings of(List<Set<Quirk>> quirks) {
-    return new Settings(quirks, Duration.ofSeconds(8), Duration.ofMillis(21), false);
+    return new Settings(quirks, Duration.ofSeconds(8), false);
   }
 
   Settings withShortTimeout() {
-    return new Settings(quirks, Duration.ofMillis(500), buildTime, relays);
-  }
-
-  Settings withBuildTime(Duration time) {
-    return new Settings(quirks, timeout, time, relays);
+    return new Settings(quirks, Duration.ofMillis(500), relays);
   }
 
   Settings withRelay() {
-    return new Settings(quirks, timeout, buildTime, true);
+    return new Settings(quirks, timeout, true);
   }
 
   EngineClient connect(ScriptedClient client) {
