@@ -65,6 +65,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <environmentVariables>
+            <!-- As in examples/demo. -->
+            <HOTSHOT4J_JAVA_OPTS>-XX:TieredStopAtLevel=1</HOTSHOT4J_JAVA_OPTS>
+          </environmentVariables>
           <classpathDependencyExcludes>
             <classpathDependencyExclude>org.slf4j:slf4j-simple</classpathDependencyExclude>
           </classpathDependencyExcludes>
