@@ -48,6 +48,9 @@ final class ForwardQueue {
   /** Nothing was forwarded for a later view, so catching up need not look through the pool. */
   private long lastForwarded;
 
+  /** The last view for which this node selected transactions itself. */
+  private long lastOwn;
+
   /** The highest view whose block is known to be empty. */
   private long lastEmpty;
 
@@ -159,7 +162,17 @@ final class ForwardQueue {
     lastFailed = Math.max(lastFailed, failed.value());
   }
 
+  /** A transaction is offered to this node's application for the block of a view. */
+  void onSelected(Pending pending, View own) {
+    pending.givenFor = own.value();
+    pending.forwarded = false;
+    lastOwn = own.value();
+  }
+
   void onEmptyBlock(View made) {
+    if (made.value() == lastOwn) {
+      lastForwarded = Math.max(lastForwarded, lastOwn);
+    }
     lastEmpty = Math.max(lastEmpty, made.value());
     onMissed(made);
   }
@@ -176,10 +189,7 @@ final class ForwardQueue {
       return;
     }
     for (Pending each = order.first(); each != null; each = each.after) {
-      if (each.forwarded
-          && each.givenFor == made.value()
-          && each.misses < MOST_MISSES
-          && isOnItsWay(each, view)) {
+      if (each.givenFor == made.value() && mayMiss(each, made) && isOnItsWay(each, view)) {
         each.missed = each.givenFor;
         each.misses++;
         if (forwarding && view.isAfter(made)) {
@@ -192,6 +202,16 @@ final class ForwardQueue {
         }
       }
     }
+  }
+
+  /**
+   * Copies stop at this node's own turn. If its application then builds an empty block, the next
+   * leader has nothing, so that miss is allowed once beyond the limit.
+   */
+  private boolean mayMiss(Pending pending, View made) {
+    return pending.forwarded
+        ? pending.misses < MOST_MISSES
+        : made.value() == lastEmpty && pending.misses <= MOST_MISSES;
   }
 
   /** The view lasts: what still waits goes to the same proposer again, should it have been lost. */

@@ -257,8 +257,7 @@ public final class TransactionPool {
       if (length <= room
           && (seesPayloads || !forwards.isLeftToOthers(each, view))
           && !UndecidedChain.isIn(ancestors, each)) {
-        each.givenFor = view.value();
-        each.forwarded = false;
+        forwards.onSelected(each, view);
         selected.add(each.transaction);
         room -= length;
       }

@@ -7,6 +7,7 @@ import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
@@ -95,6 +96,20 @@ class ForwardingTurnsTest {
     pool.onEmptyBlock(new View(1));
     pool.submit(second);
     assertEquals(List.of(first, second), pool.takeForwards());
+  }
+
+  @Test
+  void anOwnEmptyBlockPassesATransactionOnAtOnceButOnlyThreeTimes() {
+    TransactionPool pool = observer(4, true);
+    List<Transaction> one = List.of(Transaction.ofUtf8("one"));
+    pool.submit(one.get(0));
+    for (int turn = 1; turn <= 4; turn++) {
+      View own = new View(4L * turn);
+      pool.onNextProposer(own, false);
+      assertEquals(one, pool.select(own, Hash.ZERO, 10, 1_000));
+      pool.onEmptyBlock(own);
+      assertEquals(turn <= 3 ? one : List.of(), forwarded(pool, 4 * turn + 1), "turn " + turn);
+    }
   }
 
   @Test
