@@ -14,11 +14,13 @@ import java.util.stream.Stream;
  * The calls on a block's critical path, as doc/bench/evm.md defines it. Times are microseconds.
  *
  * @param slot the start of the block's slot
+ * @param buildTime the configured time in which the client fills the block
  * @param execute the call that completed a quorum of executions
  * @param finalizations each client's first call that finalized the block, earliest first
  */
-record BlockTimes(long slot, Call build, Call fetch, Call execute, List<Call> finalizations) {
-  /** The default of {@code --build-time}, during which the client fills the block. */
+record BlockTimes(
+    long slot, long buildTime, Call build, Call fetch, Call execute, List<Call> finalizations) {
+  /** The default of {@code --build-time}. */
   static final long BUILD_TIME = 100_000;
 
   static BlockTimes of(ClientBlock block, int builder, List<Call> recorded) {
@@ -46,6 +48,7 @@ record BlockTimes(long slot, Call build, Call fetch, Call execute, List<Call> fi
               .orElseThrow();
       return new BlockTimes(
           block.timestamp() * 1_000_000,
+          BUILD_TIME,
           build,
           fetch,
           execute,
@@ -69,7 +72,7 @@ record BlockTimes(long slot, Call build, Call fetch, Call execute, List<Call> fi
   }
 
   long beforeFetch() {
-    return fetch.start() - build.end() - BUILD_TIME;
+    return fetch.start() - build.end() - buildTime;
   }
 
   long beforeExecute() {

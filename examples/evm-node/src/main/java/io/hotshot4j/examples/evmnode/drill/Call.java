@@ -22,20 +22,19 @@ record Call(int client, Kind kind, String subject, long start, long end) {
   }
 
   static Call of(int client, JsonNode request, long start, long end) {
-    String method = request.path("method").asText();
+    return of(client, request.path("method").asText(), request.path("params"), start, end);
+  }
+
+  static Call of(int client, String method, JsonNode params, long start, long end) {
     if (method.startsWith("engine_forkchoiceUpdated")) {
-      JsonNode timestamp = request.at("/params/1/timestamp");
+      JsonNode timestamp = params.at("/1/timestamp");
       return timestamp.isTextual()
           ? new Call(client, Kind.BUILD, "" + Long.decode(timestamp.asText()), start, end)
           : new Call(
-              client,
-              Kind.FINALIZE,
-              request.at("/params/0/finalizedBlockHash").asText(),
-              start,
-              end);
+              client, Kind.FINALIZE, params.at("/0/finalizedBlockHash").asText(), start, end);
     }
     if (method.startsWith("engine_newPayload")) {
-      return new Call(client, Kind.EXECUTE, request.at("/params/0/blockHash").asText(), start, end);
+      return new Call(client, Kind.EXECUTE, params.at("/0/blockHash").asText(), start, end);
     }
     return new Call(
         client, method.startsWith("engine_getPayload") ? Kind.FETCH : Kind.OTHER, "", start, end);

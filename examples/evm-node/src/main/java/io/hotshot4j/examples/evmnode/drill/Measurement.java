@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.ToLongFunction;
 
 /** Measures the time to finality and the members' share of it; see doc/bench/evm.md. */
 public final class Measurement {
@@ -122,30 +121,9 @@ public final class Measurement {
     long seconds = blocks.get(blocks.size() - 1).timestamp() - blocks.get(0).timestamp() + 1;
     chain.say(
         "%s blocks in %s s, with %s transactions".formatted(blocks.size(), seconds, sent.size()));
-    chain.say("%-32s %8s %8s %8s".formatted("milliseconds", "median", "p99", "max"));
-    row("transaction, total", latencies, Latency::total);
-    row("transaction, ours", latencies, Latency::ours);
-    row("block, total", times, BlockTimes::total);
-    row("block, ours", times, BlockTimes::ours);
-    row("  before building", times, BlockTimes::beforeBuild);
-    row("  before fetching", times, BlockTimes::beforeFetch);
-    row("  before executing", times, BlockTimes::beforeExecute);
-    row("  before finalizing", times, BlockTimes::beforeFinalize);
-  }
-
-  private <T> void row(String name, List<T> samples, ToLongFunction<T> micros) {
-    long[] sorted = samples.stream().mapToLong(micros).sorted().toArray();
-    chain.say(
-        String.format(
-            Locale.ROOT,
-            "%-32s %8.1f %8.1f %8.1f",
-            name,
-            millis(sorted, 50),
-            millis(sorted, 99),
-            millis(sorted, 100)));
-  }
-
-  private static double millis(long[] sorted, int percentile) {
-    return sorted[(sorted.length * percentile + 99) / 100 - 1] / 1000.0;
+    Table table = new Table(chain::say);
+    table.row("transaction, total", latencies, Latency::total);
+    table.row("transaction, ours", latencies, Latency::ours);
+    table.blocks(times);
   }
 }
