@@ -1,9 +1,11 @@
 package io.hotshot4j.api;
 
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.TimeoutCertificate;
+import io.hotshot4j.api.types.View;
 import java.util.List;
 
 /**
@@ -63,13 +65,32 @@ public record ForkEvidence(String what, List<Accusation> accusations) {
       implements Accusation {
     @Override
     public SignerSet culprits() {
-      SignerSet forgetful = SignerSet.NONE;
-      for (TimeoutCertificate.Group group : timeouts.groups()) {
-        if (parent.view().isAfter(group.highQcView())) {
-          forgetful = forgetful.union(group.signers());
-        }
-      }
-      return forgetful.intersection(childQc.signers());
+      return signedBelow(parent.view(), timeouts).intersection(childQc.signers());
     }
+  }
+
+  /**
+   * Members cast a commit vote for a block, but they reported a lower certificate when they timed
+   * out in that view or a later one.
+   *
+   * @param commits the block's commit certificate
+   * @param timeouts a timeout certificate for the block's view or a later one
+   */
+  public record BrokenCommit(CommitCertificate commits, TimeoutCertificate timeouts)
+      implements Accusation {
+    @Override
+    public SignerSet culprits() {
+      return signedBelow(commits.view(), timeouts).intersection(commits.signers());
+    }
+  }
+
+  private static SignerSet signedBelow(View lock, TimeoutCertificate timeouts) {
+    SignerSet signers = SignerSet.NONE;
+    for (TimeoutCertificate.Group group : timeouts.groups()) {
+      if (lock.isAfter(group.highQcView())) {
+        signers = signers.union(group.signers());
+      }
+    }
+    return signers;
   }
 }

@@ -1,6 +1,8 @@
 package io.hotshot4j.api.crypto;
 
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
@@ -12,12 +14,15 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
 /**
  * Follows a network's committees from its genesis. Each {@linkplain #add added} end is verified
@@ -88,7 +93,7 @@ public final class Epochs implements EpochHistory {
     if (!end.isLinked()) {
       return Optional.of("its closing leaves do not prove that the block is final");
     }
-    return objectionTo(latest, end.block().leaf(), end.certificate())
+    return objectionTo(latest, end.block().leaf(), () -> isCertified(latest, end.certificate()))
         .or(() -> latest.objectionTo(end.next()));
   }
 
@@ -110,10 +115,21 @@ public final class Epochs implements EpochHistory {
           "epoch %s ended with another block at height %s"
               .formatted(subject.epoch(), last.get().height()));
     }
-    return objectionTo(membership.get(), subject, proof.childQc());
+    if (proof.commitCertificate().isPresent()) {
+      if (!membership.get().domain().hasCommitVotes()) {
+        return Optional.of(
+            "it has commit votes, but epoch %s uses protocol version %d"
+                .formatted(subject.epoch(), membership.get().protocolVersion()));
+      }
+      if (last.isPresent() && !isBelow(proof.directlyDecided(), last.get())) {
+        return Optional.of("its commit votes are not for a block below the end of its epoch");
+      }
+    }
+    return objectionTo(membership.get(), subject, () -> isCertified(proof));
   }
 
-  private Optional<String> objectionTo(Membership membership, Leaf subject, QuorumCertificate qc) {
+  private Optional<String> objectionTo(
+      Membership membership, Leaf subject, BooleanSupplier certified) {
     if (!supports(membership)) {
       return Optional.of(
           "epoch %s uses protocol version %d, which needs a newer release"
@@ -124,7 +140,7 @@ public final class Epochs implements EpochHistory {
           "epoch %s begins above height %s"
               .formatted(membership.epoch(), membership.root().height()));
     }
-    return isCertified(membership, qc)
+    return certified.getAsBoolean()
         ? Optional.empty()
         : Optional.of("its certificate is not from a quorum of epoch " + membership.epoch());
   }
@@ -140,12 +156,35 @@ public final class Epochs implements EpochHistory {
         .isPresent();
   }
 
+  /** The same for the certificate of a proof of either form. The leaves are not checked. */
+  public boolean isCertified(CommitProof proof) {
+    return proof
+        .commitCertificate()
+        .map(this::isCertified)
+        .orElseGet(() -> isCertified(proof.childQc()));
+  }
+
+  private boolean isCertified(CommitCertificate commits) {
+    return membership(commits.epoch())
+        .filter(each -> supports(each) && each.domain().hasCommitVotes())
+        .filter(
+            each ->
+                isSigned(
+                    each, commits.statement(each.domain()), commits.signers(), commits.proof()))
+        .isPresent();
+  }
+
   private boolean isCertified(Membership membership, QuorumCertificate qc) {
+    return isSigned(membership, qc.statement(membership.domain()), qc.signers(), qc.proof());
+  }
+
+  private boolean isSigned(
+      Membership membership, Statement statement, SignerSet signers, Bytes proof) {
     Committee committee = membership.committee();
-    return qc.view().isAfter(membership.root().view())
-        && qc.signers().length() <= committee.size()
-        && committee.weightOf(qc.signers()) >= committee.quorum()
-        && quorums.isProven(committee, qc.statement(membership.domain()), qc.signers(), qc.proof());
+    return statement.view().isAfter(membership.root().view())
+        && signers.length() <= committee.size()
+        && committee.weightOf(signers) >= committee.quorum()
+        && quorums.isProven(committee, statement, signers, proof);
   }
 
   /** Returns whether this release implements the protocol version and scheme of an epoch. */

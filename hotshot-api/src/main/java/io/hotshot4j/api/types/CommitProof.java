@@ -2,16 +2,23 @@ package io.hotshot4j.api.types;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Proves that a leaf is final. It consists of the path from that leaf to the first directly decided
- * leaf, the latter's child in the very next view, and the child's certificate. One certificate
- * suffices, because the child's honest voters verified its parent's certificate. The child itself
- * need not be on the decided chain.
+ * Proves that a leaf is final, by the path from that leaf to a directly decided leaf and one
+ * certificate. There are two forms with the same encoding:
+ *
+ * <ul>
+ *   <li>The directly decided leaf has a child in the very next view, and the child has a {@link
+ *       #quorumCertificate}. The child itself need not be on the decided chain.
+ *   <li>From protocol version 2, the directly decided leaf has a {@link #commitCertificate}.
+ * </ul>
  *
  * @param path the chain from the proven leaf to the directly decided one; usually a single leaf
- * @param child the leaf that extends the end of the path in the next view
- * @param childQc the child's certificate
+ * @param child the leaf that the certificate is for: the child, or in the second form the directly
+ *     decided leaf itself
+ * @param childQc the child's certificate. In the second form it holds the fields of the commit
+ *     certificate, and does not verify as a quorum certificate
  */
 public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc) {
   /**
@@ -28,6 +35,49 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
     }
   }
 
+  /** Returns a proof of the second form, with the certificate of the path's last leaf. */
+  public static CommitProof of(List<Leaf> path, CommitCertificate certificate) {
+    if (path.isEmpty()) {
+      throw new IllegalArgumentException("a path must have 1 to " + MAX_PATH + " leaves");
+    }
+    return new CommitProof(
+        path,
+        path.get(path.size() - 1),
+        new QuorumCertificate(
+            certificate.leaf(),
+            certificate.view(),
+            certificate.epoch(),
+            certificate.signers(),
+            certificate.proof()));
+  }
+
+  /** Returns the child's certificate, if the proof has the first form. */
+  public Optional<QuorumCertificate> quorumCertificate() {
+    return hasChild() ? Optional.of(childQc) : Optional.empty();
+  }
+
+  /** Returns the directly decided leaf's commit certificate, if the proof has the second form. */
+  public Optional<CommitCertificate> commitCertificate() {
+    return hasChild()
+        ? Optional.empty()
+        : Optional.of(
+            new CommitCertificate(
+                childQc.leaf(),
+                childQc.view(),
+                childQc.epoch(),
+                childQc.signers(),
+                childQc.proof()));
+  }
+
+  private boolean hasChild() {
+    return !child.equals(directlyDecided());
+  }
+
+  /** Returns the last leaf of the path. */
+  public Leaf directlyDecided() {
+    return path.get(path.size() - 1);
+  }
+
   /** Returns the leaf that this proves final. */
   public Leaf subject() {
     return path.get(0);
@@ -42,8 +92,17 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
   }
 
   /**
-   * Returns whether the leaves form a chain in the certificate's epoch, the certificate is for the
-   * child, and the subject is a block. If the certificate is also valid, the subject is final.
+   * Returns whether a block is the subject, and the form can prove it: commit votes never decide
+   * the end of an epoch.
+   */
+  public boolean fits(Block block) {
+    return isAbout(block.commitment()) && (hasChild() || block.header().end().isEmpty());
+  }
+
+  /**
+   * Returns whether the leaves form a chain in the certificate's epoch, the certificate is for
+   * {@code child}, and the subject is a block. If the certificate is also valid, the subject is
+   * final.
    */
   public boolean isLinked() {
     for (int i = 1; i < path.size(); i++) {
@@ -55,9 +114,12 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
         || !path.stream().allMatch(leaf -> leaf.epoch().equals(childQc.epoch()))) {
       return false;
     }
-    Leaf decided = path.get(path.size() - 1);
-    return child.isChildOf(decided)
-        && child.view().follows(decided.view())
+    Leaf decided = directlyDecided();
+    boolean decides =
+        hasChild()
+            ? child.isChildOf(decided) && child.view().follows(decided.view())
+            : !decided.header().equals(BlockHeader.CLOSING);
+    return decides
         && childQc.leaf().equals(child.commitment())
         && childQc.view().equals(child.view())
         && childQc.epoch().equals(child.epoch());

@@ -28,9 +28,9 @@ public record EpochEnd(Block block, List<Leaf> closing, QuorumCertificate certif
     }
   }
 
-  /** Returns the end that a decided block is, if it ends its epoch and the proof is about it. */
+  /** Returns the end that a decided block is, if it ends its epoch and the proof fits it. */
   public static Optional<EpochEnd> of(Block block, CommitProof proof) {
-    if (block.header().end().isEmpty() || !proof.isAbout(block.commitment())) {
+    if (block.header().end().isEmpty() || !proof.fits(block)) {
       return Optional.empty();
     }
     List<Leaf> closing = new ArrayList<>(proof.path().subList(1, proof.path().size()));

@@ -10,7 +10,7 @@ package io.hotshot4j.api.types;
  * @param maxBlockBytes the maximum size of an encoded payload, checked by every voter
  * @param availability how payloads are kept available; a DA committee cannot be larger than the
  *     committee
- * @param leaders how leaders are chosen
+ * @param leaders how leaders are chosen; it also carries the {@link #protocolVersion}
  * @param application the application's genesis data, at most {@link #MAX_APPLICATION_BYTES} bytes
  * @param initialState the application's commitment to its state before the first block; {@link
  *     Hash#ZERO} by default
@@ -28,7 +28,12 @@ public record Genesis(
   /** How the leader of a view is chosen. */
   public enum Leaders {
     /** Members take turns, each in proportion to its stake. */
-    ROUND_ROBIN
+    ROUND_ROBIN,
+    /**
+     * The same schedule, in a network that starts with protocol version 2. Use {@link
+     * Genesis#withProtocolVersion} to select it.
+     */
+    ROUND_ROBIN_V2
   }
 
   /** The default limit on transactions per block. */
@@ -40,6 +45,7 @@ public record Genesis(
   /** The maximum size of the application's genesis data. */
   public static final int MAX_APPLICATION_BYTES = 1 << 20;
 
+  private static final int ROUND_ROBIN_CODE = 0;
   private static final String TAG = "hotshot4j/genesis";
 
   /** Throws an {@link IllegalArgumentException} if a value is out of range. */
@@ -171,6 +177,42 @@ public record Genesis(
         commitment);
   }
 
+  /**
+   * Returns a copy whose first epoch has this protocol version. The default is 1. Releases that
+   * lack a version cannot read a genesis that names it.
+   *
+   * @throws IllegalArgumentException unless the version is 1 or 2
+   */
+  public Genesis withProtocolVersion(int version) {
+    Leaders versioned =
+        switch (version) {
+          case SigningDomain.PROTOCOL_VERSION -> Leaders.ROUND_ROBIN;
+          case SigningDomain.COMMIT_VOTES_VERSION -> Leaders.ROUND_ROBIN_V2;
+          default ->
+              throw new IllegalArgumentException(
+                  "the genesis has protocol version "
+                      + version
+                      + ", but this release supports 1 and 2");
+        };
+    return new Genesis(
+        chainId,
+        committee,
+        maxTransactions,
+        maxBlockBytes,
+        availability,
+        versioned,
+        application,
+        initialState);
+  }
+
+  /** Returns the protocol version of the first epoch. */
+  public int protocolVersion() {
+    return switch (leaders) {
+      case ROUND_ROBIN -> SigningDomain.PROTOCOL_VERSION;
+      case ROUND_ROBIN_V2 -> SigningDomain.COMMIT_VOTES_VERSION;
+    };
+  }
+
   /** Returns the members that store full payloads. */
   public DaCommittee daCommittee() {
     return DaCommittee.of(committee, availability);
@@ -183,7 +225,7 @@ public record Genesis(
 
   /** Returns the signing domain of this network's statements. */
   public SigningDomain domain() {
-    return new SigningDomain(SigningDomain.PROTOCOL_VERSION, chainId, hash());
+    return new SigningDomain(protocolVersion(), chainId, hash());
   }
 
   /** Returns the genesis block's header: an empty payload, timestamp 0 and the initial state. */
@@ -222,9 +264,14 @@ public record Genesis(
               reader.i32(),
               reader.i32(),
               Availability.read(reader),
-              constant(Leaders.values(), reader.u8(), "leader strategy"),
-              reader.bytes(MAX_APPLICATION_BYTES, "length of the application genesis"),
-              readInitialState(reader));
+              readLeaders(reader),
+              reader.bytes(MAX_APPLICATION_BYTES, "length of the application genesis"));
+      if (reader.remaining() > 0) {
+        genesis = genesis.withProtocolVersion(reader.i32()).withInitialState(reader.hash());
+        if (genesis.hasDefaultTail()) {
+          throw new DecodeException("the initial state of a genesis must be omitted if it is zero");
+        }
+      }
       reader.end();
       return genesis;
     } catch (IllegalArgumentException e) {
@@ -236,21 +283,8 @@ public record Genesis(
    * What follows the application's genesis: protocol version, then initial state. Both are left out
    * if they are 1 and zero, so that a value has one encoding.
    */
-  private static Hash readInitialState(CanonicalReader reader) throws DecodeException {
-    if (reader.remaining() == 0) {
-      return Hash.ZERO;
-    }
-    int version = reader.i32();
-    if (version != SigningDomain.PROTOCOL_VERSION) {
-      throw new DecodeException(
-          "the genesis has protocol version %s, but this release supports %d"
-              .formatted(Integer.toUnsignedString(version), SigningDomain.PROTOCOL_VERSION));
-    }
-    Hash state = reader.hash();
-    if (state.equals(Hash.ZERO)) {
-      throw new DecodeException("the initial state of a genesis must be omitted if it is zero");
-    }
-    return state;
+  private boolean hasDefaultTail() {
+    return protocolVersion() == SigningDomain.PROTOCOL_VERSION && initialState.equals(Hash.ZERO);
   }
 
   private CanonicalWriter write(CanonicalWriter writer) {
@@ -258,17 +292,16 @@ public record Genesis(
     committee.write(writer);
     availability
         .write(writer.i32(maxTransactions).i32(maxBlockBytes))
-        .u8(leaders.ordinal())
+        .u8(ROUND_ROBIN_CODE)
         .bytes(application);
-    return initialState.equals(Hash.ZERO)
-        ? writer
-        : writer.i32(SigningDomain.PROTOCOL_VERSION).hash(initialState);
+    return hasDefaultTail() ? writer : writer.i32(protocolVersion()).hash(initialState);
   }
 
-  private static <T> T constant(T[] values, int ordinal, String what) throws DecodeException {
-    if (ordinal >= values.length) {
-      throw new DecodeException("unknown " + what + " " + ordinal);
+  private static Leaders readLeaders(CanonicalReader reader) throws DecodeException {
+    int code = reader.u8();
+    if (code != ROUND_ROBIN_CODE) {
+      throw new DecodeException("unknown leader strategy " + code);
     }
-    return values[ordinal];
+    return Leaders.ROUND_ROBIN;
   }
 }

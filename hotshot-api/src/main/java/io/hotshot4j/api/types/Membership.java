@@ -29,7 +29,7 @@ public final class Membership {
     this.daCommittee = DaCommittee.of(committee, genesis.availability());
     this.proposers =
         switch (genesis.leaders()) {
-          case ROUND_ROBIN -> new RoundRobin(epoch, committee);
+          case ROUND_ROBIN, ROUND_ROBIN_V2 -> new RoundRobin(epoch, committee);
         };
   }
 

@@ -9,17 +9,25 @@ package io.hotshot4j.api.types;
  *     which are answered before the genesis is known
  */
 public record SigningDomain(int protocolVersion, long chainId, Hash genesis) {
-  /** The protocol version of a network's first epoch, and of transport challenges. */
+  /** The default protocol version of a new network, and that of transport challenges. */
   public static final int PROTOCOL_VERSION = 1;
+
+  /** The protocol version that adds commit votes. */
+  public static final int COMMIT_VOTES_VERSION = 2;
 
   /**
    * Returns the highest protocol version that this release implements. To rehearse an upgrade, the
    * system property {@code hotshot4j.test.protocolVersion} adds versions up to its value, which
-   * differ from version 1 only in their signing domain. Never set it in production: a later release
+   * differ from version 2 only in their signing domain. Never set it in production: a later release
    * gives those versions other rules.
    */
   public static int highestVersion() {
-    return Math.max(PROTOCOL_VERSION, Integer.getInteger("hotshot4j.test.protocolVersion", 0));
+    return Math.max(COMMIT_VOTES_VERSION, Integer.getInteger("hotshot4j.test.protocolVersion", 0));
+  }
+
+  /** Returns whether commit votes and commit certificates are valid in this domain. */
+  public boolean hasCommitVotes() {
+    return protocolVersion >= COMMIT_VOTES_VERSION;
   }
 
   /** Returns the domain for authentication challenges between a peer and a chain's CDN server. */

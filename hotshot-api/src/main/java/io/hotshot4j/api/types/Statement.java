@@ -37,6 +37,11 @@ public record Statement(
     return new Statement(domain, StatementType.VOTE, epoch, view, bodyOf(leaf));
   }
 
+  /** Returns a member's commit vote for a certified leaf. */
+  public static Statement commit(SigningDomain domain, Epoch epoch, View view, Hash leaf) {
+    return new Statement(domain, StatementType.COMMIT, epoch, view, bodyOf(leaf));
+  }
+
   /** Returns a member's timeout for a view, with the view of its highest quorum certificate. */
   public static Statement timeout(SigningDomain domain, Epoch epoch, View view, View highQcView) {
     Bytes body = new CanonicalWriter(8).i64(highQcView.value()).toBytes();

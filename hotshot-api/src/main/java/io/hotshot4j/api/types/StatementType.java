@@ -40,7 +40,12 @@ public enum StatementType {
   TRANSPORT_BINDING(18),
 
   /** A client asks a state machine to execute a request; body: the hash of the request. */
-  REQUEST(19);
+  REQUEST(19),
+  /**
+   * A member is locked on a certified leaf and has not timed out since; body: leaf commitment. It
+   * exists from protocol version 2.
+   */
+  COMMIT(8);
 
   private final int code;
 
