@@ -2,6 +2,7 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochEnd;
@@ -19,21 +20,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Decides: a leaf is final once a child of it in the very next view is certified. */
+/**
+ * Decides: a leaf is final once a child of it in the very next view is certified, or once it has a
+ * commit certificate.
+ */
 final class Committer {
-  private static final Comparator<Entry> HIGHEST_FIRST =
-      Comparator.comparing((Entry entry) -> entry.block().height()).reversed();
+  private static final Comparator<CommitProof> HIGHEST_FIRST =
+      Comparator.comparing((CommitProof proof) -> proof.subject().height()).reversed();
 
   private final ReplicaState state;
   private final Synchronizer synchronizer;
   private final CatchUp catchUp;
+  private final CommitVotes commitVotes;
   private final Consumer<QuorumCertificate> learn;
 
   Committer(
       ReplicaState state,
       Synchronizer synchronizer,
       CatchUp catchUp,
+      CommitVotes commitVotes,
       Consumer<QuorumCertificate> learn) {
+    this.commitVotes = commitVotes;
     this.learn = learn;
     this.catchUp = catchUp;
     this.state = state;
@@ -48,31 +55,31 @@ final class Committer {
       decideEnd();
       return;
     }
-    List<Entry> children = decidingChildren();
-    children.sort(HIGHEST_FIRST);
+    List<CommitProof> proofs = directProofs();
+    proofs.sort(HIGHEST_FIRST);
     long highestPossible = Long.MAX_VALUE;
-    for (Entry child : children) {
-      Entry parent = parentItDecides(child).orElseThrow();
-      if (parent.block().height().value() > highestPossible) {
+    for (CommitProof proof : proofs) {
+      Entry top = state.tree.find(proof.subject().commitment()).orElseThrow();
+      if (top.block().height().value() > highestPossible) {
         continue; // It waits for the same block or payload; far behind, thousands do.
       }
-      Path way = state.tree.pathTo(parent);
+      Path way = state.tree.pathTo(top);
       if (way instanceof Path.Missing missing) {
         highestPossible = missing.height().value();
       }
-      List<Entry> path = synchronizer.pathIfKnown(parent);
+      List<Entry> path = synchronizer.pathIfKnown(top);
       if (path.isEmpty()) {
         continue;
       }
       List<Block> chain = path.stream().map(Entry::block).toList();
-      checkNoneBeside(chain, children);
-      if (state.ending.isReachedBy(chain, child.block())) {
-        state.ending.learn(chain, child.block().leaf(), child.certificate().orElseThrow());
+      checkNoneBeside(chain, proofs);
+      if (state.ending.isReachedBy(chain, proof.child())) {
+        state.ending.learn(chain, proof.child(), proof.childQc());
         decideEnd();
         return;
       }
       if (synchronizer.holdsPayloads(path)) {
-        emitDecide(chain, List.of(), child.block().leaf(), child.certificate().orElseThrow());
+        emitDecide(chain, List.of(), proof.child(), proof.childQc());
         return;
       }
       Entry lacking = path.stream().filter(entry -> !entry.payloadHeld()).findFirst().orElseThrow();
@@ -98,7 +105,7 @@ final class Committer {
     List<Entry> path = synchronizer.pathIfKnown(last.get());
     if (!path.isEmpty() && synchronizer.holdsPayloads(path)) {
       List<Block> chain = path.stream().map(Entry::block).toList();
-      checkNoneBeside(chain, decidingChildren());
+      checkNoneBeside(chain, directProofs());
       path.stream().filter(entry -> !entry.isStored()).forEach(state::store);
       List<Leaf> closing = end.closing();
       int child = closing.size() - 1;
@@ -106,34 +113,54 @@ final class Committer {
     }
   }
 
-  /** The certified blocks that make their parents final. */
-  private List<Entry> decidingChildren() {
-    return state.tree.entries(
-        child -> child.certificate().isPresent() && parentItDecides(child).isPresent());
+  /** The proofs of all undecided blocks that are final by a child or by commit votes. */
+  private List<CommitProof> directProofs() {
+    List<CommitProof> proofs = new ArrayList<>();
+    for (Entry child :
+        state.tree.entries(
+            each -> each.certificate().isPresent() && parentItDecides(each).isPresent())) {
+      Leaf parent = parentItDecides(child).orElseThrow().block().leaf();
+      proofs.add(
+          new CommitProof(
+              List.of(parent), child.block().leaf(), child.certificate().orElseThrow()));
+    }
+    for (CommitCertificate commits : commitVotes.certificates()) {
+      // It waits for the block's QC, without which this replica could not enter the next view.
+      state
+          .tree
+          .find(commits.leaf())
+          .filter(
+              entry -> entry.certificate().isPresent() && !state.ending.closesAfter(entry.block()))
+          .map(entry -> CommitProof.of(List.of(entry.block().leaf()), commits))
+          .filter(CommitProof::isLinked)
+          .ifPresent(proofs::add);
+    }
+    return proofs;
   }
 
   /**
-   * Stops the replica if one of these children makes a block final that cannot lie on one line with
-   * a final chain. That block may only wait for its payload, and deciding the chain would forget
-   * it.
+   * Stops the replica if one of these proofs makes a block final that cannot lie on one line with a
+   * final chain. That block may only wait for its payload, and deciding the chain would forget it.
    */
-  private void checkNoneBeside(List<Block> chain, List<Entry> children) {
-    for (Entry child : children) {
-      Block parent = parentItDecides(child).orElseThrow().block();
-      if (isBeside(chain, parent)) {
+  private void checkNoneBeside(List<Block> chain, List<CommitProof> proofs) {
+    for (CommitProof proof : proofs) {
+      Block block = state.tree.block(proof.subject().commitment()).orElseThrow();
+      if (isBeside(chain, block)) {
         throw state.forkDetector.fork(
-            parent
+            block
                 + " is decided but conflicts with "
                 + chain.get(chain.size() - 1)
-                + ", which is also decided");
+                + ", which is also decided",
+            proofs);
       }
     }
   }
 
   /** The same for blocks that come with a proof, whose certificate may be the evidence. */
   private void checkNoneBeside(List<Block> chain, CommitProof proof) {
-    state.forkDetector.onCertificate(proof.childQc());
-    checkNoneBeside(chain, decidingChildren());
+    proof.quorumCertificate().ifPresent(state.forkDetector::onCertificate);
+    proof.commitCertificate().ifPresent(state.own::check);
+    checkNoneBeside(chain, directProofs());
   }
 
   /** Whether the chain has another block of its height, or ends below it in no earlier view. */
@@ -167,9 +194,7 @@ final class Committer {
     }
     BlockHeight before = state.tree.decided().height();
     decideRange(range);
-    if (range.proof().isPresent()) {
-      learn.accept(range.proof().get().childQc());
-    }
+    range.proof().flatMap(CommitProof::quorumCertificate).ifPresent(learn);
     catchUp.onRange(input.message().from(), range, state.tree.decided().height().isAfter(before));
   }
 
@@ -210,8 +235,10 @@ final class Committer {
 
   private void emitDecide(
       List<Block> path, List<Leaf> beyond, Leaf child, QuorumCertificate childQc) {
-    state.emit(new Effect.Decide(proven(path, beyond, child, childQc)));
-    settle(path.get(path.size() - 1), beyond, child, childQc);
+    List<Effect.Decided> decided = proven(path, beyond, child, childQc);
+    state.emit(new Effect.Decide(decided));
+    Effect.Decided last = decided.get(decided.size() - 1);
+    settle(last.block(), last.proof());
   }
 
   /**
@@ -229,21 +256,21 @@ final class Committer {
     }
     checkNoneBeside(List.of(block), proof);
     state.ending.onFinal(block, proof);
-    settle(block, proof.path().subList(1, proof.path().size()), proof.child(), proof.childQc());
+    settle(block, proof);
   }
 
-  private void settle(Block last, List<Leaf> beyond, Leaf child, QuorumCertificate childQc) {
-    Leaf directly = beyond.isEmpty() ? last.leaf() : beyond.get(beyond.size() - 1);
-    state.tree.decide(last, directly.view());
-    state.forkDetector.onDecided(directly, child, childQc);
+  private void settle(Block last, CommitProof proof) {
+    state.tree.decide(last, proof.directlyDecided().view());
+    state.forkDetector.onDecided(proof);
     state.forkDetector.check();
     state.pacemaker.decided();
   }
 
   /**
    * Each block is proven by the leaves from it up to the first directly decided one and that one's
-   * child. With a path too long for a proof it is proven with its descendants: an adversary that
-   * spoils every other view for days must not be able to make a decide impossible.
+   * child or commit certificate. With a path too long for a proof it is proven with its
+   * descendants: an adversary that spoils every other view for days must not be able to make a
+   * decide impossible.
    */
   private List<Effect.Decided> proven(
       List<Block> path, List<Leaf> beyond, Leaf child, QuorumCertificate childQc) {

@@ -1,9 +1,11 @@
 package io.hotshot4j.core;
 
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Timeout;
@@ -47,6 +49,18 @@ final class DoubleSignDetector {
   void check(Vote vote) {
     if (self().isPresent() && vote.signer() == self().getAsInt()) {
       check("vote", vote.view(), state.record.lastVotedView());
+    }
+  }
+
+  void check(CommitVote vote) {
+    if (self().isPresent() && vote.signer() == self().getAsInt()) {
+      check("commit vote", vote.view(), state.record.highQc().view());
+    }
+  }
+
+  void check(CommitCertificate certificate) {
+    if (self().isPresent() && certificate.signers().contains(self().getAsInt())) {
+      check("commit vote", certificate.view(), state.record.highQc().view());
     }
   }
 

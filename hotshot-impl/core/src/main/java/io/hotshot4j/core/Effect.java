@@ -55,9 +55,9 @@ public sealed interface Effect {
   }
 
   /**
-   * Signs a proposal, vote, DA vote, timeout or report; no other effect signs. The caller consults
-   * the safety guard, persists the record (except for a report), signs, sends, and returns the
-   * signed message as {@link Input.Attested}, strictly in the order of these effects.
+   * Signs a proposal, vote of any kind, timeout or report; no other effect signs. The caller
+   * consults the safety guard, persists the record (except for a report), signs, sends, and returns
+   * the signed message as {@link Input.Attested}, strictly in the order of these effects.
    *
    * @param after the safety record that includes the statement
    * @param statement the statement to sign

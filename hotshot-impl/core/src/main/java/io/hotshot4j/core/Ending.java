@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  * work is complete when it has decided the ending block.
  */
 final class Ending {
+  private static final Hash CLOSING = BlockHeader.closing().commitment();
+
   private final ReplicaState state;
   private Optional<EpochEnd> end = Optional.empty();
 
@@ -69,13 +71,13 @@ final class Ending {
   }
 
   /** Returns whether a chain that is final through this child includes or passes an end. */
-  boolean isReachedBy(List<Block> chain, Block child) {
+  boolean isReachedBy(List<Block> chain, Leaf child) {
     for (Block block : chain) {
       if (closesAfter(block)) {
         return true;
       }
     }
-    return child.header().isClosing();
+    return child.header().equals(CLOSING);
   }
 
   /** Learns the end from such a chain. */

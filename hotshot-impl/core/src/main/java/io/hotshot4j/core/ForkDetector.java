@@ -2,9 +2,12 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.ForkEvidence;
 import io.hotshot4j.api.ForkEvidence.Accusation;
+import io.hotshot4j.api.ForkEvidence.BrokenCommit;
 import io.hotshot4j.api.ForkEvidence.DoubleCertificate;
 import io.hotshot4j.api.ForkEvidence.ForgottenLock;
 import io.hotshot4j.api.ForkException;
+import io.hotshot4j.api.types.CommitCertificate;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
@@ -14,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Looks for what less than a third of the stake cannot bring about: two certificates of one view,
@@ -27,10 +31,7 @@ final class ForkDetector {
   private final ReplicaState state;
   private final TreeMap<View, QuorumCertificate> certificates = new TreeMap<>();
   private final TreeMap<View, TimeoutCertificate> timeouts = new TreeMap<>();
-  private Optional<Vouched> commit = Optional.empty();
-
-  /** A certified leaf with its parent. */
-  private record Vouched(Leaf parent, Leaf child, QuorumCertificate childQc) {}
+  private Optional<CommitProof> commit = Optional.empty();
 
   ForkDetector(ReplicaState state) {
     this.state = state;
@@ -62,9 +63,9 @@ final class ForkDetector {
     }
   }
 
-  /** A leaf is final by its certified child; the latest one is remembered. */
-  void onDecided(Leaf leaf, Leaf child, QuorumCertificate childQc) {
-    commit = Optional.of(new Vouched(leaf, child, childQc));
+  /** Remembers the proof of the last decided block. */
+  void onDecided(CommitProof proof) {
+    commit = Optional.of(proof);
   }
 
   /** Stops the replica if a block that cannot be is certified. */
@@ -78,26 +79,46 @@ final class ForkDetector {
 
   /** What to stop with. */
   ForkException fork(String what) {
+    return fork(what, List.of());
+  }
+
+  /** The same, with the proofs of final blocks that this replica has not decided. */
+  ForkException fork(String what, List<CommitProof> undecided) {
     List<Accusation> accusations = new ArrayList<>();
-    commit.ifPresent(vouched -> accuse(vouched, accusations));
+    commit.ifPresent(proof -> accuse(proof, accusations));
     for (Entry entry : state.tree.entries()) {
       Optional<Leaf> parent =
           state.tree.find(entry.block().leaf().parent()).map(known -> known.block().leaf());
       if (parent.isPresent() && entry.certificate().isPresent()) {
         accuse(
-            new Vouched(parent.get(), entry.block().leaf(), entry.certificate().get()),
+            entry.block().view(),
+            tc ->
+                new ForgottenLock(
+                    parent.get(), entry.block().leaf(), entry.certificate().get(), tc),
             accusations);
       }
     }
+    undecided.forEach(proof -> accuse(proof, accusations));
     return new ForkException(new ForkEvidence(what, accusations));
   }
 
-  private void accuse(Vouched vouched, List<Accusation> accusations) {
-    for (TimeoutCertificate tc : timeouts.tailMap(vouched.child().view(), true).values()) {
-      ForgottenLock lock =
-          new ForgottenLock(vouched.parent(), vouched.child(), vouched.childQc(), tc);
-      if (lock.culprits().size() > 0) {
-        accusations.add(lock);
+  private void accuse(CommitProof proof, List<Accusation> accusations) {
+    Optional<CommitCertificate> commits = proof.commitCertificate();
+    accuse(
+        proof.child().view(),
+        tc ->
+            commits.isPresent()
+                ? new BrokenCommit(commits.get(), tc)
+                : new ForgottenLock(proof.directlyDecided(), proof.child(), proof.childQc(), tc),
+        accusations);
+  }
+
+  private void accuse(
+      View from, Function<TimeoutCertificate, Accusation> charge, List<Accusation> accusations) {
+    for (TimeoutCertificate tc : timeouts.tailMap(from, true).values()) {
+      Accusation accusation = charge.apply(tc);
+      if (accusation.culprits().size() > 0 && !accusations.contains(accusation)) {
+        accusations.add(accusation);
       }
     }
   }

@@ -16,6 +16,7 @@ final class MisbehaviourReporter {
   enum Kind {
     PROPOSAL,
     VOTE,
+    COMMIT_VOTE,
     DA_VOTE,
     TIMEOUT
   }

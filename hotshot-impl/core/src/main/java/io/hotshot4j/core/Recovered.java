@@ -51,14 +51,14 @@ public record Recovered(
     undecided = List.copyOf(undecided);
   }
 
-  /** View of the block that was decided by its own child, and the last decided one with it. */
+  /** The view of the directly decided block in the last proof. */
   View settled() {
-    return proof.map(last -> last.path().get(last.path().size() - 1).view()).orElse(decided.view());
+    return proof.map(last -> last.directlyDecided().view()).orElse(decided.view());
   }
 
   /** The record with what the decided block proves beyond it. */
   SafetyRecord learnt() {
-    return proof.map(last -> record.learning(last.childQc())).orElse(record);
+    return proof.flatMap(CommitProof::quorumCertificate).map(record::learning).orElse(record);
   }
 
   /** Returns the state of a node in a network that has not started. */

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.TraceEvent.EntryReason;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.internal.MessageEpoch;
 import io.hotshot4j.core.message.BlockResponse;
@@ -42,6 +43,7 @@ public final class Replica implements Input.Visitor {
   private final Leader leader;
   private final Voter voter;
   private final Votes votes;
+  private final CommitVotes commitVotes;
   private final Timeouts timeouts;
   private final Presence presence;
   private final ViewSchedule schedule;
@@ -72,10 +74,11 @@ public final class Replica implements Input.Visitor {
     catchUp = new CatchUp(state, suppliers);
     schedule = new ViewSchedule(state, presence);
     synchronizer = new Synchronizer(state, suppliers, catchUp, schedule);
-    committer = new Committer(state, synchronizer, catchUp, this::learn);
+    misbehaviour = new MisbehaviourReporter(state);
+    commitVotes = new CommitVotes(state, misbehaviour);
+    committer = new Committer(state, synchronizer, catchUp, commitVotes, this::learn);
     reminders = new Reminders(state, schedule, synchronizer);
     leader = new Leader(state, synchronizer, schedule);
-    misbehaviour = new MisbehaviourReporter(state);
     votes = new Votes(state, misbehaviour);
     proposals = new Proposals(state, misbehaviour);
     availability = new DataAvailability(state, synchronizer, misbehaviour);
@@ -131,6 +134,7 @@ public final class Replica implements Input.Visitor {
     state.now = nowNanos;
     certified = false;
     handler.accept(input, this);
+    commitVotes.consider();
     committer.decideWhatCanBe();
     proposals.of(state.view()).ifPresent(availability::vouch);
     voter.consider();
@@ -151,16 +155,7 @@ public final class Replica implements Input.Visitor {
 
   /** Returns the current status. */
   public ReplicaStatus status() {
-    return new ReplicaStatus(
-        state.view(),
-        state.leader(),
-        state.record,
-        state.tree.decided(),
-        state.certifiedHeight(),
-        state.pacemaker.failedViews(),
-        state.self.isPresent() && state.hasGivenUp(),
-        state.maySign(),
-        safetyRecovery.progress());
+    return state.status(safetyRecovery.progress());
   }
 
   /** Returns whether the replica has the block of its highest quorum certificate. */
@@ -174,7 +169,7 @@ public final class Replica implements Input.Visitor {
         state.tree.size(),
         state.tree.payloads(),
         proposals.size(),
-        votes.size(),
+        votes.size() + commitVotes.size(),
         timeouts.size(),
         availability.votes(),
         availability.certificates(),
@@ -264,6 +259,7 @@ public final class Replica implements Input.Visitor {
   private void forgetBefore(View view) {
     View oldest = new View(Math.max(0, view.value() - Limits.VIEW_MEMORY));
     votes.forgetUpTo(View.max(state.record.highQc().view(), oldest));
+    commitVotes.forgetUpTo(View.max(state.tree.decided().view(), oldest));
     timeouts.forgetBelow(view);
     availability.forgetBelow(view);
     proposals.forgetUpTo(View.max(state.tree.decided().view(), oldest));
@@ -349,6 +345,8 @@ public final class Replica implements Input.Visitor {
     } else if (message instanceof Vote vote) {
       onVote(vote);
       retransmitter.answerIfOld(from, vote.view());
+    } else if (message instanceof CommitVote vote) {
+      commitVotes.add(vote);
     } else if (message instanceof Timeout timeout) {
       onTimeout(from, timeout);
     } else if (message instanceof DaVote vote) {
@@ -384,7 +382,7 @@ public final class Replica implements Input.Visitor {
   @Override
   public void onSnapshotRestored(Input.SnapshotRestored input) {
     committer.goOnFrom(input.block(), input.proof());
-    learn(input.proof().childQc());
+    input.proof().quorumCertificate().ifPresent(this::learn);
     catchUp.begin();
   }
 

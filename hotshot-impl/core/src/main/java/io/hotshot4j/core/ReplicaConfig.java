@@ -52,6 +52,12 @@ public record ReplicaConfig(
         quorums);
   }
 
+  /** Returns a copy whose rules {@linkplain Ruleset#withCommitVotes cast commit votes}. */
+  public ReplicaConfig withCommitVotes() {
+    return new ReplicaConfig(
+        genesis, self, votes, timing, rules.withCommitVotes(), leaders, quorums);
+  }
+
   /** Returns this node's index if it is a member of the first epoch. */
   public OptionalInt memberIndex() {
     return genesis.committee().indexOf(self);

@@ -49,7 +49,7 @@ final class ReplicaState {
   private final PayloadKey.Kind kept;
 
   /** Whether this member broadcasts its own votes. Other members may be configured differently. */
-  private final boolean broadcastsVotes;
+  final boolean broadcastsVotes;
 
   /** Index of this node as far as it may sign. */
   OptionalInt self;
@@ -78,6 +78,19 @@ final class ReplicaState {
         new LeafTree(recovered.decided(), recovered.settled(), Limits.DETACHED_BLOCKS, kept);
     this.record = recovered.learnt();
     this.peers = committee.members().stream().map(member -> member.key().toPeerId()).toList();
+  }
+
+  ReplicaStatus status(Optional<Homecoming> rejoining) {
+    return new ReplicaStatus(
+        view(),
+        leader(),
+        record,
+        tree.decided(),
+        certifiedHeight(),
+        pacemaker.failedViews(),
+        self.isPresent() && hasGivenUp(),
+        maySign(),
+        rejoining);
   }
 
   View view() {

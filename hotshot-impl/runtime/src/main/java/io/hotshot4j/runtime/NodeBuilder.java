@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.Voting;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.transport.Transport;
@@ -46,6 +47,7 @@ public final class NodeBuilder {
   private NodeOptions options = NodeOptions.defaults();
   private Duration spinWait = Duration.ZERO;
   private int voteBroadcastLimit = DEFAULT_VOTE_BROADCAST_LIMIT;
+  private boolean commitVotes = Voting.DEFAULT.commitVotes();
   private boolean forceRejoin;
   private int protocolVersion = SigningDomain.PROTOCOL_VERSION;
   private Duration changePatience = DEFAULT_CHANGE_PATIENCE;
@@ -123,6 +125,17 @@ public final class NodeBuilder {
               + " members");
     }
     voteBroadcastLimit = members;
+    return this;
+  }
+
+  /**
+   * Sets whether this member casts commit votes in epochs of protocol version 2 (default true).
+   * Once a quorum does, a block is final three message delays after its proposal instead of four.
+   * Each costs a signature and a sync. A member casts none above its {@link #voteBroadcastLimit},
+   * or if it has a third of the stake or more. Members may use different values.
+   */
+  public NodeBuilder commitVotes(boolean enabled) {
+    commitVotes = enabled;
     return this;
   }
 
@@ -217,7 +230,7 @@ public final class NodeBuilder {
     String name = suite.signer().publicKey().toPeerId().toString();
     return NodeRuntime.start(
         new NodeComponents(genesis, suite, frames, memory, stateMachine, options)
-            .withVoteBroadcastLimit(voteBroadcastLimit)
+            .withVoting(new Voting(voteBroadcastLimit, commitVotes))
             .withForcedRejoin(forceRejoin)
             .withEpochSettings(
                 new EpochSettings(

@@ -21,6 +21,8 @@ public final class MessageEpoch {
   public static Epoch of(Message message, Epoch otherwise) {
     if (message instanceof Vote vote) {
       return vote.epoch();
+    } else if (message instanceof CommitVote vote) {
+      return vote.epoch();
     } else if (message instanceof Proposal proposal) {
       return proposal.block().leaf().epoch();
     } else if (message instanceof Timeout timeout) {

@@ -54,6 +54,21 @@ public record Ruleset(
         Thresholds.of(committee));
   }
 
+  /**
+   * Returns a copy with which a member casts commit votes in epochs of protocol version 2. A
+   * replica counts those of other members in any case.
+   */
+  public Ruleset withCommitVotes() {
+    return new Ruleset(
+        voting,
+        new CommitVoteRule(commit),
+        availability,
+        restart,
+        thresholds,
+        freshness,
+        viewWindow);
+  }
+
   /** Returns the first reason not to vote, if any. */
   public Optional<String> objectionToVote(Ballot ballot) {
     return voting.stream().flatMap(rule -> rule.objection(ballot).stream()).findFirst();

@@ -3,6 +3,7 @@ package io.hotshot4j.core.safety;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Report;
 import io.hotshot4j.core.safety.SafetyRecord.DaChoice;
@@ -161,6 +162,8 @@ public final class SafetyGuard {
   private static Epoch epochOf(Unsigned statement) {
     if (statement instanceof UnsignedVote vote) {
       return vote.epoch();
+    } else if (statement instanceof UnsignedCommitVote vote) {
+      return vote.epoch();
     } else if (statement instanceof UnsignedProposal proposal) {
       return proposal.block().leaf().epoch();
     } else if (statement instanceof UnsignedTimeout timeout) {
@@ -217,6 +220,9 @@ public final class SafetyGuard {
     if (statement instanceof UnsignedDaVote vote) {
       return daVoteContradiction(next, vote);
     }
+    if (statement instanceof UnsignedCommitVote vote) {
+      return commitContradiction(next, vote);
+    }
     UnsignedProposal proposal = (UnsignedProposal) statement;
     LeafChoice choice = new LeafChoice(proposal.view(), proposal.block().commitment());
     return recorded(next.lastProposal().equals(Optional.of(choice)), "proposal", proposal.view());
@@ -250,6 +256,22 @@ public final class SafetyGuard {
           "a vote in view " + vote.view() + " after a timeout for view " + last.lastTimeoutView());
     }
     return recorded(next.lastVote().equals(choice), "vote", vote.view());
+  }
+
+  /** The lock is the record of a commit vote, because a view has only one certified leaf (C2). */
+  private Optional<String> commitContradiction(SafetyRecord next, UnsignedCommitVote vote) {
+    QuorumCertificate lock = next.highQc();
+    if (!lock.view().equals(vote.view())
+        || !lock.leaf().equals(vote.leaf())
+        || lock.signers().size() == 0) {
+      return Optional.of(
+          "a commit vote in view " + vote.view() + " without its certificate as the lock");
+    }
+    return vote.view().isAfter(last.lastTimeoutView())
+        ? Optional.empty()
+        : Optional.of(
+            "a commit vote in view %s after a timeout for view %s"
+                .formatted(vote.view(), last.lastTimeoutView()));
   }
 
   private Optional<String> daVoteContradiction(SafetyRecord next, UnsignedDaVote vote) {

@@ -19,7 +19,18 @@ import io.hotshot4j.core.message.Vote;
 import java.util.Optional;
 
 /** A statement that this member intends to sign. */
-public sealed interface Unsigned {
+public sealed interface Unsigned
+    permits Unsigned.UnsignedProposal,
+        Unsigned.UnsignedVote,
+        Unsigned.UnsignedDaVote,
+        Unsigned.UnsignedReport,
+        Unsigned.UnsignedTimeout,
+        UnsignedCommitVote {
+  /** Returns the commit vote of the member with this index. */
+  static Unsigned commitVote(View view, Epoch epoch, Hash leaf, int signer) {
+    return new UnsignedCommitVote(view, epoch, leaf, signer);
+  }
+
   /** Returns the statement's view. */
   View view();
 

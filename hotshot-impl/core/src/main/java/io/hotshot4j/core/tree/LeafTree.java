@@ -263,9 +263,9 @@ public final class LeafTree {
   /**
    * Makes a block the last decided one, and evicts all blocks that can no longer be decided.
    *
-   * @param directly the view of the block (this one or a descendant) that was decided by its own
-   *     child. Every certified block of a later view descends from it; blocks between the two views
-   *     may be certified and still be abandoned
+   * @param directly the view of the block (this one or a descendant) that was decided directly.
+   *     Every certified block of a later view descends from it; blocks between the two views may be
+   *     certified and still be abandoned
    */
   public void decide(Block block, View directly) {
     decided = block;

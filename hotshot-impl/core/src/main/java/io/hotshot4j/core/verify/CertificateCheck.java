@@ -1,5 +1,6 @@
 package io.hotshot4j.core.verify;
 
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
@@ -18,4 +19,9 @@ public interface CertificateCheck {
 
   /** Returns the certificate with its quorum certificate verified, or empty if it is invalid. */
   Optional<TimeoutCertificate> verified(TimeoutCertificate tc);
+
+  /** Returns the certificate, or empty if it is invalid. The default accepts none. */
+  default Optional<CommitCertificate> verified(CommitCertificate certificate) {
+    return Optional.empty();
+  }
 }

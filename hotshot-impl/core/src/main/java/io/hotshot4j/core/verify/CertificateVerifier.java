@@ -1,6 +1,7 @@
 package io.hotshot4j.core.verify;
 
 import io.hotshot4j.api.crypto.QuorumScheme;
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.DaCommittee;
@@ -88,6 +89,19 @@ public final class CertificateVerifier implements CertificateCheck {
     DaCertificate proven = WithoutFrame.of(certificate);
     known.remember(proven);
     return Optional.of(proven);
+  }
+
+  /** These come only with requested blocks, so they are not cached. */
+  @Override
+  public Optional<CommitCertificate> verified(CommitCertificate certificate) {
+    SignerSet signers = certificate.signers();
+    return domain.hasCommitVotes()
+            && isOfMembers(certificate.epoch(), certificate.view(), signers)
+            && committee.weightOf(signers) >= thresholds.quorum()
+            && quorums.isProven(
+                committee, certificate.statement(domain), signers, certificate.proof())
+        ? Optional.of(WithoutFrame.of(certificate))
+        : Optional.empty();
   }
 
   /** Returns the certificate with its quorum certificate verified, or empty if it is invalid. */

@@ -1,9 +1,10 @@
 package io.hotshot4j.core.verify;
 
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.CommitProof;
 import java.util.Optional;
 
-/** Verifies that a leaf is decided. Light clients and the L1 contract make the same checks. */
+/** Verifies that a leaf is decided. Light clients make the same checks. */
 public final class CommitProofVerifier {
   private final CertificateCheck certificates;
 
@@ -22,10 +23,14 @@ public final class CommitProofVerifier {
    * signers of the sender's choice where a certificate that says the same is known.
    */
   Optional<CommitProof> verified(CommitProof proof) {
-    return proof.isLinked()
-        ? certificates
+    if (!proof.isLinked()) {
+      return Optional.empty();
+    }
+    Optional<CommitCertificate> commits = proof.commitCertificate();
+    return commits.isPresent()
+        ? certificates.verified(commits.get()).map(same -> CommitProof.of(proof.path(), same))
+        : certificates
             .verified(proof.childQc())
-            .map(same -> new CommitProof(proof.path(), proof.child(), same))
-        : Optional.empty();
+            .map(same -> new CommitProof(proof.path(), proof.child(), same));
   }
 }

@@ -9,7 +9,6 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
@@ -17,6 +16,7 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaCertified;
@@ -94,6 +94,9 @@ public final class MessageVerifier {
     } else if (message instanceof Vote vote) {
       checked = checked(vote);
       what = "vote";
+    } else if (message instanceof CommitVote vote) {
+      checked = checked(vote);
+      what = "commit vote";
     } else if (message instanceof Timeout timeout) {
       checked = checked(timeout);
       what = "timeout";
@@ -145,6 +148,14 @@ public final class MessageVerifier {
 
   private Optional<Vote> checked(Vote vote) {
     return isView(vote.view(), vote.epoch())
+            && isSigned(vote.signer(), vote.statement(domain), vote.signature())
+        ? Optional.of(vote)
+        : Optional.empty();
+  }
+
+  private Optional<CommitVote> checked(CommitVote vote) {
+    return domain.hasCommitVotes()
+            && isView(vote.view(), vote.epoch())
             && isSigned(vote.signer(), vote.statement(domain), vote.signature())
         ? Optional.of(vote)
         : Optional.empty();
@@ -248,9 +259,9 @@ public final class MessageVerifier {
         return Optional.empty();
       }
     }
-    Leaf last = entries.get(entries.size() - 1).block().leaf();
+    Block last = entries.get(entries.size() - 1).block();
     Optional<CommitProof> proof = commitProofs.verified(response.proof().get());
-    if (proof.isEmpty() || !proof.get().subject().equals(last)) {
+    if (proof.isEmpty() || !proof.get().fits(last)) {
       return Optional.empty();
     }
     // Payloads last: hashing them is the expensive part, and only a member could get this far.

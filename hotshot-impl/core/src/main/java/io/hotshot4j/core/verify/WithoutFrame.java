@@ -1,6 +1,7 @@
 package io.hotshot4j.core.verify;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
@@ -16,6 +17,11 @@ final class WithoutFrame {
 
   static QuorumCertificate of(QuorumCertificate qc) {
     return new QuorumCertificate(qc.leaf(), qc.view(), qc.epoch(), qc.signers(), copy(qc.proof()));
+  }
+
+  static CommitCertificate of(CommitCertificate commits) {
+    return new CommitCertificate(
+        commits.leaf(), commits.view(), commits.epoch(), commits.signers(), copy(commits.proof()));
   }
 
   static DaCertificate of(DaCertificate certificate) {

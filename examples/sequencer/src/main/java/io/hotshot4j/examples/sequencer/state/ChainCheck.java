@@ -129,7 +129,7 @@ final class ChainCheck {
       return Optional.of("the protocol version of its epoch needs a newer release");
     }
     if (isTopOfAnEnd(proof)) {
-      if (!epochs.isCertified(proof.childQc())) {
+      if (!epochs.isCertified(proof)) {
         return Optional.of("its certificate is not signed by a quorum of its epoch");
       }
     } else {

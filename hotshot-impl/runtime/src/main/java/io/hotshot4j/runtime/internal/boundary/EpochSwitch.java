@@ -82,16 +82,18 @@ public final class EpochSwitch implements EpochSink {
     Membership membership = current.membership();
     Recovered recovered = stored.in(membership, guard, node.scheduling::nonce);
     current.certificates().trust(recovered.record().highQc());
-    return new Replica(
+    ReplicaConfig config =
         ReplicaConfig.of(
             membership,
             components.self(),
             current.isSupported() && guard.maySignIn(membership.epoch()),
             components.options().timing(),
-            components.crypto().quorums()),
+            components.crypto().quorums());
+    return new Replica(
+        components.voting().commitVotes() ? config.withCommitVotes() : config,
         membership,
         recovered,
-        components.voteBroadcastLimit());
+        components.voting().broadcastLimit());
   }
 
   /** Gives the current replica its first inputs. */

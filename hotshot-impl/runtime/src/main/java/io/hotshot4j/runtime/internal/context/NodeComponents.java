@@ -13,7 +13,6 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.core.Limits;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
@@ -32,7 +31,7 @@ import java.util.Optional;
  * @param application the replicated state machine
  * @param options the node's own settings
  * @param custody what it keeps of payloads in the first epoch
- * @param voteBroadcastLimit the largest committee in which it sends its votes to every member
+ * @param voting which votes it sends to everyone
  * @param forcesRejoin whether it rejoins without reports
  * @param epochSettings how it takes part in changes of members and protocol version
  */
@@ -44,10 +43,10 @@ public record NodeComponents(
     Application application,
     NodeOptions options,
     Custody custody,
-    int voteBroadcastLimit,
+    Voting voting,
     boolean forcesRejoin,
     EpochSettings epochSettings) {
-  /** With the default limit for broadcasting votes. */
+  /** With the default settings for votes and epochs. */
   public NodeComponents(
       Genesis genesis,
       CryptoSuite crypto,
@@ -64,7 +63,7 @@ public record NodeComponents(
         application,
         options,
         custody,
-        Limits.VOTE_TO_EVERYONE_MEMBERS,
+        Voting.DEFAULT,
         false,
         EpochSettings.defaults());
   }
@@ -87,8 +86,8 @@ public record NodeComponents(
         Custody.of(genesis, crypto.signer().publicKey()));
   }
 
-  /** Returns a copy with this limit for broadcasting votes. */
-  public NodeComponents withVoteBroadcastLimit(int members) {
+  /** Returns a copy with these settings for votes. */
+  public NodeComponents withVoting(Voting settings) {
     return new NodeComponents(
         genesis,
         crypto,
@@ -97,7 +96,7 @@ public record NodeComponents(
         application,
         options,
         custody,
-        members,
+        settings,
         forcesRejoin,
         epochSettings);
   }
@@ -112,7 +111,7 @@ public record NodeComponents(
         application,
         options,
         custody,
-        voteBroadcastLimit,
+        voting,
         forced,
         epochSettings);
   }
@@ -127,7 +126,7 @@ public record NodeComponents(
         application,
         options,
         custody,
-        voteBroadcastLimit,
+        voting,
         forcesRejoin,
         settings);
   }

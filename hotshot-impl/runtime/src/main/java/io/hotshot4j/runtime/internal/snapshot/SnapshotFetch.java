@@ -402,7 +402,7 @@ public final class SnapshotFetch {
       objection = "it is empty or at the genesis height";
     } else if (!offer.block().height().isAfter(above)) {
       objection = "its height is " + offer.block().height() + ", but this node is at " + above;
-    } else if (!offer.proof().isAbout(offer.block().commitment()) || !proofs.test(offer.proof())) {
+    } else if (!offer.proof().fits(offer.block()) || !proofs.test(offer.proof())) {
       objection = "its block has no valid commit proof";
     }
     if (objection != null) {

@@ -127,7 +127,7 @@ final class ForcedRejoin {
       return Optional.empty();
     }
     return log.readable(new BlockHeight(height - 1))
-        .map(parent -> parent.proof().childQc())
+        .flatMap(parent -> parent.proof().quorumCertificate())
         .filter(qc -> proof.isAbout(qc.leaf()) && qc.epoch().equals(proof.childQc().epoch()));
   }
 

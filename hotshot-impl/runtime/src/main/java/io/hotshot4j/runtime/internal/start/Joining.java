@@ -68,7 +68,7 @@ final class Joining {
         snapshots
             .load()
             .filter(record -> record.block().height().isAfter(height))
-            .filter(record -> record.proof().isAbout(record.block().commitment()))
+            .filter(record -> record.proof().fits(record.block()))
             .filter(record -> proofs.test(record.proof()));
     own.ifPresent(this::requireNoFork);
     own = own.filter(restorer::restore);

@@ -132,7 +132,7 @@ public final class Recovery {
     requireCheckpoint(log);
     Membership membership = node.epochs.current().membership();
     List<QuorumCertificate> certificates = new ArrayList<>();
-    proof.ifPresent(last -> certificates.add(last.childQc()));
+    proof.flatMap(CommitProof::quorumCertificate).ifPresent(certificates::add);
     proof = proof.filter(last -> last.childQc().epoch().equals(membership.epoch()));
     List<Recovered.Undecided> undecided = new ArrayList<>();
     for (BlockRecord stored : readable(state.undecided())) {
@@ -159,6 +159,9 @@ public final class Recovery {
     checkRollback(guard, certificates);
     guard.enter(membership, node.epochs::endView);
     checkRollback(guard, certificates);
+    proof
+        .flatMap(CommitProof::commitCertificate)
+        .ifPresent(commits -> rollback(guard, commits.epoch()).ifPresent(it -> it.check(commits)));
     SafetyRecord record = guard.record();
     return new Resume(
         guard,
@@ -212,11 +215,13 @@ public final class Recovery {
   /** Compares the guard's record with the stored certificates of the same epoch. */
   private void checkRollback(SafetyGuard guard, List<QuorumCertificate> certificates) {
     for (QuorumCertificate qc : certificates) {
-      int self = guard.maySignIn(qc.epoch()) ? node.epochs.parts(qc.epoch()).custody().self() : -1;
-      if (self >= 0) {
-        new Rollback(guard.record(), self).check(qc);
-      }
+      rollback(guard, qc.epoch()).ifPresent(it -> it.check(qc));
     }
+  }
+
+  private Optional<Rollback> rollback(SafetyGuard guard, Epoch epoch) {
+    int self = guard.maySignIn(epoch) ? node.epochs.parts(epoch).custody().self() : -1;
+    return self >= 0 ? Optional.of(new Rollback(guard.record(), self)) : Optional.empty();
   }
 
   private BlockLog.Decided read(BlockLog log, BlockHeight last) {

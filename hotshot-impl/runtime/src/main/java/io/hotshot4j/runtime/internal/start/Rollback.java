@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.start;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
@@ -29,6 +30,15 @@ public final class Rollback {
         && qc.view().isAfter(record.lastVotedView())
         && qc.view().isAfter(record.floor())) {
       throw found("vote", qc.view(), record.lastVotedView());
+    }
+  }
+
+  /** The same for a commit certificate, whose signers had stored the QC of its view. */
+  void check(CommitCertificate commits) {
+    if (commits.signers().contains(self)
+        && commits.view().isAfter(record.highQc().view())
+        && commits.view().isAfter(record.floor())) {
+      throw found("commit vote", commits.view(), record.highQc().view());
     }
   }
 

@@ -203,7 +203,7 @@ public final class FrameReader {
     ReplicaProgress progress = shared.progress().get();
     return switch (Triage.of(message, progress, parts.membership().committee())) {
       case STALE -> Optional.of(stale(from, (ViewMessage) message));
-      case TOO_FAR -> Optional.empty();
+      case TOO_FAR, SURPLUS -> Optional.empty();
       case VERIFY -> {
         Optional<Message> relevant = old.leaveOut(message, progress);
         yield relevant.isEmpty() && message instanceof Certificates

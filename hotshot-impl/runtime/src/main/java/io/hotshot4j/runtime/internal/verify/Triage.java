@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Limits;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
@@ -19,11 +20,19 @@ enum Triage {
   /** It is of a view that is over, and brings nothing new. */
   STALE,
   /** It is too far ahead to be kept, and brings nothing new. */
-  TOO_FAR;
+  TOO_FAR,
+  /** It is a commit vote that comes too late, which does not show that its sender is behind. */
+  SURPLUS;
 
   static Triage of(Message message, ReplicaProgress progress, Committee committee) {
     if (message instanceof Vote vote) {
       return of(vote.view(), vote.view().isAfter(progress.highQc()), false, progress);
+    }
+    if (message instanceof CommitVote vote) {
+      boolean counts =
+          vote.view().isAfter(progress.decided())
+              && progress.view().value() - vote.view().value() < Limits.VIEW_MEMORY;
+      return counts ? of(vote.view(), true, false, progress) : SURPLUS;
     }
     if (message instanceof Timeout timeout) {
       boolean news =

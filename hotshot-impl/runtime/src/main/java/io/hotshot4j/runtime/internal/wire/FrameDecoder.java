@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
@@ -72,6 +73,7 @@ final class FrameDecoder {
       case PROPOSAL -> proposal(ProposalEnvelope.parseFrom(envelope));
       case DA_PROPOSAL -> daProposal(DaProposalEnvelope.parseFrom(envelope), tail);
       case VOTE -> vote(VoteEnvelope.parseFrom(envelope));
+      case COMMIT_VOTE -> commitVote(VoteEnvelope.parseFrom(envelope));
       case TIMEOUT -> timeout(TimeoutEnvelope.parseFrom(envelope));
       case CERTIFICATES -> certificates(CertificatesEnvelope.parseFrom(envelope));
       case BLOCK_REQUEST -> blockRequest(BlockRequestEnvelope.parseFrom(envelope));
@@ -123,6 +125,11 @@ final class FrameDecoder {
         hash(envelope.getLeaf()),
         envelope.getSigner(),
         signature(envelope.getSignature()));
+  }
+
+  private static CommitVote commitVote(VoteEnvelope envelope) throws DecodeException {
+    Vote same = vote(envelope);
+    return new CommitVote(same.view(), same.epoch(), same.leaf(), same.signer(), same.signature());
   }
 
   private static DaVote daVote(DaVoteEnvelope envelope) throws DecodeException {

@@ -7,6 +7,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
@@ -63,6 +64,9 @@ final class FrameEncoder {
       return frame(FrameKind.DA_PROPOSAL, envelope, da.payload());
     } else if (message instanceof Vote vote) {
       return frame(FrameKind.VOTE, envelope(vote));
+    } else if (message instanceof CommitVote vote) {
+      Vote same = new Vote(vote.view(), vote.epoch(), vote.leaf(), vote.signer(), vote.signature());
+      return frame(FrameKind.COMMIT_VOTE, envelope(same));
     } else if (message instanceof Timeout timeout) {
       return frame(FrameKind.TIMEOUT, envelope(timeout));
     } else if (message instanceof Certificates certificates) {

@@ -24,7 +24,8 @@ enum FrameKind {
   DA_CERTIFIED(16, 4, false),
   VID_SHARE(17, 8, true),
   SHARE_REQUEST(18, 4, false),
-  BLANK_REPORT(22, 12, false);
+  BLANK_REPORT(22, 12, false),
+  COMMIT_VOTE(23, 8, false);
 
   private static final FrameKind[] ALL = values();
 

@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.Voting;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.sim.kit.Dice;
@@ -123,7 +124,8 @@ final class WanRun {
               new Recorder(i),
               NodeOptions.defaults().withStartMode(StartMode.FOUNDING));
       nodes.start(
-          parts.withVoteBroadcastLimit(settings.voteBroadcastLimit), UnaryOperator.identity());
+          parts.withVoting(new Voting(settings.voteBroadcastLimit, true)),
+          UnaryOperator.identity());
     }
   }
 

@@ -1,0 +1,119 @@
+package io.hotshot4j.core;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.CommitCertificate;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.SignerSet;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.MisbehaviourReporter.Kind;
+import io.hotshot4j.core.internal.CommitVote;
+import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.tree.Entry;
+import java.util.Collection;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Casts this member's commit votes, and collects those of all members into certificates. It holds
+ * at most one commit vote per member and view in the window.
+ */
+final class CommitVotes {
+  private final ReplicaState state;
+  private final MisbehaviourReporter misbehaviour;
+  private final boolean casts;
+  private final TreeMap<View, Map<Integer, CommitVote>> votes = new TreeMap<>();
+  private final TreeMap<View, CommitCertificate> certificates = new TreeMap<>();
+  private View lastCast = View.GENESIS;
+
+  CommitVotes(ReplicaState state, MisbehaviourReporter misbehaviour) {
+    this.state = state;
+    this.misbehaviour = misbehaviour;
+    // A forced rejoin builds on the QC in the last commit proof, so its committee needs that form.
+    this.casts =
+        state.membership.domain().hasCommitVotes()
+            && state.broadcastsVotes
+            && state.memberIndex.stream().noneMatch(state.committee::isInEveryQuorum);
+  }
+
+  /** Casts a commit vote if the rule allows a new one; called after every input. */
+  void consider() {
+    boolean started = state.view().isAfter(state.record.highQc().view());
+    if (casts && started && state.self.isPresent()) {
+      state
+          .config
+          .rules()
+          .commit()
+          .commitVote(state.record, leaf -> state.tree.find(leaf).map(Entry::block))
+          .filter(block -> block.view().isAfter(lastCast))
+          .ifPresent(this::cast);
+    }
+  }
+
+  private void cast(Block block) {
+    lastCast = block.view();
+    state.attest(
+        state.record,
+        Unsigned.commitVote(block.view(), state.epoch(), block.commitment(), state.self.getAsInt()),
+        Recipients.EVERYONE);
+  }
+
+  /** Counts a verified commit vote. Only a member's first one in a view counts. */
+  void add(CommitVote vote) {
+    state.own.check(vote);
+    View view = vote.view();
+    if (!view.isAfter(state.tree.decided().view())
+        || state.isForgotten(view)
+        || state.isBeyondWindow(view)) {
+      return;
+    }
+    Map<Integer, CommitVote> ofView = votes.computeIfAbsent(view, any -> new TreeMap<>());
+    CommitVote first = ofView.putIfAbsent(vote.signer(), vote);
+    if (first != null && !first.leaf().equals(vote.leaf())) {
+      misbehaviour.equivocation(Kind.COMMIT_VOTE, vote.signer(), view, first, vote);
+    } else if (first == null && !certificates.containsKey(view)) {
+      certifyIfQuorum(vote, ofView.values());
+    }
+  }
+
+  private void certifyIfQuorum(CommitVote last, Collection<CommitVote> ofView) {
+    long weight = 0;
+    for (CommitVote each : ofView) {
+      weight += each.leaf().equals(last.leaf()) ? state.committee.member(each.signer()).stake() : 0;
+    }
+    if (weight < state.config.rules().thresholds().quorum()) {
+      return;
+    }
+    SortedMap<Integer, Signature> signatures = new TreeMap<>();
+    ofView.stream()
+        .filter(each -> each.leaf().equals(last.leaf()))
+        .forEach(each -> signatures.put(each.signer(), each.signature()));
+    certificates.put(
+        last.view(),
+        new CommitCertificate(
+            last.leaf(),
+            last.view(),
+            last.epoch(),
+            SignerSet.of(signatures.keySet().stream().mapToInt(Integer::intValue).toArray()),
+            state
+                .config
+                .quorums()
+                .assemble(state.committee, last.statement(state.membership.domain()), signatures)));
+  }
+
+  /** Returns the certificates of recent views, whose blocks may be decided already. */
+  Collection<CommitCertificate> certificates() {
+    return certificates.values();
+  }
+
+  void forgetUpTo(View view) {
+    if (!votes.isEmpty()) {
+      votes.headMap(view, true).clear();
+      certificates.headMap(view, true).clear();
+    }
+  }
+
+  int size() {
+    return votes.values().stream().mapToInt(Map::size).sum();
+  }
+}
