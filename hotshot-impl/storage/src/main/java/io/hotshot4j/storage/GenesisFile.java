@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.storage.internal.json.JsonObject;
 import io.hotshot4j.storage.internal.json.JsonParser;
 import io.hotshot4j.storage.internal.json.TextFile;
@@ -28,6 +29,7 @@ import java.util.function.Function;
  * <pre>{@code
  * {
  *   "chainId": 0,
+ *   "protocolVersion": 1,
  *   "members": [{"key": "<hex digits>", "stake": 1}],
  *   "maxTransactions": 10000,
  *   "maxBlockBytes": 4194304,
@@ -48,6 +50,7 @@ public final class GenesisFile {
   private static final Set<String> FIELDS =
       Set.of(
           "chainId",
+          "protocolVersion",
           "members",
           "maxTransactions",
           "maxBlockBytes",
@@ -133,6 +136,9 @@ public final class GenesisFile {
     }
     StringJoiner fields = new StringJoiner(",\n  ", "{\n  ", "\n}\n");
     fields.add("\"chainId\" : " + genesis.chainId());
+    if (genesis.protocolVersion() != SigningDomain.PROTOCOL_VERSION) {
+      fields.add("\"protocolVersion\" : " + genesis.protocolVersion());
+    }
     fields.add("\"members\" : " + members);
     fields.add("\"maxTransactions\" : " + genesis.maxTransactions());
     fields.add("\"maxBlockBytes\" : " + genesis.maxBlockBytes());
@@ -217,6 +223,8 @@ public final class GenesisFile {
     int daCommittee = (int) root.number("daCommittee", 0, 1, defaults.committee().size());
     return defaults
         .withChainId(root.number("chainId", 0, 0, Long.MAX_VALUE))
+        .withProtocolVersion(
+            (int) root.number("protocolVersion", defaults.protocolVersion(), 1, most))
         .withMaxTransactions(
             (int) root.number("maxTransactions", defaults.maxTransactions(), 0, most))
         .withMaxBlockBytes((int) root.number("maxBlockBytes", defaults.maxBlockBytes(), 0, most))

@@ -123,6 +123,7 @@ public abstract class NodeProgram implements Callable<Integer> {
         Optional.ofNullable(arguments.queryDb).map(this::queryServer),
         new EpochOptions(
             arguments.protocolVersion,
+            Optional.ofNullable(arguments.commitVotes),
             arguments.changePatience,
             Optional.ofNullable(arguments.checkpoint)));
   }

@@ -66,6 +66,7 @@ final class SequencerArguments {
               Map.entry("--vote-broadcast-limit", "ESPRESSO_SEQUENCER_VOTE_BROADCAST_LIMIT"),
               Map.entry("--retain", "ESPRESSO_SEQUENCER_RETAIN"),
               Map.entry("--protocol-version", "ESPRESSO_SEQUENCER_PROTOCOL_VERSION"),
+              Map.entry("--commit-votes", "ESPRESSO_SEQUENCER_COMMIT_VOTES"),
               Map.entry("--change-patience", "ESPRESSO_SEQUENCER_CHANGE_PATIENCE"),
               Map.entry("--checkpoint", "ESPRESSO_SEQUENCER_CHECKPOINT"),
               Map.entry("--query-db", "ESPRESSO_SEQUENCER_QUERY_DB")));
@@ -244,6 +245,18 @@ final class SequencerArguments {
               + " once all members allow it, or a quorum does and --change-patience has passed. It"
               + " never falls. [default: the version in force]")
   int protocolVersion;
+
+  @Option(
+      names = "--commit-votes",
+      arity = "0..1",
+      fallbackValue = "true",
+      paramLabel = "BOOLEAN",
+      converter = Converters.YesNo.class,
+      description =
+          "Whether this member casts commit votes in protocol version 2: true or false. Once a"
+              + " quorum does, blocks are final one message delay sooner. Each vote costs a"
+              + " signature and a disk sync. [default: false]")
+  @Nullable Boolean commitVotes;
 
   @Option(
       names = "--change-patience",

@@ -10,18 +10,26 @@ import java.util.Optional;
  * A sequencer's settings for changes of members and protocol version.
  *
  * @param protocolVersion the highest version to which this node lets the network move
+ * @param commitVotes whether to cast commit votes in version 2; empty for the library's default
  * @param changePatience how long a change waits for all of the next members
  * @param checkpoint a block that the chain must contain
  */
 public record EpochOptions(
-    int protocolVersion, Duration changePatience, Optional<Checkpoint> checkpoint) {
+    int protocolVersion,
+    Optional<Boolean> commitVotes,
+    Duration changePatience,
+    Optional<Checkpoint> checkpoint) {
   /** The settings without any option. */
   public static final EpochOptions DEFAULTS =
       new EpochOptions(
-          SigningDomain.PROTOCOL_VERSION, NodeBuilder.DEFAULT_CHANGE_PATIENCE, Optional.empty());
+          SigningDomain.PROTOCOL_VERSION,
+          Optional.empty(),
+          NodeBuilder.DEFAULT_CHANGE_PATIENCE,
+          Optional.empty());
 
   NodeBuilder applyTo(NodeBuilder node) {
     checkpoint.ifPresent(block -> node.checkpoint(block.height(), block.leaf()));
+    commitVotes.ifPresent(node::commitVotes);
     return node.protocolVersion(protocolVersion).changePatience(changePatience);
   }
 }
