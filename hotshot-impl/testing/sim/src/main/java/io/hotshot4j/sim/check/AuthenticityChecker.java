@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaCertified;
@@ -52,6 +53,12 @@ final class AuthenticityChecker {
       proposal.timeoutCertificate().ifPresent(certificates::onBelieved);
     } else if (message instanceof Vote vote) {
       checkSigned(node, vote.signer(), vote.statement(domain), vote);
+    } else if (message instanceof CommitVote vote) {
+      Violation.unless(
+          domain.hasCommitVotes(),
+          NAME,
+          () -> "node " + node + " accepted a commit vote in version 1");
+      checkSigned(node, vote.signer(), vote.statement(domain), vote);
     } else if (message instanceof Timeout timeout) {
       checkSigned(node, timeout.signer(), timeout.statement(domain), timeout);
       believe(timeout.highQc());
@@ -71,7 +78,7 @@ final class AuthenticityChecker {
     } else if (message instanceof BlockResponse response) {
       believe(response.justify());
     } else if (message instanceof RangeResponse response) {
-      response.proof().ifPresent(proof -> believe(proof.childQc()));
+      response.proof().ifPresent(certificates::onBelieved);
     }
   }
 

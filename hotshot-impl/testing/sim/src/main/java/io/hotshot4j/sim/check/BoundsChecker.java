@@ -13,8 +13,10 @@ public final class BoundsChecker {
   public static final int PAYLOADS_AHEAD = 2;
 
   private final int members;
+  private final int votesPerView;
 
-  BoundsChecker(int members) {
+  BoundsChecker(int members, boolean commitVotes) {
+    this.votesPerView = commitVotes ? 2 * members : members;
     this.members = members;
   }
 
@@ -22,7 +24,10 @@ public final class BoundsChecker {
   public void onFootprint(int node, Footprint footprint, ReplicaStatus status) {
     check(node, "proposals", footprint.proposals(), Limits.VIEW_MEMORY + 1L);
     check(
-        node, "votes", footprint.votes(), (Limits.VIEW_MEMORY + Limits.VIEW_WINDOW + 1L) * members);
+        node,
+        "votes",
+        footprint.votes(),
+        (Limits.VIEW_MEMORY + Limits.VIEW_WINDOW + 1L) * votesPerView);
     check(node, "timeouts", footprint.timeouts(), (Limits.VIEW_WINDOW + 1L) * members);
     check(node, "DA votes", footprint.daVotes(), (Limits.VIEW_WINDOW + 1L) * members);
     check(node, "DA certificates", footprint.daCertificates(), Limits.VIEW_WINDOW + 1L);

@@ -1,5 +1,7 @@
 package io.hotshot4j.sim.check;
 
+import io.hotshot4j.api.types.CommitCertificate;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.DaCommittee;
@@ -51,6 +53,18 @@ public final class CertificateChecker {
       checkSigners(qc.statement(domain), qc.signers(), qc);
       checkWeight(qc.signers(), qc);
     }
+  }
+
+  /** Checks the certificate of a proof of either form. */
+  public void onBelieved(CommitProof proof) {
+    proof.quorumCertificate().ifPresent(this::onBelieved);
+    proof.commitCertificate().ifPresent(this::checkCommits);
+  }
+
+  private void checkCommits(CommitCertificate commits) {
+    Violation.unless(domain.hasCommitVotes(), NAME, () -> commits + " counts in version 1");
+    checkSigners(commits.statement(domain), commits.signers(), commits);
+    checkWeight(commits.signers(), commits);
   }
 
   public void onBelieved(TimeoutCertificate tc) {

@@ -4,14 +4,15 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.core.Effect.Decided;
 import io.hotshot4j.core.Footprint;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.core.message.Message;
-import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
@@ -59,6 +60,7 @@ public final class Checkers {
   private final BoundaryChecker boundary;
   private final MonotoneChecker monotone;
   private long proposals;
+  private long decidedByCommitVotes;
 
   /** Creates checkers for a network whose leader schedule follows from the genesis. */
   public Checkers(Genesis genesis, FakeCrypto crypto, int nodes, BitSet byzantine) {
@@ -186,22 +188,20 @@ public final class Checkers {
       epoch.availability.onDaVote(seat, disk, vote);
     } else if (unsigned instanceof UnsignedProposal) {
       proposals++;
+    } else if (statement.type() == StatementType.COMMIT) {
+      epoch.committed.onCommitVote(seat, statement.view(), Hash.of(statement.body().toByteArray()));
     }
   }
 
   /** Called when a node has verified a message and is about to process it. */
   public void onAccepted(int node, Message message, ReplicaStatus status) {
     current[node].authenticity.onAccepted(node, message);
-    if (message instanceof Vote vote) {
-      current[node].evidence.beforeVote(node, vote, status);
-    }
+    current[node].evidence.before(node, message, status);
   }
 
   /** Called when a node has processed a message without crashing. */
   public void onTaken(int node, Message message, ReplicaStatus before) {
-    if (message instanceof Vote vote) {
-      current[node].evidence.afterVote(node, vote, before);
-    }
+    current[node].evidence.after(node, message, before);
   }
 
   /** Returns the number of proposals by honest leaders so far. */
@@ -214,7 +214,15 @@ public final class Checkers {
     agreement.onDecided(node, decided.block());
     chain.onDecided(node, decided, epoch.proofs);
     boundary.onDecided(node, epoch.membership, decided.block());
-    epoch.certificates.onBelieved(decided.proof().childQc());
+    epoch.certificates.onBelieved(decided.proof());
+    if (decided.proof().commitCertificate().isPresent()) {
+      decidedByCommitVotes++;
+    }
+  }
+
+  /** Returns how often an honest node has decided a block by a commit certificate. */
+  public long decidedByCommitVotes() {
+    return decidedByCommitVotes;
   }
 
   /** Checks that the members of a decided block's epoch that are not doomed store its payload. */

@@ -1,5 +1,6 @@
 package io.hotshot4j.sim.check;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
@@ -14,7 +15,8 @@ import java.util.Map;
 /**
  * I-1: the core safety property, checked even before any node decides. A leaf is certifiable once
  * its honest votes and all Byzantine members form a quorum. A leaf is committed if it has a
- * certifiable child in the next view, and every certifiable leaf of a later view must extend it.
+ * certifiable child in the next view, or if its commit votes form a quorum in the same way, and
+ * every certifiable leaf of a later view must extend it.
  */
 public final class CommittedChecker {
   private static final String NAME = "I-1 committed";
@@ -24,6 +26,7 @@ public final class CommittedChecker {
   private final Ledger ledger;
   private final long byzantineWeight;
   private final Map<Vote, BitSet> votes = new HashMap<>();
+  private final Map<Vote, BitSet> commitVotes = new HashMap<>();
   private final List<Leaf> certifiable = new ArrayList<>();
   private Leaf committed;
 
@@ -47,15 +50,39 @@ public final class CommittedChecker {
         leaf.view().equals(view),
         NAME,
         () -> "member " + member + " voted in view " + view + " for " + leaf);
-    if (byzantine.get(member)) {
-      return;
-    }
-    BitSet voters = votes.computeIfAbsent(new Vote(view, commitment), vote -> new BitSet());
-    long before = weight(voters);
-    voters.set(member);
-    if (before < committee.quorum() && weight(voters) >= committee.quorum()) {
+    if (completesQuorum(votes, new Vote(view, commitment), member)) {
       onCertifiable(leaf);
     }
+  }
+
+  /**
+   * Checks that a commit vote is for a certifiable block below the end of its epoch (C1), and
+   * counts it.
+   */
+  public void onCommitVote(int member, View view, Hash commitment) {
+    Vote vote = new Vote(view, commitment);
+    Violation.unless(
+        weight(votes.getOrDefault(vote, new BitSet())) >= committee.quorum(),
+        NAME,
+        () -> "member " + member + " cast a commit vote without a certificate: " + vote);
+    Block block = ledger.block(commitment).orElseThrow();
+    Violation.unless(
+        block.header().end().isEmpty() && !block.header().isClosing(),
+        BoundaryChecker.NAME,
+        () -> "member " + member + " cast a commit vote for the ending or closing " + block);
+    if (completesQuorum(commitVotes, vote, member)) {
+      onCommitted(block.leaf());
+    }
+  }
+
+  private boolean completesQuorum(Map<Vote, BitSet> cast, Vote vote, int member) {
+    if (byzantine.get(member)) {
+      return false;
+    }
+    BitSet voters = cast.computeIfAbsent(vote, any -> new BitSet());
+    long before = weight(voters);
+    voters.set(member);
+    return before < committee.quorum() && weight(voters) >= committee.quorum();
   }
 
   private long weight(BitSet voters) {

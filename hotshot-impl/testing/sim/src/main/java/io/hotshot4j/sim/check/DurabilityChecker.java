@@ -8,6 +8,7 @@ import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.safety.Unsigned.UnsignedDaVote;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
+import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
 import io.hotshot4j.core.safety.Unsigned.UnsignedVote;
 import io.hotshot4j.sim.kit.Violation;
@@ -50,8 +51,10 @@ public final class DurabilityChecker {
       recorded = durable.lastDaVotedView();
     } else if (statement instanceof UnsignedProposal) {
       recorded = durable.lastProposedView();
-    } else {
+    } else if (statement instanceof UnsignedReport) {
       throw new AssertionError(statement);
+    } else {
+      recorded = durable.highQc().view(); // The lock is the record of a commit vote (C2).
     }
     Violation.unless(
         !statement.view().isAfter(recorded),

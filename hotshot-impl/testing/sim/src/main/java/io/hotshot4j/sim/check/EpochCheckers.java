@@ -51,7 +51,7 @@ final class EpochCheckers {
         new AuthenticityChecker(membership, leaders, byzantine, signatures, certificates);
     evidence = new EvidenceChecker(membership, leaders, crypto, byzantine);
     availability = new AvailabilityChecker(membership, byzantine, signatures, vid);
-    bounds = new BoundsChecker(committee.size());
+    bounds = new BoundsChecker(committee.size(), membership.domain().hasCommitVotes());
   }
 
   /** Returns a node's index in the committee, or -1. */

@@ -7,10 +7,12 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TraceEvent;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.sim.kit.Violation;
@@ -31,10 +33,10 @@ final class EvidenceChecker {
   private final LeaderSchedule leaders;
   private final Verifier signatures;
   private final BitSet byzantine;
-  private final Map<Seen, Vote> first = new HashMap<>();
+  private final Map<Seen, Message> first = new HashMap<>();
   private final Set<Accusation> accused = new HashSet<>();
 
-  private record Seen(int node, int signer, long view) {}
+  private record Seen(int node, int signer, long view, boolean commit) {}
 
   private record Accusation(int node, int member) {}
 
@@ -75,31 +77,44 @@ final class EvidenceChecker {
     accused.add(new Accusation(node, member));
   }
 
-  /** A node is about to take a verified vote, in a state in which votes of its view are kept. */
-  void beforeVote(int node, Vote vote, ReplicaStatus status) {
-    if (isKept(vote, status)) {
-      first.putIfAbsent(new Seen(node, vote.signer(), vote.view().value()), vote);
+  /** A node is about to take a verified message. */
+  void before(int node, Message message, ReplicaStatus status) {
+    if (isKeptVote(message, status)) {
+      first.putIfAbsent(seen(node, message), message);
     }
   }
 
   /** It has taken it. */
-  void afterVote(int node, Vote vote, ReplicaStatus before) {
-    Vote known = first.get(new Seen(node, vote.signer(), vote.view().value()));
-    if (known != null && !known.leaf().equals(vote.leaf()) && isKept(vote, before)) {
+  void after(int node, Message message, ReplicaStatus before) {
+    Message known = isKeptVote(message, before) ? first.get(seen(node, message)) : null;
+    if (known != null && !known.equals(message) && !statement(known).equals(statement(message))) {
       Violation.unless(
-          accused.contains(new Accusation(node, vote.signer())),
+          accused.contains(new Accusation(node, signer(message))),
           NAME,
           () ->
-              "node " + node + " saw " + known + " and " + vote + " but reported no equivocation");
+              "node %s saw %s and %s but reported no equivocation".formatted(node, known, message));
     }
   }
 
+  private Seen seen(int node, Message vote) {
+    return new Seen(
+        node, signer(vote), ((ViewMessage) vote).view().value(), vote instanceof CommitVote);
+  }
+
+  private boolean isKeptVote(Message message, ReplicaStatus status) {
+    if (message instanceof CommitVote vote) {
+      return vote.view().isAfter(status.decided().view()) && isInWindow(vote, status);
+    }
+    return message instanceof Vote vote
+        && vote.view().isAfter(status.record().highQc().view())
+        && isInWindow(vote, status);
+  }
+
   /** A replica that has decided the end of its epoch takes no more input. */
-  private boolean isKept(Vote vote, ReplicaStatus status) {
+  private boolean isInWindow(ViewMessage vote, ReplicaStatus status) {
     long view = vote.view().value();
     long current = status.view().value();
     return !membership.isEndedBy(status.decided())
-        && view > status.record().highQc().view().value()
         && view > current - Limits.VIEW_MEMORY
         && view <= current + Limits.VIEW_WINDOW;
   }
@@ -115,6 +130,9 @@ final class EvidenceChecker {
     if (message instanceof Timeout timeout) {
       return timeout.statement(membership.domain());
     }
+    if (message instanceof CommitVote vote) {
+      return vote.statement(membership.domain());
+    }
     if (message instanceof DaVote vote) {
       return vote.statement(membership.domain());
     }
@@ -123,6 +141,9 @@ final class EvidenceChecker {
 
   private int signer(Message message) {
     if (message instanceof Vote vote) {
+      return vote.signer();
+    }
+    if (message instanceof CommitVote vote) {
       return vote.signer();
     }
     if (message instanceof DaVote vote) {
@@ -135,6 +156,9 @@ final class EvidenceChecker {
 
   private static Signature signature(Message message) {
     if (message instanceof Vote vote) {
+      return vote.signature();
+    }
+    if (message instanceof CommitVote vote) {
       return vote.signature();
     }
     if (message instanceof DaVote vote) {

@@ -17,7 +17,9 @@ import java.util.function.Supplier;
 /**
  * I-4: observes every use of a key, across crashes. No honest key signs two conflicting statements,
  * or a vote or DA vote in a view in which it has timed out. A member whose disk was wiped signs
- * only in views above all that it signed in before, and reports sent to that member omit nothing.
+ * only in views above all that it signed in before, and reports sent to that member omit nothing. A
+ * commit vote follows no timeout of its view or a later one, and later timeouts report its
+ * certificate.
  */
 public final class SignatureChecker {
   private static final String NAME = "I-4 signatures";
@@ -26,6 +28,7 @@ public final class SignatureChecker {
   private final View[] lastVote;
   private final View[] lastDaVote;
   private final View[] lastTimeout;
+  private final View[] lastCommit;
   private final View[] highest;
   private final View[] floor;
   private final Set<Reported> reports = new HashSet<>();
@@ -37,10 +40,11 @@ public final class SignatureChecker {
   public SignatureChecker(int members) {
     lastVote = new View[members];
     lastTimeout = new View[members];
+    lastCommit = new View[members];
     highest = new View[members];
     floor = new View[members];
     lastDaVote = new View[members];
-    for (View[] views : List.of(lastVote, lastDaVote, lastTimeout, highest, floor)) {
+    for (View[] views : List.of(lastVote, lastDaVote, lastTimeout, lastCommit, highest, floor)) {
       Arrays.fill(views, View.GENESIS);
     }
   }
@@ -104,8 +108,24 @@ public final class SignatureChecker {
     } else if (statement.type() == StatementType.TIMEOUT) {
       Violation.unless(
           view.isAfter(lastTimeout[member]), NAME, () -> what.get() + "timed out in a later view");
+      Violation.unless(
+          lastCommit[member].isAfter(view) || !lastCommit[member].isAfter(signedView(statement)),
+          NAME,
+          () -> what.get() + "hides the lock of its commit vote in view " + lastCommit[member]);
       lastTimeout[member] = view;
+    } else if (statement.type() == StatementType.COMMIT) {
+      Violation.unless(
+          statement.domain().hasCommitVotes(), NAME, () -> what.get() + "signed in version 1");
+      Violation.unless(
+          view.isAfter(lastTimeout[member]),
+          NAME,
+          () -> what.get() + "already timed out in view " + lastTimeout[member]);
+      lastCommit[member] = View.max(lastCommit[member], view);
     }
+  }
+
+  private static View signedView(Statement timeout) {
+    return new View(timeout.body().toLong());
   }
 
   /** A timeout with the genesis certificate: all there could be when the member came in. */

@@ -1,6 +1,7 @@
 package io.hotshot4j.sim.mutant;
 
 import io.hotshot4j.api.crypto.QuorumScheme;
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
@@ -56,6 +57,11 @@ public final class MutantCertificates implements CertificateCheck {
 
   @Override
   public Optional<DaCertificate> verified(DaCertificate certificate) {
+    return sound.verified(certificate);
+  }
+
+  @Override
+  public Optional<CommitCertificate> verified(CommitCertificate certificate) {
     return sound.verified(certificate);
   }
 

@@ -2,6 +2,7 @@ package io.hotshot4j.sim.trace;
 
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaCertified;
@@ -67,6 +68,8 @@ public final class Fingerprint {
     if (message instanceof Proposal proposal) {
       key = proposal.block().commitment().prefix() + proposal.justify().view().value();
     } else if (message instanceof Vote vote) {
+      key = vote.view().value() * 64 + vote.signer() + vote.leaf().prefix();
+    } else if (message instanceof CommitVote vote) {
       key = vote.view().value() * 64 + vote.signer() + vote.leaf().prefix();
     } else if (message instanceof Timeout timeout) {
       key = timeout.view().value() * 64 + timeout.signer() + timeout.highQc().view().value() << 8;

@@ -2,6 +2,7 @@ package io.hotshot4j.sim.trace;
 
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
@@ -68,8 +69,10 @@ public final class Words {
     if (statement instanceof UnsignedReport report) {
       return "report " + report.draft();
     }
-    UnsignedProposal proposal = (UnsignedProposal) statement;
-    return "proposal of " + proposal.block() + " on " + proposal.justify();
+    if (statement instanceof UnsignedProposal proposal) {
+      return "proposal of " + proposal.block() + " on " + proposal.justify();
+    }
+    return "commit vote in view " + statement.view();
   }
 
   private static String of(Message message) {
@@ -90,6 +93,10 @@ public final class Words {
           + vote.view()
           + " for "
           + vote.leaf().abbreviated();
+    }
+    if (message instanceof CommitVote vote) {
+      return "commit vote of %d in view %s for %s"
+          .formatted(vote.signer(), vote.view(), vote.leaf().abbreviated());
     }
     if (message instanceof Timeout timeout) {
       return "timeout of "
