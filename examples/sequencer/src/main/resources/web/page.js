@@ -56,10 +56,13 @@ function draw(id, values, format) {
   setText(id + '-top', 'peak ' + format(highest))
 }
 
-function memberState(member) {
+function memberState(member, state) {
   if (member.contradicted) return make('td', 'equivocating', 'bad')
   if (!member.present) return make('td', 'offline', 'bad')
-  if (member.votes.length >= 10 && !member.votes.includes('1')) return make('td', 'not voting', 'bad')
+  if (member.votes.length >= 10 && !member.votes.includes('1')) {
+    // A member that votes but has turned commit votes off is in no commit certificate.
+    return state.epoch?.protocol_version >= 2 ? make('td', 'in no certificate', 'warn') : make('td', 'not voting', 'bad')
+  }
   const latest = member.votes.slice(-20)
   return latest.length >= 20 && latest.split('1').length - 1 < 4 ? make('td', 'lagging', 'warn') : make('td', 'voting', 'good')
 }
@@ -74,7 +77,7 @@ function memberRow(member, index, state) {
   name.scope = 'row'
   return make('tr', [
     name,
-    memberState(member),
+    memberState(member, state),
     make('td', PATHS[member.path]),
     make('td', votes),
     make('td', whole.format(member.led), 'number wide'),
@@ -82,12 +85,18 @@ function memberRow(member, index, state) {
   ])
 }
 
+function signers(proof) {
+  if (!proof) return 'no signatures (genesis block)'
+  const commits = proof.commit_certificate
+  return 'members ' + (commits ?? proof.child_qc).signers.join(', ') + (commits ? ' (commit votes)' : '')
+}
+
 const blockRow = block =>
   make('tr', [
     make('td', link(whole.format(block.height), '#/block/' + block.height)),
     make('td', whole.format(block.transactions), 'number'),
     make('td', size(block.bytes), 'number wide'),
-    // An empty block waits for the next one, which may take its time.
+    // An empty block may wait for the next one, which may take its time.
     make('td', block.transactions ? time(block.decided_after_millis) : '–', 'number'),
     make('td', block.leader < 0 ? '–' : 'member ' + block.leader, 'wide'),
   ])
@@ -242,7 +251,7 @@ const pages = {
         ['View', whole.format(header.view)],
         ['Epoch', whole.format(header.epoch) + (header.next_epoch ? `; this block ends it and hands over to ${count(header.next_epoch.members.length, 'member')}` : '')],
         ['Payload', `${count(header.num_transactions, 'transaction')}, ${size(header.payload_length)}`],
-        ['Signed by', leaf.commit_proof ? 'members ' + leaf.commit_proof.child_qc.signers.join(', ') : 'no signatures (genesis block)'],
+        ['Signed by', signers(leaf.commit_proof)],
         ['Adjacent blocks', [number > 0 ? link('previous', '#/block/' + (number - 1)) : '', ' ', link('next', '#/block/' + (number + 1))]],
       ]),
       shown.length ? transactions(shown) : '',

@@ -41,6 +41,9 @@ final class Node {
   private static final int MOST_BLOCKS = 10_000;
   private static final String BINARY = "application/octet-stream";
 
+  /** Nodes take the JDK's default for release 2, which cannot verify later epochs or versions. */
+  private static final String USER_AGENT = "hotshot-client/3";
+
   private final URI uri;
   private final Connections connections;
   private final Network network;
@@ -346,7 +349,9 @@ final class Node {
 
   static HttpRequest.Builder request(URI uri, String path) {
     String base = uri.toString().replaceFirst("/+$", "");
-    return HttpRequest.newBuilder(URI.create(base + "/v0/" + path)).header("Accept", BINARY);
+    return HttpRequest.newBuilder(URI.create(base + "/v0/" + path))
+        .header("Accept", BINARY)
+        .header("User-Agent", USER_AGENT);
   }
 
   static Answer successful(Answer answer) {

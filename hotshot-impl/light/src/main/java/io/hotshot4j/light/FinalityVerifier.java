@@ -98,14 +98,18 @@ public final class FinalityVerifier {
     return checkpoint.filter(trusted -> trusted.height().isAfter(leaf.height())).isPresent();
   }
 
-  /** Returns whether the proof shows that the leaf is final. */
+  /**
+   * Returns whether the proof, of either form, shows that the leaf is final. A caller that has the
+   * header should also check {@link CommitProof#fits}, or know the {@link #epochAfter} the block.
+   */
   public boolean isFinal(Leaf leaf, CommitProof proof) {
     return objectionTo(leaf, proof).isEmpty();
   }
 
   /** Returns whether the proofs show that the leaf is an ancestor of a final block. */
   public boolean isFinal(Leaf leaf, BlockProof below, Block newer, CommitProof proof) {
-    return below.verify(leaf, newer) && isFinal(newer.leaf(), proof);
+    return below.verify(leaf, newer)
+        && (isEnd(newer.leaf()) || (proof.fits(newer) && isFinal(newer.leaf(), proof)));
   }
 
   /** Returns why the proof does not show that the leaf is final, or empty if it does. */

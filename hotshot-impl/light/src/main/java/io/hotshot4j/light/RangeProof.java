@@ -158,6 +158,9 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
       return isGenesis ? Optional.empty() : Optional.of(unproven);
     }
     Leaf subject = above.isEmpty() ? last() : above.get(above.size() - 1);
+    if (finality.get().commitCertificate().isPresent() && epoch().compareTo(subject.epoch()) > 0) {
+      return Optional.of(unproven + ": commit votes cannot decide the end of an epoch");
+    }
     // With a single epoch, the reason adds nothing.
     boolean isSingle = verifier.knows(subject.epoch()) && !verifier.knows(Epoch.FIRST.next());
     return verifier

@@ -21,6 +21,7 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -100,7 +101,17 @@ public final class SampleChain {
 
   /** The same, with application data in its header. */
   public DecidedBlock ending(List<KeyPair> next, Bytes application, Transaction... transactions) {
-    NextEpoch declared = NextEpoch.of(1, Committee.ofEqualStake(Ed25519.publicKeys(next)));
+    return end(epochs.latest().protocolVersion(), next, application, transactions);
+  }
+
+  /** The next block, after which the same members use protocol version 2. */
+  public DecidedBlock upgrading() {
+    return end(2, committees.get(committees.size() - 1), Bytes.EMPTY);
+  }
+
+  private DecidedBlock end(
+      int version, List<KeyPair> next, Bytes application, Transaction... transactions) {
+    NextEpoch declared = NextEpoch.of(version, Committee.ofEqualStake(Ed25519.publicKeys(next)));
     DecidedBlock last = decide(epochs.latest(), Optional.of(declared), application, transactions);
     epochs.addVerified(EpochEnd.of(last.block(), last.proof()).orElseThrow());
     committees.add(next);
@@ -134,22 +145,41 @@ public final class SampleChain {
     return new DecidedBlock(block, payload, proof);
   }
 
+  /** The same block, proven by the commit votes of a quorum even where they are not allowed. */
+  public DecidedBlock committed(DecidedBlock block) {
+    return new DecidedBlock(
+        block.block(), block.payload(), committed(List.of(block.block().leaf())));
+  }
+
+  /** A proof with the commit votes of a quorum for the last leaf of a path. */
+  public CommitProof committed(List<Leaf> path) {
+    Leaf leaf = path.get(path.size() - 1);
+    return new CommitProof(path, leaf, certify(StatementType.COMMIT, leaf));
+  }
+
   /** A certificate of a leaf by a quorum of its epoch. */
   public QuorumCertificate certify(Leaf leaf) {
+    return certify(StatementType.VOTE, leaf);
+  }
+
+  private QuorumCertificate certify(StatementType type, Leaf leaf) {
     List<KeyPair> keys = committees.get((int) (leaf.epoch().value() - Epoch.FIRST.value()));
     int[] signers =
         IntStream.range(0, keys.size()).filter(i -> i != 2 || keys.size() < 4).toArray();
-    return certificate(epochs.membership(leaf.epoch()).orElseThrow(), keys, leaf, signers);
+    return certificate(type, epochs.membership(leaf.epoch()).orElseThrow(), keys, leaf, signers);
   }
 
   /** A certificate of a leaf by these members of {@link #GENESIS}. */
   public static QuorumCertificate certificate(Leaf leaf, int... signers) {
-    return certificate(Membership.of(GENESIS), KEYS, leaf, signers);
+    return certificate(StatementType.VOTE, Membership.of(GENESIS), KEYS, leaf, signers);
   }
 
   private static QuorumCertificate certificate(
-      Membership by, List<KeyPair> keys, Leaf leaf, int... signers) {
-    Statement vote = Statement.vote(by.domain(), leaf.epoch(), leaf.view(), leaf.commitment());
+      StatementType type, Membership by, List<KeyPair> keys, Leaf leaf, int... signers) {
+    Statement vote =
+        type == StatementType.COMMIT
+            ? Statement.commit(by.domain(), leaf.epoch(), leaf.view(), leaf.commitment())
+            : Statement.vote(by.domain(), leaf.epoch(), leaf.view(), leaf.commitment());
     SortedMap<Integer, Signature> signatures = new TreeMap<>();
     for (int signer : signers) {
       signatures.put(

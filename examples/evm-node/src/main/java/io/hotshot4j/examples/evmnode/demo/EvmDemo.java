@@ -62,11 +62,14 @@ public final class EvmDemo {
         trace.block() + ", built by member " + (decision.at("/proposer/index").asInt() + 1));
     print(
         "HotShot block",
-        "height %s, view %s; decided by %s votes in view %s"
+        "height %s, view %s; decided by %s %s in view %s"
             .formatted(
                 decision.path("height"),
                 decision.path("view"),
                 decision.at("/finality/signers").size(),
+                decision.at("/finality/certificate").asText().equals("commit")
+                    ? "commit votes"
+                    : "votes",
                 decision.at("/finality/view")));
     print("finalized", trace.millis() + " ms after eth_sendRawTransaction");
   }

@@ -53,10 +53,11 @@ public final class BlockRoute {
 
   record Leader(int index, String key) {}
 
-  /** The certificate of a block whose parent is from the view before, which decides the parent. */
-  record Finality(long height, long view, List<Integer> signers) {
+  /** The deciding certificate: a commit certificate, or the quorum certificate of a later block. */
+  record Finality(String certificate, long height, long view, List<Integer> signers) {
     static Finality of(CommitProof proof) {
       return new Finality(
+          proof.commitCertificate().isPresent() ? "commit" : "quorum",
           proof.child().height().value(),
           proof.child().view().value(),
           Arrays.stream(proof.childQc().signers().indices()).boxed().toList());

@@ -92,6 +92,7 @@ class RunningNodeTest {
     assertEquals(leaf.required("commitment"), said.path("leaf"));
     assertEquals(leaf.required("view_number"), said.path("view"));
     assertTrue(said.at("/finality/height").asLong() > said.path("height").asLong());
+    assertEquals("quorum", said.at("/finality/certificate").asText());
     assertEquals("[0]", said.at("/finality/signers").toString());
     said.fieldNames().forEachRemaining(name -> assertTrue(guide.contains("`" + name + "`"), name));
   }

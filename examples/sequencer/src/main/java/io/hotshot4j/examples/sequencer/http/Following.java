@@ -38,6 +38,7 @@ final class Following {
 
   private void genesis(Context context) throws IOException {
     Genesis genesis = node.genesis().orElseThrow(node::notStarted);
+    OutdatedClients.check(context, genesis);
     if (Binary.isWanted(context)) {
       Binary.write(context, genesis.encoded());
     } else {

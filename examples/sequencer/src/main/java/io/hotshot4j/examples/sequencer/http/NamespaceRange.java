@@ -98,11 +98,17 @@ final class NamespaceRange {
   }
 
   private void answer(Context context) throws IOException {
-    RangeProof proof =
-        prove(
+    List<RangeProof.Content> blocks =
+        read(
             Parameters.height(context, "from"),
             Parameters.height(context, "until"),
             Parameters.namespace(context));
+    OutdatedClients.check(context, blocks.get(0).block());
+    RangeProof proof =
+        finish(
+            blocks.stream()
+                .takeWhile(each -> OutdatedClients.canVerify(context, each.block()))
+                .toList());
     if (Binary.isWanted(context)) {
       Binary.write(context, proof.write(new CanonicalWriter(ENOUGH_BYTES)).toBytes());
     } else {
@@ -110,7 +116,7 @@ final class NamespaceRange {
     }
   }
 
-  private RangeProof prove(long from, long until, long namespace) {
+  private List<RangeProof.Content> read(long from, long until, long namespace) {
     chain.requireKept(from, until);
     List<RangeProof.Content> blocks = new ArrayList<>();
     Budget budget = new Budget();
@@ -124,7 +130,7 @@ final class NamespaceRange {
       chain.provable(chain.block(from)); // Says why there is nothing.
       throw chain.unknown(from);
     }
-    return finish(blocks);
+    return blocks;
   }
 
   /** How long the answer is, and what was read for it. */

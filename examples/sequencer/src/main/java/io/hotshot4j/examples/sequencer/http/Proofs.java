@@ -52,10 +52,7 @@ final class Proofs {
     routes.get(path + "/transaction/hash/{hash}", large.around(this::transactionByHash));
     routes.get(
         path + "/transaction/{height}/{index}",
-        lasting.around(
-            large.around(
-                c ->
-                    transaction(c, Parameters.height(c, "height"), Parameters.index(c, "index")))));
+        lasting.around(large.around(this::transactionByIndex)));
     routes.get(base + "/block-state/block-height", c -> Json.write(c, chain.reader().height()));
     routes.get(base + "/block-state/{height}/{key}", lasting.around(this::blockState));
   }
@@ -74,6 +71,12 @@ final class Proofs {
     }
   }
 
+  private void transactionByIndex(Context context) throws IOException {
+    long height = Parameters.height(context, "height");
+    int index = Parameters.index(context, "index");
+    transaction(context, chain.block(height), index);
+  }
+
   private void transactionByHash(Context context) throws IOException {
     Hash hash = Parameters.hash(context);
     TransactionPlace place =
@@ -81,13 +84,14 @@ final class Proofs {
             .reader()
             .transaction(hash)
             .orElseThrow(() -> chain.unknownTransaction(hash.toString()));
-    transaction(context, place.height(), place.index());
+    ArchivedBlock block = chain.block(place.height());
+    OutdatedClients.check(context, block.block());
+    transaction(context, block, place.index());
   }
 
-  private void transaction(Context context, long height, int index) throws IOException {
-    ArchivedBlock block = chain.block(height);
+  private void transaction(Context context, ArchivedBlock block, int index) throws IOException {
     NamespaceTree tree = chain.provable(block);
-    Chain.requireIndex(height, index, tree.payload().transactions().size());
+    Chain.requireIndex(block.height(), index, tree.payload().transactions().size());
     Transaction transaction = tree.payload().transactions().get(index);
     TransactionProof proof = tree.proveTransaction(index);
     if (Binary.isWanted(context)) {

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -183,14 +184,30 @@ final class Shapes {
           certificate.signers().indices(),
           certificate.proof().toByteArray());
     }
+
+    static Certificate of(CommitCertificate certificate) {
+      return new Certificate(
+          certificate.leaf().toString(),
+          certificate.view().value(),
+          certificate.epoch().value(),
+          certificate.signers().indices(),
+          certificate.proof().toByteArray());
+    }
   }
 
-  record Finality(List<LeafBody> path, LeafBody child, Certificate childQc) {
+  /** Has either a child with its certificate, or a commit certificate. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Finality(
+      List<LeafBody> path,
+      @Nullable LeafBody child,
+      @Nullable Certificate childQc,
+      @Nullable Certificate commitCertificate) {
     static Finality of(CommitProof proof) {
       return new Finality(
           proof.path().stream().map(LeafBody::of).toList(),
-          LeafBody.of(proof.child()),
-          Certificate.of(proof.childQc()));
+          proof.quorumCertificate().isPresent() ? LeafBody.of(proof.child()) : null,
+          proof.quorumCertificate().map(Certificate::of).orElse(null),
+          proof.commitCertificate().map(Certificate::of).orElse(null));
     }
   }
 

@@ -110,7 +110,7 @@ public final class Activity {
     } else {
       keep(seconds, new Second(now / 1000, 0, 0, 0, 0).plus(recent), SECONDS);
     }
-    // Blocks that were decided together have the same certificate.
+    // Blocks that were decided together have the same certificate. Commit votes count as votes.
     if (proof != null && isNew(proof.childQc())) {
       keep(certificates, proof.childQc(), CERTIFICATES);
     }

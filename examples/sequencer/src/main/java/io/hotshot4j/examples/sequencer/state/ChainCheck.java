@@ -146,7 +146,9 @@ final class ChainCheck {
 
   /** If an end has more closing leaves than a proof can hold, its blocks have only the highest. */
   private static boolean isTopOfAnEnd(CommitProof proof) {
-    return proof.path().size() == CommitProof.MAX_PATH && proof.subject().header().equals(CLOSING);
+    return proof.quorumCertificate().isPresent()
+        && proof.path().size() == CommitProof.MAX_PATH
+        && proof.subject().header().equals(CLOSING);
   }
 
   /** The block that a proof stands for. A closing leaf never comes, so it proves nothing. */

@@ -135,8 +135,22 @@ public record Evidence(
     if (path.isEmpty()) {
       throw new DocumentException("'" + fields.where() + ".path' has no leaf");
     }
-    return new CommitProof(
-        path, leaf(fields.object("child")), certificate(fields.object("child_qc")));
+    if (fields.has("commit_certificate")) {
+      if (fields.has("child") || fields.has("child_qc")) {
+        throw new DocumentException(
+            "'%s' must have either commit_certificate, or child and child_qc"
+                .formatted(fields.where()));
+      }
+      return new CommitProof(
+          path, path.get(path.size() - 1), certificate(fields.object("commit_certificate")));
+    }
+    CommitProof proof =
+        new CommitProof(path, leaf(fields.object("child")), certificate(fields.object("child_qc")));
+    if (proof.quorumCertificate().isEmpty()) {
+      throw new DocumentException(
+          "'" + fields.where() + ".child' is the path's last leaf instead of its child");
+    }
+    return proof;
   }
 
   private static QuorumCertificate certificate(Fields fields) throws DocumentException {

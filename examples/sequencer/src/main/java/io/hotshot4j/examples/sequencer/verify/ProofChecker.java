@@ -207,14 +207,19 @@ public final class ProofChecker {
       return Verdict.no("there is no commit proof, and it is not the genesis block");
     }
     CommitProof proof = block.proof().get();
+    boolean byCommitVotes = proof.commitCertificate().isPresent();
+    if (byCommitVotes && block.header().end().isPresent()) {
+      return Verdict.no("commit votes cannot decide the end of an epoch");
+    }
     Optional<String> objection = finality.objectionTo(block.leaf(), proof);
     if (objection.isEmpty()) {
       Committee committee = membership(block).committee();
       SignerSet signers = proof.childQc().signers();
       return Verdict.yes(
-          "%s is final: signed by %s of %s members%s with stake %s of %s"
+          "%s is final: %ssigned by %s of %s members%s with stake %s of %s"
               .formatted(
                   name(block),
+                  byCommitVotes ? "commit votes " : "",
                   signers.size(),
                   committee.size(),
                   hasChanged() ? " of epoch " + block.leaf().epoch() : "",
@@ -238,7 +243,7 @@ public final class ProofChecker {
       return Verdict.no("the leaves of the commit proof are not linked");
     }
     return Verdict.no(
-        hasChanged()
+        hasChanged() || byCommitVotes
             ? "the commit proof is refused: " + objection.get()
             : "the certificate is not signed by a quorum of the members in this genesis");
   }

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.query.SampleChain;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.TestInstance;
 /** The description names every route and no other, and answers are as it says. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpenApiTest {
-  private final ApiFixture api = new ApiFixture(SampleChain.DISPERSED);
+  private final ApiFixture api = new ApiFixture(SampleChain.DISPERSED.withProtocolVersion(2));
   private final Transaction transaction = transaction(2, "b");
 
   /** For what serves rollups, which need every member to keep the payloads. */
@@ -28,7 +30,7 @@ class OpenApiTest {
   @BeforeAll
   void decide() {
     api.decide(api.chain.next(transaction(1, "a"), transaction));
-    api.decide(api.chain.next());
+    api.decide(api.chain.committed(api.chain.next()));
     api.decide(api.chain.ending(SampleChain.keys(0, 5)));
     api.node.change = FakeGateway.change(SampleChain.keys(1, 6), SampleChain.keys(5, 6));
     whole.decide(whole.chain.next());
@@ -95,6 +97,11 @@ class OpenApiTest {
       requireFits(document, schema, asked.get(concrete), concrete);
       checked++;
     }
+    requireFits(
+        document,
+        document.at("/components/schemas/Leaf"),
+        api.get("/v0/availability/leaf/2"),
+        "leaf 2");
     assertTrue(checked > 30, "only " + checked + " routes");
   }
 
@@ -103,6 +110,16 @@ class OpenApiTest {
       JsonNode target = document.at(schema.path("$ref").textValue().substring(1));
       assertTrue(target.isObject(), at + ": " + schema);
       requireFits(document, target, value, at);
+    } else if (schema.has("oneOf") && schema.has("properties")) {
+      List<JsonNode> forms =
+          schema.path("oneOf").findValues("required").stream()
+              .filter(names -> value.has(names.get(0).textValue()))
+              .toList();
+      assertEquals(1, forms.size(), at);
+      ObjectNode form = schema.deepCopy();
+      form.remove("oneOf");
+      forms.get(0).forEach(form.withArrayProperty("required")::add);
+      requireFits(document, form, value, at);
     } else if (schema.has("oneOf")) {
       if (!value.isNull()) {
         requireFits(document, schema.path("oneOf").get(0), value, at);

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Holds an empty block back, and writes it in one transaction with the next block. Under a light
- * load every other block is empty, and its write would delay the view that decides a transaction.
- * After a crash, the engine repeats the held block. Thread-safe.
+ * load up to every other block is empty, and its write would delay the view that decides a
+ * transaction. After a crash, the engine repeats the held block. Thread-safe.
  */
 public final class EmptyBlocks implements BlockArchive, AutoCloseable {
   private final QueryDatabase database;
