@@ -188,11 +188,7 @@ public record Genesis(
         switch (version) {
           case SigningDomain.PROTOCOL_VERSION -> Leaders.ROUND_ROBIN;
           case SigningDomain.COMMIT_VOTES_VERSION -> Leaders.ROUND_ROBIN_V2;
-          default ->
-              throw new IllegalArgumentException(
-                  "the genesis has protocol version "
-                      + version
-                      + ", but this release supports 1 and 2");
+          default -> throw new IllegalArgumentException(unsupported(Integer.toString(version)));
         };
     return new Genesis(
         chainId,
@@ -267,7 +263,7 @@ public record Genesis(
               readLeaders(reader),
               reader.bytes(MAX_APPLICATION_BYTES, "length of the application genesis"));
       if (reader.remaining() > 0) {
-        genesis = genesis.withProtocolVersion(reader.i32()).withInitialState(reader.hash());
+        genesis = genesis.withProtocolVersion(readVersion(reader)).withInitialState(reader.hash());
         if (genesis.hasDefaultTail()) {
           throw new DecodeException("the initial state of a genesis must be omitted if it is zero");
         }
@@ -295,6 +291,18 @@ public record Genesis(
         .u8(ROUND_ROBIN_CODE)
         .bytes(application);
     return hasDefaultTail() ? writer : writer.i32(protocolVersion()).hash(initialState);
+  }
+
+  private static int readVersion(CanonicalReader reader) throws DecodeException {
+    int version = reader.i32();
+    if (version < SigningDomain.PROTOCOL_VERSION || version > SigningDomain.COMMIT_VOTES_VERSION) {
+      throw new DecodeException(unsupported(Integer.toUnsignedString(version)));
+    }
+    return version;
+  }
+
+  private static String unsupported(String version) {
+    return "the genesis has protocol version " + version + ", but this release supports 1 and 2";
   }
 
   private static Leaders readLeaders(CanonicalReader reader) throws DecodeException {

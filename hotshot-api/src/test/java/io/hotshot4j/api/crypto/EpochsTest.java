@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
@@ -45,11 +46,13 @@ class EpochsTest {
           Hash.LENGTH, (key, statement, signed) -> sign(key, statement).encoded().equals(signed));
   private static final Genesis GENESIS = Genesis.of(committee(1, 2, 3, 4));
   private static final Membership FIRST = Membership.of(GENESIS);
+  private static final Membership VERSION_2 = Membership.of(GENESIS.withProtocolVersion(2));
   private static final NextEpoch OTHERS = NextEpoch.of(1, committee(5, 6, 7, 8));
   private static final BlockHeader PLAIN =
       new BlockHeader(Hash.ZERO, 0, 0, Hash.ZERO, 1, Hash.ZERO, Bytes.ofUtf8("app"));
 
   private final Epochs epochs = new Epochs(GENESIS, QUORUMS, 1);
+  private final Epochs ofVersion2 = new Epochs(VERSION_2.genesis(), QUORUMS, 2);
 
   @Test
   void eachEndNamesTheCommitteeThatSignsTheNext() throws DecodeException {
@@ -161,6 +164,67 @@ class EpochsTest {
     assertFalse(BlockHeader.closing().ending(OTHERS).isClosing());
   }
 
+  @Test
+  void version2AcceptsBothFormsOfProofAndDoesNotConfuseThem() {
+    Block lower = child(VERSION_2, VERSION_2.root(), 1, PLAIN);
+    Block upper = child(VERSION_2, lower, 1, PLAIN);
+    CommitProof byChild = proof(VERSION_2, lower);
+    CommitProof byCommits = committed(VERSION_2, 3, lower, upper);
+    assertEquals(Optional.empty(), ofVersion2.objectionTo(byChild));
+    assertEquals(Optional.empty(), ofVersion2.objectionTo(byCommits));
+    assertEquals(Optional.empty(), byChild.commitCertificate());
+    assertEquals(Optional.empty(), byCommits.quorumCertificate());
+
+    for (CommitProof forged :
+        List.of(
+            new CommitProof(byCommits.path(), upper.leaf(), byChild.childQc()),
+            new CommitProof(byChild.path(), upper.leaf(), byCommits.childQc()),
+            committed(VERSION_2, 2, lower))) {
+      assertRefused("not from a quorum", ofVersion2.objectionTo(forged));
+    }
+  }
+
+  @Test
+  void aCommitCertificateProvesOnlyItsLeafAndItsAncestors() {
+    Block beside = child(VERSION_2, VERSION_2.root(), 2, PLAIN);
+    Block upper = child(VERSION_2, child(VERSION_2, VERSION_2.root(), 1, PLAIN), 1, PLAIN);
+    CommitCertificate commits = committed(VERSION_2, 3, upper).commitCertificate().orElseThrow();
+    for (List<Leaf> path : List.of(List.of(beside.leaf()), List.of(beside.leaf(), upper.leaf()))) {
+      assertTrue(ofVersion2.objectionTo(CommitProof.of(path, commits)).isPresent());
+    }
+  }
+
+  @Test
+  void theSecondFormIsValidOnlyInEpochsOfVersion2() {
+    Epochs upgraded = new Epochs(GENESIS, QUORUMS, 2);
+    CommitProof early = committed(FIRST, 3, child(FIRST, FIRST.root(), 1, PLAIN));
+    assertRefused("uses protocol version 1", upgraded.objectionTo(early));
+
+    upgraded.addVerified(end(FIRST, NextEpoch.of(2, FIRST.committee()), 1));
+    Membership second = upgraded.latest();
+    assertFalse(upgraded.isCertified(early));
+    assertEquals(
+        Optional.empty(),
+        upgraded.objectionTo(committed(second, 3, child(second, second.root(), 1, PLAIN))));
+  }
+
+  @Test
+  void commitVotesEndNoEpoch() {
+    EpochEnd end = end(VERSION_2, NextEpoch.of(2, OTHERS.committee()), 1);
+    Block ending = end.block();
+    CommitProof direct = committed(VERSION_2, 3, ending);
+    CommitProof closed =
+        committed(VERSION_2, 3, ending, child(VERSION_2, ending, 1, BlockHeader.closing()));
+    assertEquals(Optional.empty(), EpochEnd.of(ending, direct));
+    assertFalse(closed.isLinked());
+    assertRefused("not from a quorum", ofVersion2.add(with(end, closed.childQc())));
+    assertRefused(
+        "closing leaves", ofVersion2.add(new EpochEnd(ending, direct.path(), direct.childQc())));
+
+    assertEquals(Optional.empty(), ofVersion2.add(end));
+    assertRefused("below the end", ofVersion2.objectionTo(direct));
+  }
+
   private static void assertRefused(String expected, Optional<String> objection) {
     assertTrue(objection.orElse("").contains(expected), objection::toString);
   }
@@ -196,6 +260,21 @@ class EpochsTest {
 
   private static QuorumCertificate certify(Membership in, Committee by, Leaf leaf, int signers) {
     Statement vote = Statement.vote(in.domain(), in.epoch(), leaf.view(), leaf.commitment());
+    return certify(in, by, leaf, signers, vote);
+  }
+
+  /** A proof of the second form. */
+  private static CommitProof committed(Membership in, int signers, Block... path) {
+    Leaf top = path[path.length - 1].leaf();
+    Statement commit = Statement.commit(in.domain(), in.epoch(), top.view(), top.commitment());
+    return new CommitProof(
+        Arrays.stream(path).map(Block::leaf).toList(),
+        top,
+        certify(in, in.committee(), top, signers, commit));
+  }
+
+  private static QuorumCertificate certify(
+      Membership in, Committee by, Leaf leaf, int signers, Statement vote) {
     SortedMap<Integer, Signature> signatures = new TreeMap<>();
     for (int i = 0; i < signers; i++) {
       signatures.put(i, sign(by.member(i).key(), vote.encoded()));

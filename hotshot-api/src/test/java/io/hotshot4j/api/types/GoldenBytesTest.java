@@ -65,6 +65,33 @@ class GoldenBytesTest {
   }
 
   @Test
+  void version2() throws IOException, DecodeException {
+    Genesis genesis = Fixed.GENESIS.withProtocolVersion(2);
+    CommitProof proof =
+        CommitProof.of(
+            List.of(Fixed.LEAF),
+            new CommitCertificate(
+                Fixed.LEAF.commitment(),
+                Fixed.LEAF.view(),
+                Epoch.FIRST,
+                Fixed.QC.signers(),
+                Fixed.QC.proof()));
+    Map<String, String> actual = new TreeMap<>();
+    actual.put("genesis", genesis.encoded().toHex());
+    actual.put("hash", genesis.hash().toString());
+    actual.put("commit-proof", written(proof::write));
+    compare("version-2", actual);
+
+    CommitProof read = CommitProof.read(new CanonicalReader(Bytes.ofHex(written(proof::write))));
+    assertEquals(proof.commitCertificate().orElseThrow(), read.commitCertificate().orElseThrow());
+    for (Genesis each : List.of(genesis, genesis.withInitialState(Fixed.hash(0x99)))) {
+      assertEquals(2, each.protocolVersion());
+      assertEquals(each, Genesis.decode(each.encoded()));
+    }
+    assertEquals(Fixed.GENESIS.hash(), genesis.withProtocolVersion(1).hash());
+  }
+
+  @Test
   void endOfAnEpoch() throws IOException {
     NextEpoch next = NextEpoch.of(2, Fixed.GENESIS.committee());
     Block ending =
@@ -96,6 +123,12 @@ class GoldenBytesTest {
     return switch (type) {
       case PROPOSAL -> Statement.proposal(domain, Epoch.FIRST, view, Fixed.LEAF.commitment());
       case VOTE -> Statement.vote(domain, Epoch.FIRST, view, Fixed.LEAF.commitment());
+      case COMMIT ->
+          Statement.commit(
+              Fixed.GENESIS.withProtocolVersion(2).domain(),
+              Epoch.FIRST,
+              view,
+              Fixed.LEAF.commitment());
       case TIMEOUT -> Statement.timeout(domain, Epoch.FIRST, view, new View(8));
       case REPORT ->
           Statement.report(

@@ -152,11 +152,12 @@ class RangesTest {
   void whatFollowsAGenesis() {
     Bytes plain = Fixed.GENESIS.encoded();
     assertEquals(
-        "the genesis has protocol version 2, but this release supports 1",
-        message(followed(plain, 2, "")));
+        "the genesis has protocol version 3, but this release supports 1 and 2",
+        message(followed(plain, 3, "")));
     assertEquals(
-        "the genesis has protocol version 2, but this release supports 1",
-        message(followed(plain, 2, "00".repeat(99))));
+        "the genesis has protocol version 3, but this release supports 1 and 2",
+        message(followed(plain, 3, "00".repeat(99))));
+    assertThrows(IllegalArgumentException.class, () -> Fixed.GENESIS.withProtocolVersion(3));
     assertEquals("32 bytes expected, 0 available", message(followed(plain, 1, "")));
     assertEquals(
         "the initial state of a genesis must be omitted if it is zero",
