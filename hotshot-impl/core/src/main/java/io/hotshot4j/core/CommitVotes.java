@@ -52,6 +52,7 @@ final class CommitVotes {
 
   private void cast(Block block) {
     lastCast = block.view();
+    state.lastCommitView = View.max(state.lastCommitView, lastCast);
     state.attest(
         state.record,
         Unsigned.commitVote(block.view(), state.epoch(), block.commitment(), state.self.getAsInt()),

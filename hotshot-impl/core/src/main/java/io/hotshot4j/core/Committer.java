@@ -125,6 +125,7 @@ final class Committer {
               List.of(parent), child.block().leaf(), child.certificate().orElseThrow()));
     }
     for (CommitCertificate commits : commitVotes.certificates()) {
+      state.forkDetector.compare(commits);
       // It waits for the block's QC, without which this replica could not enter the next view.
       state
           .tree
@@ -159,6 +160,7 @@ final class Committer {
   /** The same for blocks that come with a proof, whose certificate may be the evidence. */
   private void checkNoneBeside(List<Block> chain, CommitProof proof) {
     proof.quorumCertificate().ifPresent(state.forkDetector::onCertificate);
+    proof.commitCertificate().ifPresent(state.forkDetector::compare);
     proof.commitCertificate().ifPresent(state.own::check);
     checkNoneBeside(chain, directProofs());
   }

@@ -54,13 +54,13 @@ final class DoubleSignDetector {
 
   void check(CommitVote vote) {
     if (self().isPresent() && vote.signer() == self().getAsInt()) {
-      check("commit vote", vote.view(), state.record.highQc().view());
+      check("commit vote", vote.view(), state.lastCommitView);
     }
   }
 
   void check(CommitCertificate certificate) {
     if (self().isPresent() && certificate.signers().contains(self().getAsInt())) {
-      check("commit vote", certificate.view(), state.record.highQc().view());
+      check("commit vote", certificate.view(), state.lastCommitView);
     }
   }
 

@@ -8,8 +8,8 @@ package io.hotshot4j.core;
  *     to the last decided block
  * @param payloads payloads recorded as available
  * @param proposals at most one for each of {@link Limits#VIEW_MEMORY} + 1 views
- * @param votes at most n for each of {@link Limits#VIEW_MEMORY} + {@link Limits#VIEW_WINDOW} + 1
- *     views
+ * @param votes at most n votes and n commit votes for each of {@link Limits#VIEW_MEMORY} + {@link
+ *     Limits#VIEW_WINDOW} + 1 views
  * @param timeouts at most n for each of {@link Limits#VIEW_WINDOW} + 1 views
  * @param daVotes at most one per DA committee member for each of {@link Limits#VIEW_WINDOW} + 1
  *     views

@@ -46,8 +46,22 @@ final class ForkDetector {
               "two blocks of view " + qc.view() + " are certified",
               List.of(new DoubleCertificate(known, qc))));
     }
+    if (known == null && commit.isPresent() && commit.get().child().view().equals(qc.view())) {
+      commit.get().commitCertificate().ifPresent(this::compare);
+    }
     if (certificates.size() > VIEWS) {
       certificates.pollFirstEntry();
+    }
+  }
+
+  /**
+   * Stops the replica if the QC of this view is for another leaf. The pair accuses nobody, because
+   * an honest member may vote for one leaf and then learn the QC of the other.
+   */
+  void compare(CommitCertificate commits) {
+    QuorumCertificate known = certificates.get(commits.view());
+    if (known != null && !known.leaf().equals(commits.leaf())) {
+      throw fork("the " + commits + " conflicts with the " + known);
     }
   }
 

@@ -57,6 +57,9 @@ final class ReplicaState {
   /** What is or will be durable once the attests so far are, and the certificates known now. */
   SafetyRecord record;
 
+  /** The highest view in which this member may have cast a commit vote, in any start (C2). */
+  View lastCommitView;
+
   long now;
   private BlockHeight highest = BlockHeight.GENESIS;
   private final Map<TimerKind, Long> timers = new EnumMap<>(TimerKind.class);
@@ -77,6 +80,7 @@ final class ReplicaState {
     this.tree =
         new LeafTree(recovered.decided(), recovered.settled(), Limits.DETACHED_BLOCKS, kept);
     this.record = recovered.learnt();
+    this.lastCommitView = recovered.record().highQc().view();
     this.peers = committee.members().stream().map(member -> member.key().toPeerId()).toList();
   }
 
@@ -114,6 +118,11 @@ final class ReplicaState {
     View entered = View.max(view(), record.highQc().view().next()); // Before the start as well.
     boolean above = record.floor().equals(View.GENESIS) || entered.isAfter(record.floor());
     return self.isPresent() && (above || record.isFoundersTimeout(entered));
+  }
+
+  /** Whether the network may be new. A block can be decided without a QC in the record (C5). */
+  boolean knowsNoStart() {
+    return record.knowsNoStart() && tree.decided().height().equals(BlockHeight.GENESIS);
   }
 
   /** Whether this view is given up, or may have been before the record was lost. */

@@ -69,7 +69,8 @@ final class Reporter {
   private Optional<UnsignedReport> report(Hash nonce, int requester) {
     int self = state.memberIndex.getAsInt();
     if (state.record.knowsNoStart()) {
-      return requester < 0
+      // With a decided block but no QC, any report would deny the start. It waits for a QC.
+      return requester < 0 || !state.knowsNoStart()
           ? Optional.empty()
           : Optional.of(UnsignedReport.blank(state.record, nonce, requester, self));
     }

@@ -160,7 +160,7 @@ final class SafetyRecovery {
    * network that is older, and would found it a second time.
    */
   private void comeBackIfPossible() {
-    boolean begun = !state.record.knowsNoStart();
+    boolean begun = !state.knowsNoStart();
     List<Report> founders =
         unaware.values().stream()
             .filter(report -> !begun || reports.containsKey(report.signer()))

@@ -255,7 +255,7 @@ final class Actor implements Effect.Visitor {
       tell(
           "decides "
               + stage.name(each.block().commitment())
-              + " by QC("
+              + (each.proof().commitCertificate().isPresent() ? " by CC(" : " by QC(")
               + stage.name(each.proof().childQc().leaf())
               + ")");
     }

@@ -4,7 +4,6 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
@@ -36,7 +35,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -68,11 +66,13 @@ final class Cluster extends Faults {
   }
 
   Cluster(long[] stakes, int observers, Timing timing, Availability availability) {
-    List<PublicKey> keys =
-        IntStream.range(0, stakes.length + observers)
-            .mapToObj(i -> new PublicKey(Bytes.ofUtf8("node-" + (char) ('a' + i))))
-            .toList();
-    this.genesis = Genesis.of(Fixture.committee(keys, stakes)).withAvailability(availability);
+    this(stakes, observers, timing, availability, 1);
+  }
+
+  Cluster(long[] stakes, int observers, Timing timing, Availability availability, int version) {
+    List<PublicKey> keys = Fixture.keys("node-", stakes.length + observers);
+    Genesis plain = Genesis.of(Fixture.committee(keys, stakes));
+    this.genesis = plain.withAvailability(availability).withProtocolVersion(version);
     this.dispersed = availability.isDispersed();
     this.timing = timing;
     this.verifier =
@@ -170,9 +170,9 @@ final class Cluster extends Faults {
       Block last = decided.isEmpty() ? genesis.block() : decided.get(decided.size() - 1).block();
       SafetyRecord safe = record.orElse(SafetyRecord.initial(genesis.quorumCertificate()));
       guard = recordLost ? SafetyGuard.withoutRecord(safe) : new SafetyGuard(safe);
+      Ruleset rules = Ruleset.of(genesis.committee()).withCommitVotes();
       return new Replica(
-          new ReplicaConfig(
-              genesis, key, !recordLost, timing, Ruleset.of(genesis.committee()), crypto),
+          new ReplicaConfig(genesis, key, !recordLost, timing, rules, crypto),
           new Recovered(
               safe,
               last,

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochEnd;
@@ -17,8 +18,10 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
@@ -50,6 +53,9 @@ final class EpochFixture {
   /** The first epoch of the members a, b, c and d. */
   static final EpochFixture FIRST = new EpochFixture(Membership.of(Genesis.of(committee("abcd"))));
 
+  /** The same members in a network that starts with protocol version 2. */
+  static final EpochFixture VERSION_2 = of(Genesis.of(committee("abcd")).withProtocolVersion(2));
+
   static final Duration VIEW_TIMEOUT = Duration.ofSeconds(30);
 
   private static final ToyCrypto CRYPTO = new ToyCrypto();
@@ -58,6 +64,10 @@ final class EpochFixture {
 
   private EpochFixture(Membership membership) {
     this.membership = membership;
+  }
+
+  static EpochFixture of(Genesis genesis) {
+    return new EpochFixture(Membership.of(genesis));
   }
 
   static PublicKey key(char name) {
@@ -90,14 +100,19 @@ final class EpochFixture {
 
   Block ending(Block parent, long view, String members) {
     return child(
-        parent, view, membership.genesis().header().ending(NextEpoch.of(1, committee(members))));
+        parent,
+        view,
+        membership
+            .genesis()
+            .header()
+            .ending(NextEpoch.of(membership.protocolVersion(), committee(members))));
   }
 
   Block closing(Block parent, long view) {
     return child(parent, view, BlockHeader.closing());
   }
 
-  private Block child(Block parent, long view, BlockHeader header) {
+  Block child(Block parent, long view, BlockHeader header) {
     return Block.extending(parent.leaf(), new View(view), membership.epoch(), header);
   }
 
@@ -115,7 +130,11 @@ final class EpochFixture {
     Statement vote =
         Statement.vote(membership.domain(), membership.epoch(), block.view(), block.commitment());
     return new QuorumCertificate(
-        block.commitment(), block.view(), membership.epoch(), SignerSet.of(1, 2, 3), proof(vote));
+        block.commitment(),
+        block.view(),
+        membership.epoch(),
+        SignerSet.of(1, 2, 3),
+        proof(vote, 1, 2, 3));
   }
 
   /** The timeout certificate of the same members. */
@@ -125,13 +144,37 @@ final class EpochFixture {
     return new TimeoutCertificate(
         new View(view),
         membership.epoch(),
-        List.of(new TimeoutCertificate.Group(highQc.view(), SignerSet.of(1, 2, 3), proof(timeout))),
+        List.of(
+            new TimeoutCertificate.Group(
+                highQc.view(), SignerSet.of(1, 2, 3), proof(timeout, 1, 2, 3))),
         highQc);
   }
 
-  private Bytes proof(Statement statement) {
+  CommitVote commitVote(int seat, Block block) {
+    return new CommitVote(
+        block.view(), membership.epoch(), block.commitment(), seat, sign(seat, commit(block)));
+  }
+
+  /** A proof of the second form, with the commit votes of the members in these seats. */
+  CommitProof committed(Block block, int... seats) {
+    return CommitProof.of(
+        List.of(block.leaf()),
+        new CommitCertificate(
+            block.commitment(),
+            block.view(),
+            membership.epoch(),
+            SignerSet.of(seats),
+            proof(commit(block), seats)));
+  }
+
+  private Statement commit(Block block) {
+    return Statement.commit(
+        membership.domain(), membership.epoch(), block.view(), block.commitment());
+  }
+
+  private Bytes proof(Statement statement, int... seats) {
     SortedMap<Integer, Signature> signatures = new TreeMap<>();
-    IntStream.of(1, 2, 3).forEach(seat -> signatures.put(seat, sign(seat, statement)));
+    IntStream.of(seats).forEach(seat -> signatures.put(seat, sign(seat, statement)));
     return CRYPTO.assemble(membership.committee(), statement, signatures);
   }
 
@@ -153,10 +196,14 @@ final class EpochFixture {
   /** These blocks, and a proof that the last one is final through this child. */
   RangeResponse range(Block child, Block... blocks) {
     Block last = blocks[blocks.length - 1];
+    return range(new CommitProof(List.of(last.leaf()), child.leaf(), qc(child)), blocks);
+  }
+
+  RangeResponse range(CommitProof proof, Block... blocks) {
     return new RangeResponse(
-        last.height(),
+        blocks[blocks.length - 1].height(),
         Arrays.stream(blocks).map(block -> new RangeResponse.Entry(block, Bytes.EMPTY)).toList(),
-        Optional.of(new CommitProof(List.of(last.leaf()), child.leaf(), qc(child))));
+        Optional.of(proof));
   }
 
   /** What the member in a seat answers if it knows the certificate of this block. */
@@ -186,6 +233,20 @@ final class EpochFixture {
     return new Node(name, new SafetyGuard(SafetyRecord.initial(membership.rootCertificate())));
   }
 
+  /** Starts member a from stored state. */
+  Node start(Recovered stored) {
+    return new Node(replica(config('a', true).withCommitVotes(), stored));
+  }
+
+  ReplicaConfig config(char name, boolean signs) {
+    return ReplicaConfig.of(
+        membership, key(name), signs, Fixture.fastTiming().withViewTimeout(VIEW_TIMEOUT), CRYPTO);
+  }
+
+  Replica replica(ReplicaConfig config, Recovered stored) {
+    return new Replica(config, membership, stored, Limits.VOTE_TO_EVERYONE_MEMBERS);
+  }
+
   Node startWithoutRecord(char name) {
     return new Node(
         name, SafetyGuard.withoutRecord(SafetyRecord.initial(membership.rootCertificate())));
@@ -200,16 +261,14 @@ final class EpochFixture {
 
     private Node(char name, SafetyGuard guard) {
       replica =
-          new Replica(
-              ReplicaConfig.of(
-                  membership,
-                  key(name),
-                  guard.maySignIn(membership.epoch()),
-                  Fixture.fastTiming().withViewTimeout(VIEW_TIMEOUT),
-                  CRYPTO),
-              membership,
-              new Recovered(guard.record(), root(), List.of()).in(membership, guard, () -> nonce),
-              Limits.VOTE_TO_EVERYONE_MEMBERS);
+          replica(
+              config(name, guard.maySignIn(membership.epoch())).withCommitVotes(),
+              new Recovered(guard.record(), root(), List.of()).in(membership, guard, () -> nonce));
+      step(new Input.Started());
+    }
+
+    Node(Replica replica) {
+      this.replica = replica;
       step(new Input.Started());
     }
 
@@ -243,6 +302,33 @@ final class EpochFixture {
 
     void hearCertificate(Block block) {
       hear('b', new Certificates(qc(block), Optional.empty()));
+    }
+
+    void hearCommitVotes(Block block, int... seats) {
+      IntStream.of(seats).forEach(seat -> hear('b', commitVote(seat, block)));
+    }
+
+    /** The views in which it has cast commit votes, in order. */
+    List<Long> committedViews() {
+      return signed(Unsigned.class).stream()
+          .filter(each -> each.statement(membership.domain()).type() == StatementType.COMMIT)
+          .map(each -> each.view().value())
+          .toList();
+    }
+
+    <T extends TraceEvent> List<T> traces(Class<T> kind) {
+      return all(Effect.Trace.class).stream()
+          .map(Effect.Trace::event)
+          .filter(kind::isInstance)
+          .map(kind::cast)
+          .toList();
+    }
+
+    List<CommitProof> proofs() {
+      return all(Effect.Decide.class).stream()
+          .flatMap(decide -> decide.blocks().stream())
+          .map(Effect.Decided::proof)
+          .toList();
     }
 
     /** Learns the end from a peer, while exactly the members that it declares are reachable. */

@@ -56,11 +56,15 @@ public final class Fixture {
 
   /** Members with these stakes, who keep payloads in this way. */
   public Fixture(Availability availability, long... stakes) {
-    List<PublicKey> keys =
-        IntStream.range(0, stakes.length)
-            .mapToObj(i -> new PublicKey(Bytes.ofUtf8("member-" + (char) ('a' + i))))
-            .toList();
+    List<PublicKey> keys = keys("member-", stakes.length);
     genesis = Genesis.of(committee(keys, stakes)).withAvailability(availability);
+  }
+
+  /** Keys that are named by a prefix and a letter. */
+  static List<PublicKey> keys(String prefix, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> new PublicKey(Bytes.ofUtf8(prefix + (char) ('a' + i))))
+        .toList();
   }
 
   /** The first keys are those of members with these stakes. */

@@ -47,6 +47,9 @@ class GoldenScenarioTest {
     for (String line : lines) {
       if (line.startsWith("#") || line.isBlank()) {
         played.add(line);
+      } else if (line.equals("> version 2")) {
+        played.add(line);
+        stage = Stage.withCommitVotes();
       } else if (line.startsWith("> ")) {
         played.add(line);
         run(stage, line.substring(2).split(" "));

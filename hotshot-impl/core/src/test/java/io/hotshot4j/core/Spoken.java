@@ -1,12 +1,14 @@
 package io.hotshot4j.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
@@ -63,10 +65,15 @@ final class Spoken {
                 .putIfAbsent(view, statement.get());
         if (first != null) {
           assertEquals(first, statement.get(), "node " + node.index + " in view " + view);
-        } else if (message instanceof Vote || message instanceof DaVote) {
+        } else if (message instanceof Vote
+            || message instanceof DaVote
+            || message instanceof CommitVote) {
           assertTrue(view.isAfter(gaveUp), "node " + node.index + " votes where it gave up");
         } else if (message instanceof Timeout) {
           gaveUp = View.max(gaveUp, view);
+          assertFalse(
+              said.getOrDefault(StatementType.COMMIT, Map.of()).containsKey(view),
+              "node " + node.index + " times out after its commit vote");
         }
       }
     }
@@ -90,6 +97,8 @@ final class Spoken {
     if (message instanceof Proposal proposal) {
       return Optional.of(proposal.statement(cluster.genesis.domain()));
     } else if (message instanceof Vote vote) {
+      return Optional.of(vote.statement(cluster.genesis.domain()));
+    } else if (message instanceof CommitVote vote) {
       return Optional.of(vote.statement(cluster.genesis.domain()));
     } else if (message instanceof DaVote vote) {
       return Optional.of(vote.statement(cluster.genesis.domain()));

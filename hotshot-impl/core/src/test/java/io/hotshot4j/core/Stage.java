@@ -2,7 +2,6 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
@@ -31,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Four replicas, A to D, that do nothing unless told: messages wait to be delivered, blocks to be
@@ -61,11 +59,12 @@ final class Stage {
 
   /** With the rules that this genesis would have, or others. */
   Stage(Function<Committee, Ruleset> rulesOf, boolean guarded) {
-    List<PublicKey> keys =
-        IntStream.range(0, MEMBERS)
-            .mapToObj(i -> new PublicKey(Bytes.ofUtf8("node-" + (char) ('a' + i))))
-            .toList();
-    genesis = Genesis.of(Committee.ofEqualStake(keys));
+    this(rulesOf, guarded, 1);
+  }
+
+  private Stage(Function<Committee, Ruleset> rulesOf, boolean guarded, int version) {
+    List<PublicKey> keys = Fixture.keys("node-", MEMBERS);
+    genesis = Genesis.of(Committee.ofEqualStake(keys)).withProtocolVersion(version);
     rules = rulesOf.apply(genesis.committee());
     this.guarded = guarded;
     verifier =
@@ -83,6 +82,10 @@ final class Stage {
 
   static Stage withRealRules() {
     return new Stage(Ruleset::of, true);
+  }
+
+  static Stage withCommitVotes() {
+    return new Stage(committee -> Ruleset.of(committee).withCommitVotes(), true, 2);
   }
 
   Actor actor(String name) {

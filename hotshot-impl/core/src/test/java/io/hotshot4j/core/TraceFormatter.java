@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
@@ -45,6 +46,8 @@ final class TraceFormatter {
           + evidence(proposal.justify(), proposal.timeoutCertificate(), names);
     } else if (message instanceof Vote vote) {
       return "vote for " + names.apply(vote.leaf()) + " in view " + vote.view();
+    } else if (message instanceof CommitVote vote) {
+      return "commit vote for " + names.apply(vote.leaf()) + " in view " + vote.view();
     } else if (message instanceof Timeout timeout) {
       return "timeout of view "
           + timeout.view()

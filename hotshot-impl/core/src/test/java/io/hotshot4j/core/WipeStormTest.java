@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Timeout;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * C-11, C-12: disks are wiped again and again, at any moment, on a network that loses and delays
- * messages and cuts the evidence off timeouts, among members that restart.
+ * messages and cuts the evidence off timeouts, among members that restart. Every third seed uses
+ * commit votes.
  */
 class WipeStormTest {
   private static final int MEMBERS = 7;
@@ -22,11 +24,14 @@ class WipeStormTest {
 
   private void storm(long seed, Availability availability) {
     Random dice = new Random(seed);
-    Cluster cluster = new Cluster(MEMBERS, 0, Fixture.fastTiming(), availability);
+    long[] stakes = new long[MEMBERS];
+    Arrays.fill(stakes, 1);
+    int version = seed % 3 == 2 ? 2 : 1;
+    Cluster cluster = new Cluster(stakes, 0, Fixture.fastTiming(), availability, version);
     Spoken spoken = new Spoken(cluster);
     View[] lost = new View[MEMBERS];
     int[] saidBefore = new int[MEMBERS];
-    java.util.Arrays.fill(lost, View.GENESIS);
+    Arrays.fill(lost, View.GENESIS);
     int loss = dice.nextInt(30);
     cluster.lost = (from, to) -> dice.nextInt(100) < loss;
     cluster.slow = message -> dice.nextInt(4) == 0;
@@ -74,6 +79,11 @@ class WipeStormTest {
         120_000);
     spoken.assertConsistent();
     spoken.assertSameChain();
+    assertTrue(
+        cluster.nodes.stream()
+            .flatMap(node -> node.traces.stream())
+            .noneMatch(TraceEvent.Forgotten.class::isInstance),
+        "no member suspects a rollback");
   }
 
   private static boolean isBack(Cluster.Node node) {

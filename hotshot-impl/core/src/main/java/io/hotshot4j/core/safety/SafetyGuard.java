@@ -149,6 +149,10 @@ public final class SafetyGuard {
     if (last.highQc().view().isAfter(next.highQc().view())) {
       return Optional.of("the lock would drop to view " + next.highQc().view());
     }
+    if (last.highQc().view().equals(next.highQc().view())
+        && !last.highQc().leaf().equals(next.highQc().leaf())) {
+      return Optional.of("the lock would change to another leaf of view " + next.highQc().view());
+    }
     if (last.highTcView().isAfter(next.highTcView())) {
       return Optional.of("the highest timeout certificate would drop to view " + next.highTcView());
     }

@@ -1,11 +1,14 @@
 package io.hotshot4j.core.safety;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Fixture;
 import io.hotshot4j.core.safety.SafetyRecord.DaChoice;
@@ -36,6 +39,7 @@ class SafetyGuardProperties {
     private final Map<View, Hash> votes = new TreeMap<>();
     private final Map<View, View> timeouts = new TreeMap<>();
     private final TreeMap<View, DaChoice> daVotes = new TreeMap<>();
+    private final TreeMap<View, Hash> commits = new TreeMap<>();
     private View highestTimeout = View.GENESIS;
     private View lock = View.GENESIS;
 
@@ -57,6 +61,15 @@ class SafetyGuardProperties {
           assertEquals(before, timeout.highQc().view(), "one timeout in a view");
         }
         highestTimeout = View.max(highestTimeout, timeout.view());
+        assertTrue(
+            before != null || commits.tailMap(timeout.view(), true).isEmpty(),
+            "no new timeout in or below the view of a commit vote");
+      } else if (statement instanceof UnsignedCommitVote vote) {
+        assertTrue(vote.view().isAfter(highestTimeout), "no commit vote after a timeout");
+        assertEquals(lock, vote.view(), "a commit vote is for the lock");
+        assertEquals(record.highQc().leaf(), vote.leaf(), "a commit vote is for the lock");
+        commits.putIfAbsent(vote.view(), vote.leaf());
+        assertEquals(commits.get(vote.view()), vote.leaf(), "one commit vote in a view");
       } else if (statement instanceof UnsignedDaVote vote) {
         DaChoice choice = new DaChoice(vote.view(), vote.payload(), vote.vid());
         DaChoice before = daVotes.putIfAbsent(vote.view(), choice);
@@ -74,6 +87,18 @@ class SafetyGuardProperties {
     return view == 0
         ? FIXTURE.genesis.quorumCertificate()
         : FIXTURE.qc(Fixture.hash("leaf " + view), view, 0, 1, 2);
+  }
+
+  /** The guard verifies no certificate, so a broken replica can show it two for one view. */
+  private static QuorumCertificate anyQc(Random dice) {
+    int view = dice.nextInt(4);
+    return view > 0 && dice.nextInt(4) == 0
+        ? FIXTURE.qc(Fixture.hash("rival"), view, 0, 1, 2)
+        : qc(view);
+  }
+
+  private static Unsigned commitVote(QuorumCertificate qc) {
+    return Unsigned.commitVote(qc.view(), qc.epoch(), qc.leaf(), 0);
   }
 
   private static Optional<LeafChoice> choice(Random dice, Optional<LeafChoice> old) {
@@ -112,13 +137,20 @@ class SafetyGuardProperties {
         timeout,
         choice(dice, last.lastProposal()),
         daChoice(dice, last.lastDaVote()),
-        dice.nextInt(3) > 0 ? last.highQc() : qc(dice.nextInt(4)),
+        dice.nextInt(3) > 0 ? last.highQc() : anyQc(dice),
         Optional.empty(),
         last.floor());
   }
 
   private static Unsigned anyStatement(Random dice, SafetyRecord next) {
     View view = new View(1 + dice.nextInt(4));
+    if (dice.nextInt(5) == 0) {
+      return Unsigned.commitVote(
+          dice.nextInt(4) > 0 ? next.highQc().view() : view,
+          Epoch.FIRST,
+          dice.nextInt(4) > 0 ? next.highQc().leaf() : Fixture.hash("rival"),
+          0);
+    }
     if (dice.nextInt(3) == 0) {
       DaChoice choice =
           next.lastDaVote()
@@ -184,6 +216,10 @@ class SafetyGuardProperties {
     for (long view = 1; view < 30; view++) {
       record = record.learning(qc(view - 1));
       View now = new View(view);
+      if (record.highQc().view().isAfter(record.lastTimeoutView()) && dice.nextBoolean()) {
+        guard.objection(record, commitVote(record.highQc())).ifPresent(objections::add);
+        guard.objection(record, commitVote(record.highQc())).ifPresent(objections::add);
+      }
       if (dice.nextBoolean()) {
         DaChoice choice = new DaChoice(now, Fixture.hash("payload"), Fixture.hash("vid"));
         record = record.withDaVote(choice);
@@ -216,6 +252,23 @@ class SafetyGuardProperties {
   @Property(tries = 500)
   void whatAnHonestReplicaSaysIsNeverRefusedWithAFreshSeed(@ForAll long seed) {
     whatAnHonestReplicaSaysIsNeverRefused(seed);
+  }
+
+  @Example
+  void aCommitVoteNeedsARecordOfItsEpochASignedLockAndAViewAboveTheFloor() {
+    SafetyRecord locked = INITIAL.learning(qc(3));
+    Unsigned vote = commitVote(qc(3));
+    assertTrue(allows(locked.withFloor(new View(2)), vote));
+    assertFalse(allows(locked.withFloor(new View(3)), vote));
+    assertFalse(allows(locked, Unsigned.commitVote(vote.view(), new Epoch(2), qc(3).leaf(), 0)));
+    assertTrue(SafetyGuard.withoutRecord(locked).objection(locked, vote).isPresent());
+    QuorumCertificate root =
+        new QuorumCertificate(qc(3).leaf(), vote.view(), new Epoch(2), SignerSet.NONE, Bytes.EMPTY);
+    assertFalse(allows(SafetyRecord.initial(root), commitVote(root)));
+  }
+
+  private static boolean allows(SafetyRecord record, Unsigned statement) {
+    return new SafetyGuard(record).objection(record, statement).isEmpty();
   }
 
   /** The slipped-in vote would count as repeated, and follow a timeout of its own view. */
