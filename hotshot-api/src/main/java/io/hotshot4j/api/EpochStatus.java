@@ -29,6 +29,14 @@ public interface EpochStatus {
    */
   boolean isSupported();
 
+  /**
+   * Returns how many of the blocks that this node has decided since it started, in any epoch, have
+   * a commit certificate in their proof. This includes blocks fetched from peers.
+   */
+  default long decidedByCommitVotes() {
+    return 0;
+  }
+
   /** A change of members or protocol version that waits for the members to be ready. */
   interface Change {
     /** Returns the committee that the application has named; it may be the current one. */

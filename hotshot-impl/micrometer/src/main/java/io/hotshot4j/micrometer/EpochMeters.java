@@ -5,6 +5,7 @@ import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.PublicKey;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -42,7 +43,7 @@ final class EpochMeters {
     this.status = status;
   }
 
-  /** Registers the gauges. */
+  /** Registers the metrics. */
   void bind() {
     gauge("epoch", "The node's current epoch.", s -> s.membership().epoch().value());
     gauge(
@@ -64,6 +65,12 @@ final class EpochMeters {
         "Number of current and named members that are not ready for the change.",
         s -> missing(s).size());
     gauge("may.leave", "1 if the network no longer needs this node.", s -> s.mayLeave() ? 1 : 0);
+    FunctionCounter.builder(
+            "hotshot.decided.by.commit.votes",
+            status,
+            now -> now.get().map(EpochStatus::decidedByCommitVotes).orElse(0L))
+        .description("Blocks that commit votes have decided.")
+        .register(registry);
     refresh();
   }
 

@@ -37,7 +37,12 @@ class EpochMetersTest {
 
   private record Status(
       Membership membership, Optional<Change> change, boolean mayLeave, boolean isSupported)
-      implements EpochStatus {}
+      implements EpochStatus {
+    @Override
+    public long decidedByCommitVotes() {
+      return 7;
+    }
+  }
 
   private record Due(
       Committee committee,
@@ -50,6 +55,11 @@ class EpochMetersTest {
   @BeforeEach
   void bind() {
     meters.bindTo(registry);
+  }
+
+  @Test
+  void blocksDecidedByCommitVotesAreCounted() {
+    assertEquals(7, registry.get("hotshot.decided.by.commit.votes").functionCounter().count());
   }
 
   @Test

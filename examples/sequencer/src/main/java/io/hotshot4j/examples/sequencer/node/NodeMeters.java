@@ -93,12 +93,23 @@ final class NodeMeters {
 
   /** The engine's status, except that a sequencer may have more to do before it leaves. */
   private record Status(
-      Membership membership, Optional<Change> change, boolean mayLeave, boolean isSupported)
+      Membership membership,
+      Optional<Change> change,
+      boolean mayLeave,
+      boolean isSupported,
+      long decidedByCommitVotes)
       implements EpochStatus {}
 
   private static Optional<EpochStatus> epoch(NodeGateway node) {
     return node.epochStatus()
-        .map(now -> new Status(now.membership(), now.change(), node.mayLeave(), now.isSupported()));
+        .map(
+            now ->
+                new Status(
+                    now.membership(),
+                    now.change(),
+                    node.mayLeave(),
+                    now.isSupported(),
+                    now.decidedByCommitVotes()));
   }
 
   void onEvent(NodeEvent event) {

@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
@@ -103,11 +104,23 @@ public final class EpochSwitch implements EpochSink {
       loop.retire();
       node.reports.versionUnknown(current.membership());
     } else {
+      reportVoting(current.membership());
       passOnEnd();
     }
     // First, so that no peer gets a message of this epoch before it can know of the epoch.
     repeatEnd(current.membership(), FIRST_REPEAT_NANOS);
     loop.step(new Input.Started());
+  }
+
+  private void reportVoting(Membership membership) {
+    NodeComponents own = node.components;
+    int version = Math.max(membership.protocolVersion(), own.epochSettings().allowedVersion());
+    if (version >= SigningDomain.COMMIT_VOTES_VERSION) {
+      Committee committee = membership.committee();
+      committee
+          .indexOf(own.self())
+          .ifPresent(self -> node.reports.info(own.voting().describe(committee, self)));
+    }
   }
 
   /** The chain is durable up to this block. */
@@ -271,10 +284,19 @@ public final class EpochSwitch implements EpochSink {
             && highQc.signers().size() > 0
             && current.membership().committee().indexOf(self).isEmpty()
             && due.filter(each -> each.committee().indexOf(self).isPresent()).isEmpty();
-    return new Status(current.membership(), due, mayLeave, current.isSupported());
+    return new Status(
+        current.membership(),
+        due,
+        mayLeave,
+        current.isSupported(),
+        node.reports.decidedByCommitVotes());
   }
 
   private record Status(
-      Membership membership, Optional<Change> change, boolean mayLeave, boolean isSupported)
+      Membership membership,
+      Optional<Change> change,
+      boolean mayLeave,
+      boolean isSupported,
+      long decidedByCommitVotes)
       implements EpochStatus {}
 }

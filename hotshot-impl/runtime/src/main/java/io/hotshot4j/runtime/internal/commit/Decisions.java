@@ -251,7 +251,7 @@ public final class Decisions {
           backlog.end(length);
           log.onDurable(last);
           cursor.onDurable(blocks);
-          blocks.forEach(block -> node.reports.decided(block.block()));
+          blocks.forEach(block -> node.reports.decided(block.block(), block.proof()));
           prune(last, length);
           watcher.accept(last, blocks.get(blocks.size() - 1).proof());
         });

@@ -4,6 +4,7 @@ import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
@@ -35,6 +36,7 @@ public final class Reports {
   private volatile Committee committee;
   private final EventStream events;
   private final AtomicLong viewsTimedOut = new AtomicLong();
+  private final AtomicLong decidedByCommitVotes = new AtomicLong();
 
   /** Latest view a member's contradiction was logged for: it may make thousands of each view. */
   private final Map<Integer, View> warned = new ConcurrentHashMap<>();
@@ -127,7 +129,10 @@ public final class Reports {
     events.publish(number -> new NodeEvent.Equivocation(number, culprit, view, what));
   }
 
-  public void decided(Block block) {
+  public void decided(Block block, CommitProof proof) {
+    if (proof.commitCertificate().isPresent()) {
+      decidedByCommitVotes.incrementAndGet();
+    }
     LOG.debug("{} decided height {} (view {})", node, block.height(), block.view());
     events.publish(
         number ->
@@ -208,5 +213,9 @@ public final class Reports {
 
   public long viewsTimedOut() {
     return viewsTimedOut.get();
+  }
+
+  public long decidedByCommitVotes() {
+    return decidedByCommitVotes.get();
   }
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.context;
 
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.core.Limits;
 
 /**
@@ -11,4 +12,21 @@ import io.hotshot4j.core.Limits;
 public record Voting(int broadcastLimit, boolean commitVotes) {
   /** The settings of a node that is not configured. */
   public static final Voting DEFAULT = new Voting(Limits.VOTE_TO_EVERYONE_MEMBERS, true);
+
+  /** Returns the log line that says whether a member casts commit votes, and if not, why. */
+  public String describe(Committee committee, int self) {
+    String none = "casts no commit votes in protocol version 2, because ";
+    if (!commitVotes) {
+      return none + "they are turned off";
+    }
+    if (committee.size() > broadcastLimit) {
+      return none
+          + "%s members exceed its vote broadcast limit of %s"
+              .formatted(committee.size(), broadcastLimit);
+    }
+    if (committee.isInEveryQuorum(self)) {
+      return none + "it has a third of the stake or more";
+    }
+    return "casts commit votes in protocol version 2";
+  }
 }
