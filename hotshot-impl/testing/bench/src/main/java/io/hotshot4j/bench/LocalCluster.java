@@ -63,7 +63,7 @@ final class LocalCluster implements Cluster {
       throws IOException, InterruptedException, ExecutionException {
     List<KeyPair> keys =
         IntStream.range(0, settings.nodes()).mapToObj(Ed25519::insecureKeyPair).toList();
-    Genesis genesis = Connection.genesis(settings.nodes(), settings.availability());
+    Genesis genesis = settings.genesis();
     List<Transport> transports = new ArrayList<>();
     List<Connection> connections = new ArrayList<>();
     if (settings.transport() == Settings.TransportKind.memory) {

@@ -36,12 +36,7 @@ final class ProcessCluster extends ChildCluster {
     try {
       for (int i = 0; i < settings.nodes(); i++) {
         List<String> arguments =
-            Stream.of(
-                    i,
-                    settings.transport(),
-                    relay.port(),
-                    settings.nodes(),
-                    settings.availability().committeeSize())
+            Stream.of(i, settings.transport(), relay.port(), settings.genesis().encoded().toHex())
                 .map(String::valueOf)
                 .collect(Collectors.toCollection(ArrayList::new));
         arguments.addAll(settings.replica().arguments());

@@ -1,6 +1,6 @@
 package io.hotshot4j.bench;
 
-import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.bench.Settings.TransportKind;
 import io.hotshot4j.bench.load.Child;
 import io.hotshot4j.bench.load.OperatingSystem;
@@ -37,8 +37,7 @@ record Relay(int port, DoubleSupplier cpuSeconds, Runnable stop) {
   }
 
   private static Relay cdnProcess(Settings settings) throws IOException {
-    List<String> arguments =
-        List.of("" + settings.nodes(), "" + settings.availability().committeeSize());
+    List<String> arguments = List.of(settings.genesis().encoded().toHex());
     Child cdn =
         Child.start(
             "the CDN",
@@ -54,14 +53,16 @@ record Relay(int port, DoubleSupplier cpuSeconds, Runnable stop) {
   }
 
   private static Relay cdnInThisJvm(Settings settings) throws IOException {
-    CdnServer server = serveCdn(settings.nodes(), settings.availability());
+    CdnServer server = serveCdn(settings.genesis());
     return new Relay(server.port(), () -> 0, server::close);
   }
 
-  /** Starts a CDN server that founds the network as soon as everybody is there. */
-  static CdnServer serveCdn(int nodes, Availability availability) throws IOException {
+  /** Starts a CDN server that starts the network without a delay. */
+  static CdnServer serveCdn(Genesis genesis) throws IOException {
     return CdnServer.start(
-        CdnServerOptions.of(0, nodes).withStartDelay(Duration.ZERO).withAvailability(availability),
+        CdnServerOptions.of(0, genesis.committee().size())
+            .withStartDelay(Duration.ZERO)
+            .withGenesis(genesis),
         Ed25519.verifier());
   }
 }

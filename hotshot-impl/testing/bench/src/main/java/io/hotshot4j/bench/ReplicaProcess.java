@@ -1,6 +1,6 @@
 package io.hotshot4j.bench;
 
-import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.bench.load.LoadServer;
 import io.hotshot4j.bench.load.LoadTransaction;
@@ -19,17 +19,16 @@ final class ReplicaProcess {
   private ReplicaProcess() {}
 
   /**
-   * Arguments: index, transport, port, the sizes of the committee and the DA committee, the three
-   * of {@link ReplicaSettings}, and a directory if the storage is durable.
+   * Arguments: index, transport, port, the genesis in hexadecimal, the three of {@link
+   * ReplicaSettings}, and a directory if the storage is durable.
    */
   public static void main(String[] arguments) throws Exception {
     int index = Integer.parseInt(arguments[0]);
     Settings.TransportKind kind = Settings.TransportKind.valueOf(arguments[1]);
-    Availability availability = new Availability(Integer.parseInt(arguments[4]));
-    Genesis own = Connection.genesis(Integer.parseInt(arguments[3]), availability);
-    ReplicaSettings settings = ReplicaSettings.parse(List.of(arguments).subList(5, 8));
+    Genesis own = Genesis.decode(Bytes.ofHex(arguments[3]));
+    ReplicaSettings settings = ReplicaSettings.parse(List.of(arguments).subList(4, 7));
     Optional<Path> directory =
-        arguments.length > 8 ? Optional.of(Path.of(arguments[8])) : Optional.empty();
+        arguments.length > 7 ? Optional.of(Path.of(arguments[7])) : Optional.empty();
     KeyPair key = Ed25519.insecureKeyPair(index);
     Outbox outbox = new Outbox();
     try (LoadServer server = new LoadServer()) {

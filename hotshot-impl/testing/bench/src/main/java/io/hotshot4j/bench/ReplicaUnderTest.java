@@ -75,6 +75,7 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                 .application(application)
                 .options(OPTIONS)
                 .spinWait(settings.spinWait())
+                .commitVotes(genesis.domain().hasCommitVotes())
                 .start();
   }
 

@@ -1,6 +1,7 @@
 package io.hotshot4j.bench;
 
 import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.bench.peer.Peer;
 import io.hotshot4j.runtime.NodeBuilder;
 import java.time.Duration;
@@ -78,6 +79,9 @@ final class Settings {
       names = "--without-vid",
       description = "With --da-committee, send empty shares. Unsafe; for comparison only.")
   boolean withoutVid;
+
+  @Option(names = "--commit-votes", description = "Use protocol version 2 with commit votes.")
+  boolean commitVotes;
 
   @Option(
       names = "--spin-wait",
@@ -167,6 +171,7 @@ final class Settings {
       program.require(transport == null, "--transport cannot be used with --peer");
       program.require(daCommittee == null, "--da-committee cannot be used with --peer");
       program.require(spinWait == 0, "--spin-wait cannot be used with --peer");
+      program.require(!commitVotes, "--commit-votes cannot be used with --peer");
       program.require(dead == 0, "--dead cannot be used with --peer");
       program.requireRange("--payload with --peer", payload, 0, 65_536);
     }
@@ -174,6 +179,8 @@ final class Settings {
       program.requireRange("--da-committee", daCommittee, 1, nodes());
     }
     program.require(!withoutVid || daCommittee != null, "--without-vid requires --da-committee");
+    program.require(
+        !withoutVid || !commitVotes, "--without-vid cannot be used with --commit-votes");
     program.requireRange("--spin-wait", spinWait, 0, NodeBuilder.LONGEST_SPIN_WAIT.toMillis());
     program.requireRange("--dead (a quorum must survive)", dead, 0, (nodes() - 1) / 3);
     program.require(dead == 0 || processes, "--dead requires --processes");
@@ -190,6 +197,10 @@ final class Settings {
   /** What each replica is told. */
   ReplicaSettings replica() {
     return new ReplicaSettings(payload, withoutVid, Duration.ofMillis(spinWait));
+  }
+
+  Genesis genesis() {
+    return Connection.genesis(nodes(), availability()).withProtocolVersion(commitVotes ? 2 : 1);
   }
 
   /** Who keeps payloads. */

@@ -3,11 +3,11 @@ package io.hotshot4j.bench;
 import static io.hotshot4j.bench.MarkdownTable.median;
 import static io.hotshot4j.bench.MarkdownTable.number;
 import static io.hotshot4j.bench.MarkdownTable.spread;
+import static io.hotshot4j.bench.SideBySide.ratio;
+import static io.hotshot4j.bench.SideBySide.saturated;
+import static io.hotshot4j.bench.SideBySide.single;
 
 import io.hotshot4j.bench.Settings.TransportKind;
-import io.hotshot4j.bench.load.Workspace;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,49 +78,21 @@ final class Transports extends Program {
     return 0;
   }
 
-  private record Network(String name, Settings settings, Measurement measurement) {
-    Figures turn(int window, int seconds) throws InterruptedException {
-      settings.window = window;
-      settings.load(measurement.generator());
-      measurement.window(name + ", settling", 1);
-      Figures figures = measurement.window(name + ", " + window + " in flight", seconds);
-      measurement.generator().drain();
-      return figures;
-    }
-  }
-
   private void compare(int size) throws Exception {
-    List<Network> networks = new ArrayList<>();
-    try (Workspace workspace = new Workspace()) {
+    try (SideBySide networks = new SideBySide(repeat, seconds)) {
       for (TransportKind kind : kinds) {
         Settings settings = new Settings();
         settings.nodes = size;
         settings.transport = kind;
         settings.processes = processes && kind != TransportKind.memory;
-        networks.add(new Network(name(size, kind), settings, new Measurement(settings, workspace)));
+        networks.add(name(size, kind), settings);
       }
       int warmupSeconds = processes || measured.isEmpty() ? warmup : warmup / 8;
-      alternate(networks, 1, warmupSeconds);
+      networks.alternate(1, warmupSeconds);
       if (!latencyOnly) {
-        alternate(networks, SATURATING, warmupSeconds / 2);
+        networks.alternate(SATURATING, warmupSeconds / 2);
       }
-    } finally {
-      networks.forEach(network -> network.measurement().close());
-    }
-  }
-
-  /** The speed of a shared machine drifts, so the turns are short and their order is reversed. */
-  private void alternate(List<Network> networks, int window, int warmupSeconds)
-      throws InterruptedException {
-    for (Network network : networks) {
-      network.turn(window, warmupSeconds);
-    }
-    for (int round = 0; round < repeat; round++) {
-      for (Network network : networks) {
-        Figures figures = network.turn(window, seconds);
-        measured.computeIfAbsent(network.name(), name -> new ArrayList<>()).add(figures);
-      }
-      Collections.reverse(networks);
+      measured.putAll(networks.measured());
     }
   }
 
@@ -149,17 +121,5 @@ final class Transports extends Program {
       }
     }
     return table.toString();
-  }
-
-  private static List<Figures> saturated(List<Figures> all) {
-    return all.stream().filter(figures -> figures.number("window") > 1).toList();
-  }
-
-  private static List<Figures> single(List<Figures> all) {
-    return all.stream().filter(figures -> figures.number("window") == 1).toList();
-  }
-
-  private static String ratio(List<Figures> own, List<Figures> base, String name) {
-    return number(MarkdownTable.of(own, name).median() / MarkdownTable.of(base, name).median());
   }
 }

@@ -106,7 +106,9 @@ final class WanRun {
     nodes = new VirtualNodes(dice);
     List<KeyPair> keys =
         IntStream.range(0, settings.members).mapToObj(Ed25519::insecureKeyPair).toList();
-    Genesis genesis = Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)));
+    Genesis genesis =
+        Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)))
+            .withProtocolVersion(settings.commitVotes ? 2 : 1);
     OnceVerified crypto = new OnceVerified();
     traffic = new Traffic(new WireCodec(WireLimits.of(genesis, crypto)));
     List<PeerId> peers = keys.stream().map(key -> key.publicKey().toPeerId()).toList();
@@ -124,7 +126,7 @@ final class WanRun {
               new Recorder(i),
               NodeOptions.defaults().withStartMode(StartMode.FOUNDING));
       nodes.start(
-          parts.withVoting(new Voting(settings.voteBroadcastLimit, true)),
+          parts.withVoting(new Voting(settings.voteBroadcastLimit, settings.commitVotes)),
           UnaryOperator.identity());
     }
   }

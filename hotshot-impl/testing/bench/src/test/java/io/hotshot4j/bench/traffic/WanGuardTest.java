@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -47,6 +48,30 @@ class WanGuardTest {
     WanRun.Result result =
         measure("--members 17 --network uniform --seconds 2 --vote-broadcast-limit " + limit);
     assertEquals(delays * 50, result.meanMillis(), 15);
+  }
+
+  /** A forward and three delays. A transaction that is submitted to the leader needs no forward. */
+  @Test
+  void withCommitVotesAnIdleNetworkNeedsFourDelays() {
+    WanRun.Result result =
+        measure("--members 7 --network uniform --rate 0.1 --seconds 80 --commit-votes");
+    assertEquals(4 * 50, result.maxMillis(), 5);
+  }
+
+  @Test
+  void withCommitVotesSteadyTrafficNeedsFiveDelays() {
+    WanRun.Result result = measure("--members 10 --network uniform --seconds 3 --commit-votes");
+    assertEquals(5 * 50, result.meanMillis(), 15);
+  }
+
+  @Test
+  void withCommitVotesTenRegionsDecideInHalfASecond() {
+    WanRun.Result result =
+        measure(
+            "--members 50 --network mesh --seconds 4 --vote-broadcast-limit 128 --commit-votes");
+    assertAtMost(510, result.meanMillis(), "the mean");
+    assertAtMost(700, result.p99Millis(), "the 99th percentile");
+    assertEquals(0, result.failedViews());
   }
 
   @ParameterizedTest
