@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.EpochStatus;
+import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.Role;
 import io.hotshot4j.api.StartMode;
@@ -168,6 +169,7 @@ class EpochChangeTest {
   @Test
   void theVersionRisesWhenAllAllowItAndAnOlderReleaseWaits() {
     try (var network = new ChangingNetwork(Availability.ALL)) {
+      network.settings = new EpochSettings(1, 1, PATIENT, Optional.empty());
       network.start(0, 4);
       network.settings = new EpochSettings(3, 3, PATIENT, Optional.empty());
       network.start(1, 2, 3);
@@ -183,6 +185,13 @@ class EpochChangeTest {
       network.stop(4);
       network.start(4);
       network.awaitProgress();
+      network.await("a commit certificate", CommitVotesTest::endsWithCommitCertificate);
+      HotShotNode node = network.node(1);
+      for (long height = node.epochs().latest().root().height().value(); height > 0; height--) {
+        assertEquals(
+            Optional.empty(),
+            node.decided(new BlockHeight(height)).orElseThrow().proof().commitCertificate());
+      }
     }
   }
 

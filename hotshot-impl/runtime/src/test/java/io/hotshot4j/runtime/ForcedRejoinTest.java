@@ -26,13 +26,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** L7c: a member of a network that is too small for reports loses its safety record. */
 @Execution(ExecutionMode.CONCURRENT)
 class ForcedRejoinTest {
   private static TestNetwork running(int members) {
-    TestNetwork network = TestNetwork.of(members).startAll();
+    return running(members, 1);
+  }
+
+  private static TestNetwork running(int members, int version) {
+    TestNetwork network =
+        TestNetwork.of(members, genesis -> genesis.withProtocolVersion(version)).startAll();
     network.submit(0, "before ", 5);
     network.awaitTransactions(5);
     return network;
@@ -89,9 +95,10 @@ class ForcedRejoinTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 3})
-  void allMembersContinueFromTheirBlocks(int members) {
-    try (TestNetwork network = running(members)) {
+  @CsvSource({"1, 1", "3, 1", "1, 2", "3, 2"})
+  void allMembersContinueFromTheirBlocks(int members, int version) {
+    try (TestNetwork network = running(members, version)) {
+      assertFalse(CommitVotesTest.endsWithCommitCertificate(network.node(0)));
       List<String> before = chain(network);
       for (int node = 0; node < members; node++) {
         network.stop(node);

@@ -9,11 +9,19 @@ import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
-/** A storage whose safety record has forgotten all statements; its log has not. */
+/** A storage whose safety record is older than its log. */
 final class RolledBackStorage extends ForwardingStorage {
+  private final UnaryOperator<SafetyRecord> rollback;
+
   RolledBackStorage(ConsensusStorage storage) {
+    this(storage, RolledBackStorage::withoutStatements);
+  }
+
+  RolledBackStorage(ConsensusStorage storage, UnaryOperator<SafetyRecord> rollback) {
     super(storage);
+    this.rollback = rollback;
   }
 
   @Override
@@ -22,16 +30,7 @@ final class RolledBackStorage extends ForwardingStorage {
     try {
       StoredSafety stored = StoredSafety.decode(state.safetyRecord().orElseThrow());
       SafetyRecord record = stored.record().orElseThrow();
-      SafetyRecord older =
-          new SafetyRecord(
-              record.epoch(),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty(),
-              record.highQc(),
-              record.highTc(),
-              View.GENESIS);
+      SafetyRecord older = rollback.apply(record);
       return new RecoveredState(
           Optional.of(
               new StoredSafety(stored.genesis(), stored.key(), Optional.of(older)).encoded()),
@@ -41,5 +40,17 @@ final class RolledBackStorage extends ForwardingStorage {
     } catch (DecodeException e) {
       throw new IOException(e);
     }
+  }
+
+  private static SafetyRecord withoutStatements(SafetyRecord record) {
+    return new SafetyRecord(
+        record.epoch(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        record.highQc(),
+        record.highTc(),
+        View.GENESIS);
   }
 }

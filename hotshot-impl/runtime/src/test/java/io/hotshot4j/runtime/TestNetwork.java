@@ -39,6 +39,7 @@ final class TestNetwork implements AutoCloseable {
   final Map<Integer, DispersedLedger> dispersedLedgers = new TreeMap<>();
   final Map<Integer, MemoryStorage> storages = new TreeMap<>();
   NodeOptions options = OPTIONS;
+  boolean commitVotes = true;
 
   private TestNetwork(int members, UnaryOperator<Genesis> terms) {
     keys = IntStream.range(0, members + 4).mapToObj(Ed25519::insecureKeyPair).toList();
@@ -101,6 +102,7 @@ final class TestNetwork implements AutoCloseable {
     return HotShot.node(genesis)
         .crypto(Ed25519.suite(key))
         .transport(network.endpoint(key.publicKey().toPeerId()))
+        .commitVotes(commitVotes)
         .options(options);
   }
 

@@ -47,6 +47,7 @@ public final class CertificatesFuzz {
                   new Member(Samples.KEYS.get(1).publicKey(), 2),
                   new Member(Samples.KEYS.get(2).publicKey(), 3),
                   new Member(Samples.KEYS.get(3).publicKey(), 4))));
+  private static final Genesis VERSION_2 = GENESIS.withProtocolVersion(2);
   private static final int TAG = 4;
 
   private CertificatesFuzz() {}
@@ -99,8 +100,9 @@ public final class CertificatesFuzz {
     if (data.length == 0) {
       return;
     }
+    Genesis genesis = data[0] == 3 ? VERSION_2 : GENESIS;
     CertificateVerifier verifier =
-        new CertificateVerifier(GENESIS, Thresholds.of(GENESIS.committee()), Tags.SCHEME);
+        new CertificateVerifier(genesis, Thresholds.of(GENESIS.committee()), Tags.SCHEME);
     Bytes body = Bytes.wrap(Samples.behindSelector(data));
     try {
       switch (data[0] & 0xff) {
@@ -113,10 +115,10 @@ public final class CertificatesFuzz {
           TimeoutCertificate tc = whole(TimeoutCertificate::read).decode(body);
           require(verifier.verified(tc).isPresent() == isValid(tc), "verdict on " + tc);
         }
-        case 2 -> {
+        case 2, 3 -> {
           CommitProof proof = whole(CommitProof::read).decode(body);
           require(
-              new CommitProofVerifier(verifier).isValid(proof) == isValid(proof),
+              new CommitProofVerifier(verifier).isValid(proof) == isValid(proof, genesis),
               "verdict on the proof of " + proof.subject());
         }
         default -> {}
@@ -159,12 +161,16 @@ public final class CertificatesFuzz {
         && isValid(tc.highQc());
   }
 
-  private static boolean isValid(CommitProof proof) {
+  private static boolean isValid(CommitProof proof, Genesis genesis) {
     if (proof.subject().header().equals(Samples.ZEROS.commitment())) {
       return false;
     }
     List<Leaf> chain = new ArrayList<>(proof.path());
-    chain.add(proof.child());
+    Leaf decided = chain.get(chain.size() - 1);
+    boolean secondForm = decided.equals(proof.child());
+    if (!secondForm) {
+      chain.add(proof.child());
+    }
     for (int i = 1; i < chain.size(); i++) {
       Leaf parent = chain.get(i - 1);
       Leaf child = chain.get(i);
@@ -175,13 +181,24 @@ public final class CertificatesFuzz {
         return false;
       }
     }
-    Leaf decided = chain.get(chain.size() - 2);
+
     QuorumCertificate qc = proof.childQc();
-    return proof.child().view().value() == decided.view().value() + 1
+    boolean decides =
+        secondForm
+            ? genesis.protocolVersion() == 2
+                && decided.view().value() > 0
+                && !decided.header().equals(Samples.ZEROS.commitment())
+            : proof.child().view().value() == decided.view().value() + 1;
+    Statement signed =
+        secondForm
+            ? Statement.commit(genesis.domain(), qc.epoch(), qc.view(), qc.leaf())
+            : qc.statement(genesis.domain());
+    return decides
         && qc.leaf().equals(proof.child().commitment())
         && qc.view().equals(proof.child().view())
         && qc.epoch().equals(proof.child().epoch())
-        && isValid(qc);
+        && isSigned(signed, qc.epoch(), qc.signers(), qc.proof())
+        && weight(qc.signers()) * 3 > 2 * 10;
   }
 
   private static boolean isSigned(
@@ -239,7 +256,37 @@ public final class CertificatesFuzz {
     Leaf above = Block.extending(early, new View(8), Epoch.FIRST, parent.header()).leaf();
     CommitProof mixed = new CommitProof(List.of(early), above, certify(above, 1, 2, 3));
     seeds.put("proof-of-another-epoch", Samples.selected(2, Samples.written(mixed::write)));
+    addVersion2(seeds, parent.leaf(), child.leaf(), closing);
     return seeds;
+  }
+
+  private static void addVersion2(
+      Map<String, byte[]> seeds, Leaf parent, Leaf child, Leaf closing) {
+    List<Leaf> path = List.of(parent, child);
+    Statement vote =
+        Statement.vote(VERSION_2.domain(), Epoch.FIRST, child.view(), child.commitment());
+    seeds.put("proof-version-2", seed(3, List.of(parent), child, vote, 1, 2, 3));
+    seeds.put("commits", seed(3, path, child, commit(VERSION_2, child), 1, 2, 3));
+    seeds.put("commits-short-of-weight", seed(3, path, child, commit(VERSION_2, child), 0, 1, 2));
+    seeds.put("commits-in-version-1", seed(2, path, child, commit(GENESIS, child), 1, 2, 3));
+    seeds.put("commits-that-are-votes", seed(3, path, child, vote, 1, 2, 3));
+    seeds.put("commits-as-qc", seed(3, List.of(parent), child, commit(VERSION_2, child), 1, 2, 3));
+    seeds.put(
+        "commits-closing",
+        seed(3, List.of(parent, closing), closing, commit(VERSION_2, closing), 1, 2, 3));
+  }
+
+  private static Statement commit(Genesis genesis, Leaf leaf) {
+    return Statement.commit(genesis.domain(), Epoch.FIRST, leaf.view(), leaf.commitment());
+  }
+
+  private static byte[] seed(
+      int selector, List<Leaf> path, Leaf last, Statement signed, Integer... signers) {
+    var certificate =
+        new QuorumCertificate(
+            last.commitment(), last.view(), Epoch.FIRST, set(signers), proof(signed, signers));
+    return Samples.selected(
+        selector, Samples.written(new CommitProof(path, last, certificate)::write));
   }
 
   private static QuorumCertificate certify(Leaf leaf, Integer... signers) {

@@ -56,6 +56,8 @@ public final class TypesFuzz {
         .ifPresent(
             genesis -> {
               long twice = 2 * genesis.committee().totalStake();
+              int version = genesis.domain().protocolVersion();
+              require(version == 1 || version == 2, "protocol version " + version);
               require(twice > 0, "the stakes overflow");
               require(genesis.committee().quorum() * 3 > twice, "the quorum is too small");
             });
@@ -158,8 +160,10 @@ public final class TypesFuzz {
     }
     Bytes named = Samples.GENESIS.withInitialState(Samples.hash(9)).encoded();
     seeds.put("genesis-state", Samples.selected(0, named));
-    Bytes later = new CanonicalWriter(256).raw(Samples.GENESIS.encoded()).i32(2).toBytes();
+    Bytes later = new CanonicalWriter(256).raw(Samples.GENESIS.encoded()).i32(3).toBytes();
     seeds.put("genesis-later-version", Samples.selected(0, later));
+    seeds.put(
+        "genesis-version-2", Samples.selected(0, Samples.GENESIS.withProtocolVersion(2).encoded()));
     Block last = EndSamples.END.block();
     seeds.put("header-ending", Samples.selected(2, Samples.written(last.header()::write)));
     seeds.put("header-ending-no-members", Samples.selected(2, ending(encodings.get(2), 0)));

@@ -91,7 +91,13 @@ public final class States {
 
   void accepted(Block block, StateRef reference) {
     byLeaf.put(block.commitment(), new State(block, reference));
-    if (invalidated.remove(block.commitment()) != null) {
+    // Commit votes can decide a block while it is being validated, and its child then waits here.
+    boolean overtaken =
+        block.commitment().equals(decided.commitment()) && block.height().isAfter(applied);
+    if (overtaken) {
+      acceptedLate(block.height(), reference);
+    }
+    if (invalidated.remove(block.commitment()) != null || overtaken) {
       runWaiting();
     }
   }
@@ -134,7 +140,7 @@ public final class States {
       byLeaf.put(block.commitment(), validated);
       unapplied.put(block.height(), validated.reference());
     }
-    if (unapplied.size() > MAX_UNAPPLIED) {
+    while (unapplied.size() > MAX_UNAPPLIED) {
       unapplied.pollFirstEntry();
     }
     reached(block);

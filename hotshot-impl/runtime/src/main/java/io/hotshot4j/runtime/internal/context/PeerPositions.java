@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeResponse;
@@ -47,7 +48,9 @@ public final class PeerPositions {
     if (positions.containsKey(from) || !stakes.containsKey(from)) {
       return;
     }
-    if (message instanceof ViewMessage current) {
+    if (message instanceof CommitVote vote) {
+      positions.put(from, new Position(vote.view().value() + 1, 0));
+    } else if (message instanceof ViewMessage current) {
       positions.put(from, new Position(current.view().value(), 0));
     } else if (message instanceof Certificates certificates) {
       positions.put(from, new Position(certificates.highQc().view().value() + 1, 0));

@@ -29,7 +29,6 @@ import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.message.ViewMessage;
-import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.core.verify.Verification;
 import io.hotshot4j.core.verify.Verified;
@@ -246,9 +245,7 @@ public final class FrameReader {
     if (!shared.pendingRequests().admits(from, message)) {
       return Optional.empty();
     }
-    if (message instanceof Vote vote) {
-      bursts.before(vote);
-    }
+    bursts.before(message);
     check.reset();
     if (message instanceof BlockResponse response && isForRetrievalOnly(response)) {
       shared.pendingRequests().answered(from, response);

@@ -11,6 +11,8 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.CommitVote;
+import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import java.util.BitSet;
@@ -34,8 +36,20 @@ final class VoteBursts implements Verifier {
   private final Verifier signatures;
   private final IntFunction<List<Bytes>> behind;
   private final Map<Claim, Boolean> answers = new HashMap<>();
-  private View view = View.GENESIS;
-  private int seen;
+  private final Count votes = new Count();
+  private final Count commitVotes = new Count();
+
+  /** Counts consecutive votes for one view. */
+  private static final class Count {
+    private View view = View.GENESIS;
+    private int seen;
+
+    int add(View next) {
+      seen = next.equals(view) ? seen + 1 : 1;
+      view = next;
+      return seen;
+    }
+  }
 
   VoteBursts(
       Membership membership,
@@ -49,12 +63,15 @@ final class VoteBursts implements Verifier {
     this.behind = behind;
   }
 
-  /** This vote is verified next. */
-  void before(Vote first) {
-    seen = first.view().equals(view) ? seen + 1 : 1;
-    view = first.view();
-    Optional<Claim> own = claim(first);
-    if (own.isEmpty() || answers.containsKey(own.get())) {
+  /** This message is verified next. Votes and commit votes form separate bursts. */
+  void before(Message first) {
+    Claim own = claim(first).orElse(null);
+    if (own == null) {
+      return;
+    }
+    Statement statement = own.statement();
+    int seen = (first instanceof Vote ? votes : commitVotes).add(statement.view());
+    if (answers.containsKey(own)) {
       return;
     }
     answers.clear();
@@ -64,9 +81,10 @@ final class VoteBursts implements Verifier {
       return;
     }
     List<Claim> claims =
-        Stream.concat(Stream.of(own), frames.stream().map(this::claim))
+        Stream.concat(Stream.of(Optional.of(own)), frames.stream().map(this::claim))
             .takeWhile(Optional::isPresent)
             .map(Optional::get)
+            .takeWhile(each -> isSameRound(each.statement(), statement))
             .distinct()
             .toList();
     BitSet valid = signatures.verifyAll(claims);
@@ -75,20 +93,31 @@ final class VoteBursts implements Verifier {
     }
   }
 
+  private static boolean isSameRound(Statement one, Statement other) {
+    return one.type() == other.type() && one.view().equals(other.view());
+  }
+
   private Optional<Claim> claim(Bytes frame) {
     try {
-      return WireCodec.isVote(frame) ? claim((Vote) codec.decode(frame)) : Optional.empty();
+      return WireCodec.isVote(frame) ? claim(codec.decode(frame)) : Optional.empty();
     } catch (DecodeException e) {
       return Optional.empty(); // It is blamed in its turn.
     }
   }
 
-  private Optional<Claim> claim(Vote vote) {
-    if (!vote.view().equals(view) || vote.signer() < 0 || vote.signer() >= committee.size()) {
-      return Optional.empty();
+  private Optional<Claim> claim(Message message) {
+    if (message instanceof Vote vote) {
+      return claim(vote.signer(), vote.statement(domain), vote.signature());
     }
-    PublicKey key = committee.member(vote.signer()).key();
-    return Optional.of(new Claim(key, vote.statement(domain), vote.signature()));
+    return message instanceof CommitVote vote && domain.hasCommitVotes()
+        ? claim(vote.signer(), vote.statement(domain), vote.signature())
+        : Optional.empty();
+  }
+
+  private Optional<Claim> claim(int signer, Statement statement, Signature signature) {
+    return signer >= 0 && signer < committee.size()
+        ? Optional.of(new Claim(committee.member(signer).key(), statement, signature))
+        : Optional.empty();
   }
 
   @Override

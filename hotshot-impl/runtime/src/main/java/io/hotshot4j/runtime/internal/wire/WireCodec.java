@@ -58,9 +58,10 @@ public final class WireCodec {
     return frame.length() > 1 && frame.get(1) == FrameKind.RANGE_RESPONSE.code;
   }
 
-  /** The same for a vote. */
+  /** The same for a vote or a commit vote. */
   public static boolean isVote(Bytes frame) {
-    return frame.length() > 1 && frame.get(1) == FrameKind.VOTE.code;
+    return frame.length() > 1
+        && (frame.get(1) == FrameKind.VOTE.code || frame.get(1) == FrameKind.COMMIT_VOTE.code);
   }
 
   /** The message of a frame; says nothing about validity. */

@@ -338,4 +338,21 @@ class ApplicationLaneTest {
     states.applied(block.height());
     assertEquals(Optional.empty(), states.validated(block.height()));
   }
+
+  @Test
+  void aVerdictThatFollowsTheDecisionServesTheChildAndTheApply() {
+    Block parent = child(genesis.block(), 1);
+    Block child = child(parent, 2);
+    decide(parent);
+    lane.validate(
+        new Effect.Validate(child, false), PAYLOAD, () -> false, failures::incrementAndGet);
+    tasks.run();
+    assertEquals(List.of(), asked);
+
+    StateRef state = StateRef.of(parent.header().stateCommitment());
+    states.accepted(parent, state);
+    tasks.run();
+    assertEquals(List.of(child), asked);
+    assertEquals(Optional.of(state), states.validated(parent.height()));
+  }
 }

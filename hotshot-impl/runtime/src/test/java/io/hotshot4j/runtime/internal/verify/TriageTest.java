@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Limits;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.crypto.Ed25519;
@@ -102,5 +103,21 @@ class TriageTest {
     assertEquals(Triage.VERIFY, timeout(1000, 99, Optional.empty()), "a higher certificate");
     TimeoutCertificate tc = new TimeoutCertificate(new View(999), Epoch.FIRST, List.of(), qc(98));
     assertEquals(Triage.VERIFY, timeout(1000, 98, Optional.of(tc)), "a timeout certificate");
+  }
+
+  @Test
+  void commitVotesCountUntilTheirViewIsDecidedOrForgotten() {
+    assertEquals(Triage.SURPLUS, commitVote(97, HORIZON));
+    assertEquals(Triage.VERIFY, commitVote(98, HORIZON));
+    assertEquals(Triage.VERIFY, commitVote(100 + Limits.VIEW_WINDOW, HORIZON));
+    assertEquals(Triage.TOO_FAR, commitVote(101 + Limits.VIEW_WINDOW, HORIZON));
+    var stuck = new ReplicaProgress(new View(100), new View(98), new View(1), new BlockHeight(1));
+    assertEquals(Triage.SURPLUS, commitVote(100 - Limits.VIEW_MEMORY, stuck));
+    assertEquals(Triage.VERIFY, commitVote(101 - Limits.VIEW_MEMORY, stuck));
+  }
+
+  private static Triage commitVote(long view, ReplicaProgress progress) {
+    var vote = new CommitVote(new View(view), Epoch.FIRST, Samples.hash(1), 0, Samples.SIGNATURE);
+    return Triage.of(vote, progress, committee(4));
   }
 }

@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
@@ -35,7 +36,8 @@ import org.junit.jupiter.api.Test;
 class VoteBurstsTest implements Verifier {
   private final List<KeyPair> keys =
       IntStream.range(0, 10).mapToObj(Ed25519::insecureKeyPair).toList();
-  private final Genesis genesis = Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)));
+  private final Genesis genesis =
+      Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))).withProtocolVersion(2);
   private final WireCodec codec = new WireCodec(WireLimits.of(genesis, Ed25519.quorumScheme()));
   private final Verifier real = Ed25519.verifier();
   private final List<Integer> batches = new ArrayList<>();
@@ -109,5 +111,34 @@ class VoteBurstsTest implements Verifier {
       assertFalse(readNext());
     }
     assertEquals(List.of(1), batches);
+  }
+
+  @Test
+  void commitVotesFormABurstOfTheirOwn() throws DecodeException {
+    View view = new View(1);
+    for (int member = 1; member <= 6; member++) {
+      waiting.add(vote(1, member, member));
+    }
+    while (!waiting.isEmpty()) {
+      assertTrue(readNext());
+    }
+    Statement commit = Statement.commit(genesis.domain(), Epoch.FIRST, view, Hash.ZERO);
+    Statement plain = Statement.vote(genesis.domain(), Epoch.FIRST, view, Hash.ZERO);
+    for (int member = 1; member <= 4; member++) {
+      Signature signature =
+          Ed25519.signer(keys.get(member))
+              .sign(member == 3 ? plain : commit)
+              .toCompletableFuture()
+              .join();
+      waiting.add(codec.encode(new CommitVote(view, Epoch.FIRST, Hash.ZERO, member, signature)));
+    }
+    waiting.add(vote(1, 7, 7));
+    for (int member = 1; member <= 4; member++) {
+      CommitVote next = (CommitVote) codec.decode(waiting.remove());
+      bursts.before(next);
+      assertEquals(
+          member != 3, bursts.verify(keys.get(member).publicKey(), commit, next.signature()));
+    }
+    assertEquals(List.of(6, 4), batches);
   }
 }

@@ -17,6 +17,7 @@ import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
@@ -71,6 +72,7 @@ public final class Samples {
     all.put("proposal-direct", new Proposal(new View(7), BLOCK, QC, Optional.empty(), SIGNATURE));
     all.put("da-proposal", new DaProposal(new View(7), PAYLOAD.encoded()));
     all.put("vote", VOTE);
+    all.put("commit-vote", new CommitVote(new View(7), Epoch.FIRST, hash(2), 3, SIGNATURE));
     all.put(
         "timeout",
         new Timeout(

@@ -80,7 +80,7 @@ class WireCodecTest {
 
   @Property(tries = 4000, seed = "1")
   void aMutatedFrameGivesAMessageOrADecodeException(
-      @ForAll @IntRange(max = 16) int which,
+      @ForAll @IntRange(max = 17) int which,
       @ForAll @IntRange(max = 4000) int position,
       @ForAll byte value,
       @ForAll @IntRange(max = 40) int cut) {
@@ -93,7 +93,7 @@ class WireCodecTest {
   @Tag("slow")
   @Property(tries = 4000)
   void aMutatedFrameGivesAMessageOrADecodeExceptionWithAFreshSeed(
-      @ForAll @IntRange(max = 16) int which,
+      @ForAll @IntRange(max = 17) int which,
       @ForAll @IntRange(max = 4000) int position,
       @ForAll byte value,
       @ForAll @IntRange(max = 40) int cut) {
