@@ -28,6 +28,11 @@ record ChangingRun(RunReport report, long epochs, Map<String, Long> notes) {
     return of(config(seed), null);
   }
 
+  /** The same, starting in the protocol version that the seed selects. */
+  static ChangingRun ofEitherVersion(long seed) {
+    return of(config(seed).withVersionOfSeed(), null);
+  }
+
   /** Runs a simulation to its end or to the first violation, optionally with a log. */
   static ChangingRun of(RunConfig config, @Nullable Consumer<String> log) {
     var simulation = new RuntimeSimulation(config, true, UnaryOperator.identity(), log);

@@ -52,7 +52,7 @@ final class Operator {
     boolean vouches = dice.chance(0.6);
     for (Host host : hosts) {
       boolean founds = isIn(succession.step(0).committee(), host);
-      host.upgrade(succession.settings(1));
+      host.upgrade(succession.settings(succession.step(0).version()));
       if (founds ? vouches : dice.chance(0.15)) {
         host.vouch();
       }
@@ -178,6 +178,9 @@ final class Operator {
       universe.note("epochs ended under faults");
       if (ended.genesis().availability().isDispersed()) {
         universe.note("epochs ended under faults, with dispersed payloads");
+      }
+      if (ended.protocolVersion() == 1 && end.next().protocolVersion() > 1) {
+        universe.note("epochs ended under faults, leaving version 1");
       }
       if (end.next().protocolVersion() > ended.protocolVersion()) {
         universe.note("epochs ended under faults, with a higher version");

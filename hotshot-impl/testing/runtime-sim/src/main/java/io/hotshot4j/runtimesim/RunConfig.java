@@ -9,10 +9,16 @@ import io.hotshot4j.runtimesim.mutant.RuntimeMutant;
  * @param nodes members of the committee, 4 or more
  * @param seconds virtual time in which things go wrong
  * @param mutant how the nodes are broken on purpose
+ * @param version the protocol version of the genesis
  */
-public record RunConfig(long seed, int nodes, int seconds, RuntimeMutant mutant) {
+public record RunConfig(long seed, int nodes, int seconds, RuntimeMutant mutant, int version) {
   /** Virtual seconds of the phase with faults unless chosen otherwise. */
   public static final int DEFAULT_SECONDS = 12;
+
+  /** With protocol version 1. */
+  public RunConfig(long seed, int nodes, int seconds, RuntimeMutant mutant) {
+    this(seed, nodes, seconds, mutant, 1);
+  }
 
   /** Sound nodes for the usual time. */
   public static RunConfig of(long seed) {
@@ -21,6 +27,11 @@ public record RunConfig(long seed, int nodes, int seconds, RuntimeMutant mutant)
 
   /** The same with broken nodes. */
   public RunConfig with(RuntimeMutant broken) {
-    return new RunConfig(seed, nodes, seconds, broken);
+    return new RunConfig(seed, nodes, seconds, broken, version);
+  }
+
+  /** Returns a copy with version 2 for half of all seeds, independently of the number of nodes. */
+  public RunConfig withVersionOfSeed() {
+    return new RunConfig(seed, nodes, seconds, mutant, 1 + Long.bitCount(seed) % 2);
   }
 }

@@ -160,11 +160,14 @@ public final class RuntimeSimulation {
             : Suite.fake(config.nodes(), keys);
     List<PublicKey> all = suite.signers().stream().map(Signer::publicKey).toList();
     Optional<Succession> succession =
-        changes ? Optional.of(new Succession(all, keys.split())) : Optional.empty();
+        changes
+            ? Optional.of(new Succession(all, config.version(), keys.split()))
+            : Optional.empty();
     Committee committee =
         succession.map(steps -> steps.step(0).committee()).orElse(Committee.ofEqualStake(all));
     Genesis genesis =
         Genesis.of(committee)
+            .withProtocolVersion(config.version())
             .withAvailability(succession.map(Succession::availability).orElse(Availability.ALL))
             .withChainId(keys.below(1_000))
             .withMaxBlockBytes(keys.pick(List.of(4_000, 64_000)));
@@ -448,6 +451,7 @@ public final class RuntimeSimulation {
         world.watch().delivery().repeats(),
         hosts.stream().mapToLong(Host::starts).sum(),
         world.watch().statements(),
+        world.watch().byCommitVotes(),
         universe.faults.injected(),
         world.succession().map(steps -> steps + "; ").orElse("")
             + world.options()

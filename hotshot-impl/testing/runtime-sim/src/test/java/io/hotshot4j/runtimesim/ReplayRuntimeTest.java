@@ -20,7 +20,8 @@ class ReplayRuntimeTest {
             seed,
             Integer.getInteger("rtsim.nodes", usual.nodes()),
             Integer.getInteger("rtsim.seconds", usual.seconds()),
-            RuntimeMutant.valueOf(System.getProperty("rtsim.mutant", "NONE")));
+            RuntimeMutant.valueOf(System.getProperty("rtsim.mutant", "NONE")),
+            Integer.getInteger("rtsim.version", usual.version()));
     ChangingRun changing = changes ? ChangingRun.of(config, System.out::println) : null;
     RunReport report =
         changing != null ? changing.report() : RuntimeSimulation.run(config, System.out::println);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.hotshot4j.sim.kit.FreshSeeds;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -81,7 +82,8 @@ class WholeNodesTest {
         change(
             LongStream.concat(LongStream.of(3, 4, 8), LongStream.range(half, fresh + FRESH))
                 .boxed()
-                .toList());
+                .toList(),
+            ChangingRun::ofEitherVersion);
     Tally tally = new Tally();
     reports.forEach(tally::add);
     changing.forEach(tally::add);
@@ -89,11 +91,12 @@ class WholeNodesTest {
     failOnViolation(reports);
     tally.faults().forEach((kind, count) -> assertTrue(count > 0, "no " + kind + " at all"));
     assertReproducible(reports);
+    assertCommitCertificates(reports);
   }
 
   @Test
   void seedsThatOnceFailedDoNotFailAgain() throws InterruptedException {
-    failOnViolation(run(REGRESSIONS.stream().mapToLong(Long::longValue)));
+    failOnViolation(Runs.inParallel(REGRESSIONS.stream().map(RunConfig::of).toList()));
   }
 
   @Test
@@ -101,20 +104,33 @@ class WholeNodesTest {
     List<RunReport> first = run(LongStream.rangeClosed(1, FAST_SEEDS));
     failOnViolation(first);
     assertReproducible(first);
+    assertCommitCertificates(first);
   }
 
   @Test
   void seedsThatChangeMembersViolateNothingAndGiveTheSameTraceTwice() throws InterruptedException {
-    List<ChangingRun> runs = change(CHANGING);
+    List<ChangingRun> runs = change(CHANGING, ChangingRun::of);
     runs.forEach(run -> assertTrue(run.epochs() > 0, run::summary));
     assertEquals(runs.get(0), ChangingRun.of(CHANGING.get(0)));
   }
 
   /** Runs seeds that change members, and fails on a violation. */
-  private static List<ChangingRun> change(List<Long> seeds) throws InterruptedException {
-    List<ChangingRun> runs = Runs.inParallel(seeds, ChangingRun::of);
+  private static List<ChangingRun> change(List<Long> seeds, Function<Long, ChangingRun> how)
+      throws InterruptedException {
+    List<ChangingRun> runs = Runs.inParallel(seeds, how);
     runs.forEach(run -> run.report().violation().ifPresent(found -> fail(run.summary(), found)));
     return runs;
+  }
+
+  /** Commit certificates occur in version 2, and only there. */
+  private static void assertCommitCertificates(List<RunReport> reports) {
+    assertEquals(
+        List.of(2),
+        reports.stream()
+            .filter(report -> report.byCommitVotes() > 0)
+            .map(report -> report.config().version())
+            .distinct()
+            .toList());
   }
 
   /** Different seeds have different traces, and the first seeds have the same trace again. */
@@ -127,7 +143,8 @@ class WholeNodesTest {
   }
 
   private static List<RunReport> run(LongStream seeds) throws InterruptedException {
-    return Runs.inParallel(seeds.mapToObj(RunConfig::of).toList());
+    return Runs.inParallel(
+        seeds.mapToObj(RunConfig::of).map(RunConfig::withVersionOfSeed).toList());
   }
 
   private static List<String> traces(List<RunReport> reports) {

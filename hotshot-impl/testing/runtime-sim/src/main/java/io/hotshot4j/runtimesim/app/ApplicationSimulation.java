@@ -2,6 +2,7 @@ package io.hotshot4j.runtimesim.app;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.machine.StateMachine;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class ApplicationSimulation<A extends Application> {
   IntFunction<Transaction> transactions = number -> Transaction.ofUtf8("transaction " + number);
   Hash initialState = Hash.ZERO;
   int nodes = 4;
+  int protocolVersion = SigningDomain.PROTOCOL_VERSION;
   @Nullable Consumer<String> log;
   private long firstSeed = 1;
   private int seeds = 5;
@@ -152,6 +154,18 @@ public final class ApplicationSimulation<A extends Application> {
           "nodes is " + count + "; at least 4 are needed to tolerate a fault");
     }
     nodes = count;
+    return this;
+  }
+
+  /**
+   * Sets the protocol version of the genesis, 1 or 2 (default: 1). In version 2, commit votes are
+   * on, so a block can be decided before it has a child.
+   */
+  public ApplicationSimulation<A> protocolVersion(int version) {
+    if (version < SigningDomain.PROTOCOL_VERSION || version > SigningDomain.COMMIT_VOTES_VERSION) {
+      throw new IllegalArgumentException("protocolVersion is " + version + "; it must be 1 or 2");
+    }
+    protocolVersion = version;
     return this;
   }
 

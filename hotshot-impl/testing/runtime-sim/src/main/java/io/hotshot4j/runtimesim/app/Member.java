@@ -105,7 +105,8 @@ final class Member<A extends Application> {
         checked instanceof SnapshotApplication || checked instanceof StreamingSnapshotApplication;
     NodeOptions options = hasSnapshots ? SimProcess.WITH_SNAPSHOTS : SimProcess.OPTIONS;
     try {
-      HotShotNode started = parts.start(run.genesis, crypto, checked, options);
+      HotShotNode started =
+          parts.start(run.genesis, crypto, checked, options, run.genesis.protocolVersion());
       node = started;
       started
           .termination()

@@ -50,7 +50,10 @@ final class Run<A extends Application> {
     FakeCrypto crypto = new FakeCrypto();
     List<PublicKey> keys =
         IntStream.range(0, settings.nodes).mapToObj(i -> crypto.createKey(i, dice)).toList();
-    genesis = Genesis.of(Committee.ofEqualStake(keys)).withInitialState(settings.initialState);
+    genesis =
+        Genesis.of(Committee.ofEqualStake(keys))
+            .withInitialState(settings.initialState)
+            .withProtocolVersion(settings.protocolVersion);
     net = new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());
     for (PublicKey key : keys) {
       CryptoSuite suite = new CryptoSuite(new FakeSigner(crypto, key), crypto, crypto);

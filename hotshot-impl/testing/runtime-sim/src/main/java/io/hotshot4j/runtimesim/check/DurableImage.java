@@ -6,6 +6,8 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
@@ -83,6 +85,38 @@ final class DurableImage {
 
   SafetyRecord safety(String whose) {
     return safety.orElseThrow(() -> new Violation(NAME, whose + " holds no safety record"));
+  }
+
+  /** Requires that nothing has gone back since an earlier image. */
+  void requireAllOf(DurableImage before, String whose) {
+    SafetyRecord was = before.safety(whose);
+    SafetyRecord is = safety(whose);
+    boolean keepsViews =
+        !was.lastVotedView().isAfter(is.lastVotedView())
+            && !was.lastTimeoutView().isAfter(is.lastTimeoutView())
+            && !was.lastProposedView().isAfter(is.lastProposedView())
+            && !was.lastDaVotedView().isAfter(is.lastDaVotedView())
+            && !was.highQc().view().isAfter(is.highQc().view());
+    int order = is.epoch().compareTo(was.epoch());
+    Violation.unless(
+        (order > 0 || order == 0 && keepsViews)
+            && before.decided() <= decided()
+            && before.latest().compareTo(latest()) <= 0,
+        NAME,
+        () -> whose + " went back from " + was + " to " + is);
+  }
+
+  /** C2: requires the QC that a commit vote is for, or a later one. */
+  void requireLock(Statement commit, String whose) {
+    SafetyRecord record = safety(whose);
+    QuorumCertificate lock = record.highQc();
+    Violation.unless(
+        record.epoch().equals(commit.epoch())
+            && (lock.view().isAfter(commit.view())
+                || commit.equals(
+                    Statement.commit(commit.domain(), lock.epoch(), lock.view(), lock.leaf()))),
+        NAME,
+        () -> whose + " may lose the QC: " + record);
   }
 
   boolean holds(Hash leaf) {

@@ -76,6 +76,7 @@ public final class Watch {
   private final long[] reported;
   private long statements;
   private long restored;
+  private long byCommitVotes;
 
   /** For a network whose members do not change. */
   public Watch(
@@ -137,6 +138,11 @@ public final class Watch {
   /** Statements whose durability was checked. */
   public long statements() {
     return statements;
+  }
+
+  /** Returns how many applied blocks had a commit certificate. */
+  public long byCommitVotes() {
+    return byCommitVotes;
   }
 
   /** The height of the chain. */
@@ -230,6 +236,10 @@ public final class Watch {
       return;
     }
     signed.set(node);
+    if (statement.type() == StatementType.COMMIT) {
+      String whose = "the disk of node " + node + ", which signs " + statement + ",";
+      DurableImage.open(platter.durable(), disks, whose).requireLock(statement, whose);
+    }
     if (statement.type() == StatementType.TIMEOUT) {
       String whose = "the disk of node " + node + ", which signs " + statement + ",";
       SafetyRecord record = DurableImage.open(platter.durable(), disks, whose).safety(whose);
@@ -386,22 +396,7 @@ public final class Watch {
     String whose = "the disk of node " + node + ", which lost power,";
     DurableImage before = DurableImage.open(durable, UnaryOperator.identity(), whose);
     if (before.safety().isPresent()) {
-      SafetyRecord was = before.safety().get();
-      DurableImage after = DurableImage.open(found, disks, whose);
-      SafetyRecord is = after.safety(whose);
-      boolean keepsViews =
-          !was.lastVotedView().isAfter(is.lastVotedView())
-              && !was.lastTimeoutView().isAfter(is.lastTimeoutView())
-              && !was.lastProposedView().isAfter(is.lastProposedView())
-              && !was.lastDaVotedView().isAfter(is.lastDaVotedView())
-              && !was.highQc().view().isAfter(is.highQc().view());
-      int order = is.epoch().compareTo(was.epoch());
-      Violation.unless(
-          (order > 0 || order == 0 && keepsViews)
-              && before.decided() <= after.decided()
-              && before.latest().compareTo(after.latest()) <= 0,
-          DURABILITY,
-          () -> whose + " went back from " + was + " to " + is);
+      DurableImage.open(found, disks, whose).requireAllOf(before, whose);
     }
   }
 
@@ -470,7 +465,8 @@ public final class Watch {
     epoch.chain.onStarted(node, applied[node]);
     epoch.chain.onDecided(node, new Effect.Decided(block, proof));
     applied[node] = block.leaf();
-    epoch.certificates.onBelieved(proof.childQc());
+    epoch.certificates.onBelieved(proof);
+    byCommitVotes += proof.commitCertificate().isPresent() ? 1 : 0;
     delivery.onDecided(node, height);
     boundary.requireNamed(block, Objects.requireNonNull(blocks.get(height - 1)));
     if (height > reported[node]

@@ -21,6 +21,7 @@ import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.Voting;
 import io.hotshot4j.runtimesim.disk.SimDisk;
 import io.hotshot4j.runtimesim.disk.SimWriting;
 import io.hotshot4j.runtimesim.kit.Fault;
@@ -93,6 +94,8 @@ public final class Incarnation
         new SimSigner(universe, dice.split(), world.signers().get(host.index), this::onSigned);
     CryptoSuite crypto =
         new CryptoSuite(signer, world.verifier(), world.mutant().quorums(world.quorums()));
+    // One start in eight has commit votes off. The chain ID is random.
+    boolean commitVotes = (world.genesis().chainId() + host.index + host.starts()) % 8 != 0;
     NodeComponents parts =
         new NodeComponents(
                 world.genesis(),
@@ -101,6 +104,7 @@ public final class Incarnation
                 storage,
                 world.mutant().application(application),
                 host.options())
+            .withVoting(new Voting(Voting.DEFAULT.broadcastLimit(), commitVotes))
             .withEpochSettings(host.settings());
     scheduling.onHostThread("start-" + host.index, () -> start(parts));
   }
@@ -302,6 +306,9 @@ public final class Incarnation
 
   @Override
   public void onHeader(Block block, CommitProof proof) {
+    if (proof.commitCertificate().isPresent()) {
+      universe.note("decisions by commit certificate, with dispersed payloads");
+    }
     onDecided(block, () -> world.watch().onHeader(host.index, block, proof, host.platter()));
   }
 

@@ -6,8 +6,11 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.Voting;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.disk.SimDisk;
@@ -22,6 +25,7 @@ import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.storage.internal.DiskStorage;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The parts of a node that end with its process. */
 public final class SimProcess {
@@ -77,10 +81,23 @@ public final class SimProcess {
 
   /** Starts a node. This blocks, so it needs {@link SimScheduling#onHostThread}. */
   public HotShotNode start(
-      Genesis genesis, CryptoSuite crypto, Application application, NodeOptions options) {
+      Genesis genesis,
+      CryptoSuite crypto,
+      Application application,
+      NodeOptions options,
+      int allowedVersion) {
     var storage = DiskStorage.open(disk, SEGMENT_BYTES, () -> (int) dice.number(), this::writing);
+    var epochs =
+        new EpochSettings(
+            SigningDomain.highestVersion(),
+            allowedVersion,
+            EpochSettings.PATIENCE,
+            Optional.empty());
     return NodeRuntime.start(
-        new NodeComponents(genesis, crypto, transport, storage, application, options), scheduling);
+        new NodeComponents(genesis, crypto, transport, storage, application, options)
+            .withVoting(new Voting(Voting.DEFAULT.broadcastLimit(), true))
+            .withEpochSettings(epochs),
+        scheduling);
   }
 
   private SimWriting writing() {

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  */
 public final class Succession {
   /** No succession goes beyond this protocol version. */
-  public static final int HIGHEST_VERSION = 5;
+  public static final int HIGHEST_VERSION = 6;
 
   /** How a step differs from the one before. */
   public enum Kind {
@@ -49,13 +49,13 @@ public final class Succession {
   private int wanted;
 
   /** Draws 2 to 4 changes among the nodes with these keys. */
-  public Succession(List<PublicKey> keys, Dice dice) {
+  public Succession(List<PublicKey> keys, int firstVersion, Dice dice) {
     this.keys = keys;
     this.dice = dice;
     mostStake = dice.pick(List.of(1, 1, 4));
     faulty = dice.chance(0.7) ? dice.below(keys.size()) : -1;
     int founders = Math.min(keys.size() - 1, dice.pick(List.of(1, 2, 3, 3, 4, 4, 4, 4)));
-    steps.add(new Step(Kind.GENESIS, tolerating(seat(keys.subList(0, founders))), 1));
+    steps.add(new Step(Kind.GENESIS, tolerating(seat(keys.subList(0, founders))), firstVersion));
     for (int changes = 2 + dice.below(3); steps.size() <= changes; ) {
       Step last = steps.get(steps.size() - 1);
       Kind kind = Kind.values()[1 + dice.below(Kind.values().length - 1)];

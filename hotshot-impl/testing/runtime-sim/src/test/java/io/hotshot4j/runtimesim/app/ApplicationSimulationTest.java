@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,6 +121,26 @@ class ApplicationSimulationTest {
   }
 
   @Test
+  void version2DecidesAndRestoresByCommitCertificates() {
+    List<CommitCertificate> seen = new ArrayList<>();
+    class Watching extends Counter.WithSnapshots {
+      Watching() {
+        super(Defect.NONE);
+      }
+
+      @Override
+      public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+        at.proof().commitCertificate().ifPresent(seen::add);
+        return super.snapshot(at);
+      }
+    }
+    for (Result result : counting(Watching::new).protocolVersion(2).seeds(1, SEEDS / 2).run()) {
+      assertTrue(result.restores() > 0, result::toString);
+    }
+    assertNotEquals(List.of(), seen);
+  }
+
+  @Test
   void aDurableApplicationWithSnapshotsPasses() {
     withSnapshots(Defect.NONE).restarted(Counter::restarted).seeds(3, SEEDS / 2).run();
   }
@@ -191,6 +215,7 @@ class ApplicationSimulationTest {
   @Test
   void settingsThatTestNothingAreRefused() {
     assertThrows(IllegalArgumentException.class, () -> durable(Defect.NONE).nodes(3));
+    assertThrows(IllegalArgumentException.class, () -> durable(Defect.NONE).protocolVersion(3));
     assertThrows(IllegalArgumentException.class, () -> durable(Defect.NONE).seeds(1, 0));
   }
 }

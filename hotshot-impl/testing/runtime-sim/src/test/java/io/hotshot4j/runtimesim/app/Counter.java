@@ -116,7 +116,7 @@ class Counter implements Application {
   }
 
   /** The same with snapshots. */
-  static final class WithSnapshots extends Counter implements SnapshotApplication {
+  static class WithSnapshots extends Counter implements SnapshotApplication {
     WithSnapshots(Defect defect) {
       super(defect);
     }

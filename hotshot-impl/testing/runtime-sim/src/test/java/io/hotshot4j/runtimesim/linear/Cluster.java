@@ -35,8 +35,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One seed. Nodes 0 to 2 are honest members with stake 3. Node 3 has stake 1 and may lose its disk.
- * Nodes 5 and 6 are Byzantine twins that share a key with stake 3, so 4 of 13 are at risk. In the
- * second epoch, node 4 replaces one of the first three.
+ * Nodes 5 and 6 are Byzantine twins that share a key with stake 3, so 4 of 13 are at risk. Later,
+ * node 4 replaces one of the first three. Seeds take turns at protocol version 2, version 1, and
+ * the switch between them.
  */
 final class Cluster {
   static final long SECOND = 1_000 * VirtualTime.MILLI;
@@ -69,6 +70,10 @@ final class Cluster {
   final Universe universe;
   final Genesis genesis;
   final SimNet net;
+
+  /** The protocol version that a node allows once it has restarted. */
+  final int laterVersion;
+
   final PublicKey byzantineKey;
   final List<Server> honest;
   final Clients clients;
@@ -87,7 +92,9 @@ final class Cluster {
     for (int i = 0; i <= BYZANTINE; i++) {
       keys.add(crypto.createKey(i, dice));
     }
-    genesis = Genesis.of(committeeWithout(NEWCOMER, keys));
+    genesis =
+        Genesis.of(committeeWithout(NEWCOMER, keys)).withProtocolVersion(seed % 3 == 0 ? 2 : 1);
+    laterVersion = seed % 3 == 1 ? 1 : 2;
     registers = new Registers(committeeWithout(dice.below(LIGHT), keys));
     byzantineKey = keys.get(BYZANTINE);
     keys.add(byzantineKey);
@@ -117,7 +124,7 @@ final class Cluster {
       clients.run();
       universe.time.after(dice.between(0, 15 * SECOND), this::approve);
       injectFaults();
-      await("the change of members", () -> honest.stream().allMatch(Server::isInSecondEpoch));
+      await("the change of members", () -> honest.stream().allMatch(Server::hasNewMembers));
       await("recovery", () -> honest.stream().allMatch(Server::hasJoined));
       // No request can take effect after the audit.
       pass(Clients.LONGEST_LIFETIME_SECONDS * SECOND);
@@ -198,7 +205,7 @@ final class Cluster {
   }
 
   private void approve() {
-    if (honest.stream().noneMatch(Server::isInSecondEpoch)) {
+    if (honest.stream().noneMatch(Server::hasNewMembers)) {
       honest.forEach(server -> server.call(node -> node.execute(Registers.APPROVE)));
       universe.time.after(3 * SECOND, this::approve);
     }

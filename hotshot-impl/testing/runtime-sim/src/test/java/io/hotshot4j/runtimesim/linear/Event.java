@@ -16,6 +16,8 @@ enum Event {
   SNAPSHOT_RESTORED,
   POWER_LOSS_AT_CHUNK,
   EPOCH_CHANGED_UNDER_FAULTS,
+  DECIDED_BY_COMMIT_VOTES,
+  DECIDED_BY_COMMIT_VOTES_AFTER_SWITCH,
 
   // These count only when they reach an honest node's application.
   EQUIVOCATION,

@@ -73,6 +73,12 @@ final class HonestApplication extends ForwardingApplication {
     server.log(() -> "applies " + block.block());
     Hash first = cluster.chain.putIfAbsent(block.height(), leaf);
     if (first == null) {
+      if (block.proof().commitCertificate().isPresent()) {
+        cluster.count(
+            cluster.genesis.protocolVersion() == 2
+                ? Event.DECIDED_BY_COMMIT_VOTES
+                : Event.DECIDED_BY_COMMIT_VOTES_AFTER_SWITCH);
+      }
       block.transactions().stream()
           .filter(each -> open(each).calls().size() > 1)
           .forEach(each -> cluster.count(Event.BATCH));

@@ -28,7 +28,7 @@ class LinearizableStateTest {
 
   @Test
   void fixedSeeds() {
-    run(1, 2);
+    run(5, 2);
   }
 
   @Test

@@ -10,7 +10,6 @@ import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.Universe;
@@ -57,6 +56,7 @@ final class Server {
   private @Nullable HotShotNode engine;
   private @Nullable Frontend<Long> frontend;
   private String lastStop = "";
+  private int starts;
 
   /** What a client sees of a process that is killed, or is not running. */
   static final class ConnectionLost extends Exception {
@@ -101,7 +101,8 @@ final class Server {
           isHonest
               ? new HonestApplication(state, cluster, this)
               : new ByzantineApplication(state, cluster, dice.split());
-      HotShotNode node = own.start(cluster.genesis, crypto, application, options);
+      int version = starts++ == 0 ? 1 : cluster.laterVersion;
+      HotShotNode node = own.start(cluster.genesis, crypto, application, options, version);
       if (own.equals(process)) {
         var scheduler =
             new VirtualScheduler(
@@ -244,8 +245,9 @@ final class Server {
         && engine.status().rejoining().isEmpty();
   }
 
-  boolean isInSecondEpoch() {
-    return engine != null && !engine.epochs().latest().epoch().equals(Epoch.FIRST);
+  boolean hasNewMembers() {
+    return engine != null
+        && !engine.epochs().latest().committee().equals(cluster.genesis.committee());
   }
 
   String status() {
