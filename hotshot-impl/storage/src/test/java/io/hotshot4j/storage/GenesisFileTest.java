@@ -70,6 +70,17 @@ class GenesisFileTest {
   }
 
   @Test
+  void namesAProtocolVersionThatTheHashCovers() {
+    Genesis second = GENESIS.withProtocolVersion(2);
+    String text = GenesisFile.format(second);
+    String field = "\"protocolVersion\" : ";
+    assertEquals(second, GenesisFile.parse(text));
+    assertInvalid("have hash " + GENESIS.hash(), text.replace(field + 2, field + 1));
+    assertInvalid("this release supports 1 and 2", text.replace(field + 2, field + 3));
+    assertInvalid("'protocolVersion'", text.replace(field + 2, field + 0));
+  }
+
+  @Test
   void decodesEscapes() {
     assertEquals(
         GENESIS,

@@ -9,6 +9,7 @@ import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.common.text.StrictJson;
 import io.hotshot4j.examples.common.text.UserText;
+import io.hotshot4j.examples.sequencer.cli.GenesisVersion;
 import io.hotshot4j.examples.sequencer.node.ExecutedChain;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -44,6 +46,14 @@ final class GenesisProgram implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
   @Mixin private ClientArguments client = new ClientArguments();
 
+  @Option(
+      names = "--protocol-version",
+      defaultValue = "1",
+      paramLabel = "N",
+      converter = GenesisVersion.class,
+      description = "Protocol version in which the chain starts, 1 or 2. [default: 1]")
+  private int protocolVersion;
+
   @Parameters(
       paramLabel = "ENTRY",
       arity = "1..*",
@@ -53,7 +63,7 @@ final class GenesisProgram implements Callable<Integer> {
   @Override
   public Integer call() {
     CommandLine program = Objects.requireNonNull(spec).commandLine();
-    Genesis members = members(program);
+    Genesis members = members(program).withProtocolVersion(protocolVersion);
     try (EngineClient engine = client.builder().build()) {
       Genesis genesis =
           ExecutedChain.of(members, Programs.expecting(engine::genesisHash, EngineException.class));

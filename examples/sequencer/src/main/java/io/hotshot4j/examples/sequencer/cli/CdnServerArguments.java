@@ -33,6 +33,7 @@ final class CdnServerArguments {
               Map.entry("--round-start-delay", "ESPRESSO_CDN_SERVER_ROUND_START_DELAY"),
               Map.entry("--max-transactions", "ESPRESSO_CDN_SERVER_MAX_TRANSACTIONS"),
               Map.entry("--da-committee", "ESPRESSO_CDN_SERVER_DA_COMMITTEE"),
+              Map.entry("--protocol-version", "ESPRESSO_CDN_SERVER_PROTOCOL_VERSION"),
               Map.entry("--genesis", "ESPRESSO_CDN_SERVER_GENESIS"),
               Map.entry("--checkpoint", "ESPRESSO_CDN_SERVER_CHECKPOINT"),
               Map.entry("--metrics-port", "ESPRESSO_CDN_SERVER_METRICS_PORT")));
@@ -91,6 +92,15 @@ final class CdnServerArguments {
               + " --num-nodes. Other members store shares; the shares of more than a third of the"
               + " members can reconstruct a payload. [default: all members store all payloads]")
   @Nullable Integer daCommittee;
+
+  @Option(
+      names = "--protocol-version",
+      paramLabel = "N",
+      converter = GenesisVersion.class,
+      description =
+          "Protocol version of a new network, 1 or 2. It does not change an existing network,"
+              + " whose members raise the version. [default: 1]")
+  @Nullable Integer protocolVersion;
 
   @Option(
       names = "--genesis",

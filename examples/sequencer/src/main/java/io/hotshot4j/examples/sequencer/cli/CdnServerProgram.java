@@ -16,6 +16,7 @@ import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -58,6 +59,7 @@ public final class CdnServerProgram implements Callable<Integer> {
     CdnServer.Builder builder =
         CdnServer.builder(options, Ed25519.verifier()).quorumScheme(Ed25519.quorumScheme());
     arguments.checkpoint().ifPresent(builder::checkpoint);
+    Optional.ofNullable(arguments.protocolVersion).ifPresent(builder::protocolVersion);
     service.begin();
     try (CdnServer server = builder.start()) {
       Programs.closeAtExit(server);
@@ -121,6 +123,13 @@ public final class CdnServerProgram implements Callable<Integer> {
         .availability()
         .filter(said -> !said.equals(genesis.availability()))
         .ifPresent(said -> refuse(said, genesis));
+    Integer version = arguments.protocolVersion;
+    if (version != null && version != genesis.protocolVersion()) {
+      throw new ProgramException(
+          ("--protocol-version is %s, but the genesis file %s has version %s: omit the option;"
+                  + " to raise the version of an existing network, give it to the members")
+              .formatted(version, arguments.genesisFile().get(), genesis.protocolVersion()));
+    }
     return options.withGenesis(genesis);
   }
 }

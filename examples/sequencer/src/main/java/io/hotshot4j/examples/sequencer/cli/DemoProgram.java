@@ -39,6 +39,12 @@ public final class DemoProgram implements Callable<Integer> {
               + " 20100, 20200 ... if a port is in use]")
   private @Nullable Integer port;
 
+  @Option(
+      names = "--commit-votes",
+      description =
+          "Move the demo's network to protocol version 2 for good, and cast commit votes.")
+  private boolean commitVotes;
+
   private DemoProgram() {}
 
   /** Runs the program. */
@@ -50,7 +56,14 @@ public final class DemoProgram implements Callable<Integer> {
   @Override
   public Integer call() {
     return DemoSteps.start(
-        spec, background, (demo, bin, state) -> demo.up(Optional.ofNullable(port)));
+        spec,
+        background,
+        (demo, bin, state) -> {
+          if (commitVotes) {
+            demo.useCommitVotes();
+          }
+          demo.up(Optional.ofNullable(port));
+        });
   }
 
   /** Says what runs. */

@@ -36,6 +36,7 @@ public final class Demo {
   private final PrintWriter out;
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
   private volatile boolean stopping;
+  private boolean commitVotes;
 
   /**
    * Creates a demo.
@@ -48,6 +49,11 @@ public final class Demo {
     this.bin = bin;
     this.files = new DemoFiles(state);
     this.out = out;
+  }
+
+  /** Makes the sequencers move the network to protocol version 2 and cast commit votes. */
+  public void useCommitVotes() {
+    commitVotes = true;
   }
 
   /**
@@ -191,18 +197,21 @@ public final class Demo {
   }
 
   private void start(String program, int number, int base, Path storage) {
-    start(
-        program + "-" + number,
-        base + number,
-        List.of(
-            "--port",
-            "" + (base + number),
-            "--host",
-            "localhost",
-            "--cdn-url",
-            "tcp://localhost:" + base,
-            "--storage",
-            storage.toString()));
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "--port",
+                "" + (base + number),
+                "--host",
+                "localhost",
+                "--cdn-url",
+                "tcp://localhost:" + base,
+                "--storage",
+                storage.toString()));
+    if (commitVotes) {
+      arguments.addAll(List.of("--protocol-version=2", "--commit-votes=true"));
+    }
+    start(program + "-" + number, base + number, arguments);
   }
 
   private void start(String name, int port, List<String> arguments) {

@@ -5,6 +5,7 @@ import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.transport.cdn.internal.server.FrameMemory;
 import io.hotshot4j.transport.cdn.internal.server.RelayServer;
 import io.hotshot4j.transport.cdn.internal.server.ServerStatus;
@@ -46,10 +47,11 @@ public final class CdnServer implements AutoCloseable {
     return new Builder(options, Trust.of(verifier));
   }
 
-  /** Configures how a server verifies the ends of epochs. Not thread-safe. */
+  /** Configures a server beyond its options. Not thread-safe. */
   public static final class Builder {
     private final CdnServerOptions options;
     private Trust trust;
+    private int protocolVersion = SigningDomain.PROTOCOL_VERSION;
 
     private Builder(CdnServerOptions options, Trust trust) {
       this.options = options;
@@ -78,13 +80,27 @@ public final class CdnServer implements AutoCloseable {
     }
 
     /**
+     * Sets the protocol version of the genesis, if this server creates it (default 1).
+     *
+     * @throws IllegalArgumentException unless the version is 1 or 2
+     */
+    public Builder protocolVersion(int version) {
+      if (version < SigningDomain.PROTOCOL_VERSION
+          || version > SigningDomain.COMMIT_VOTES_VERSION) {
+        throw new IllegalArgumentException("protocol version must be 1 or 2, not " + version);
+      }
+      protocolVersion = version;
+      return this;
+    }
+
+    /**
      * Starts the server and returns once clients can connect.
      *
      * @throws IOException if the port cannot be bound; the message names the port and the cause
      */
     public CdnServer start() throws IOException {
       long frameBytes = FRAME_BYTES + options.nodes() * FrameMemory.BYTES_PER_MEMBER;
-      return new CdnServer(RelayServer.start(options.settings(), trust, frameBytes));
+      return new CdnServer(RelayServer.start(options.settings(protocolVersion), trust, frameBytes));
     }
   }
 

@@ -4,6 +4,7 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.transport.cdn.internal.server.ServerSettings;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -246,6 +247,10 @@ public record CdnServerOptions(
   }
 
   ServerSettings settings() {
+    return settings(SigningDomain.PROTOCOL_VERSION);
+  }
+
+  ServerSettings settings(int protocolVersion) {
     return new ServerSettings(
         address,
         port,
@@ -254,6 +259,7 @@ public record CdnServerOptions(
         timing,
         maxTransactions,
         availability,
+        protocolVersion,
         genesis,
         application::of,
         queues.with(timeouts),

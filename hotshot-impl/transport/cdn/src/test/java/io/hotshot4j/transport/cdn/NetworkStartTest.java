@@ -69,6 +69,18 @@ class NetworkStartTest extends CdnTestBase {
   }
 
   @Test
+  void aNewNetworkCanStartInVersion2() throws IOException {
+    CdnServer.Builder builder =
+        CdnServer.builder(
+            CdnServerOptions.of(0, 1).withStartDelay(Duration.ZERO).withTimeouts(Node.QUICK),
+            Ed25519.verifier());
+    assertThrows(IllegalArgumentException.class, () -> builder.protocolVersion(0));
+    assertThrows(IllegalArgumentException.class, () -> builder.protocolVersion(3));
+    CdnServer server = closing(builder.protocolVersion(2).start());
+    assertEquals(2, node(1, server).network().genesis().protocolVersion());
+  }
+
+  @Test
   void doesNotStartBeforeTheDelayIsOver() {
     CdnServer server = server(1, options -> options.withStartDelay(Duration.ofHours(1)));
     Node node = node(1, server);

@@ -32,6 +32,7 @@ final class Founding {
   private final int nodes;
   private final int maxTransactions;
   private final Availability availability;
+  private final int protocolVersion;
   private final BiFunction<Committee, List<Bytes>, Bytes> application;
   private final Map<PublicKey, Registrant> present = new LinkedHashMap<>();
   private final Map<PublicKey, Hash> founders = new HashMap<>();
@@ -43,6 +44,7 @@ final class Founding {
       int nodes,
       int maxTransactions,
       Availability availability,
+      int protocolVersion,
       Optional<Genesis> fixed,
       BiFunction<Committee, List<Bytes>, Bytes> application,
       Trust trust) {
@@ -51,6 +53,7 @@ final class Founding {
     this.nodes = nodes;
     this.maxTransactions = maxTransactions;
     this.availability = availability;
+    this.protocolVersion = protocolVersion;
     this.chain = fixed.map(genesis -> Chain.of(genesis, trust)).orElse(null);
   }
 
@@ -236,6 +239,7 @@ final class Founding {
         Genesis.of(committee)
             .withApplication(application.apply(committee, data))
             .withChainId(chainId)
+            .withProtocolVersion(protocolVersion)
             .withMaxTransactions(maxTransactions)
             .withAvailability(availability);
     chain = Chain.of(founded, trust);

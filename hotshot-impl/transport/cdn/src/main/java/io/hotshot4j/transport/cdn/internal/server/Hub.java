@@ -82,6 +82,7 @@ final class Hub {
             options.nodes(),
             options.maxTransactions(),
             options.availability(),
+            options.protocolVersion(),
             options.genesis(),
             options.application(),
             trust);

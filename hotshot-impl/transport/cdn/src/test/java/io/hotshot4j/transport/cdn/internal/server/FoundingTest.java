@@ -29,7 +29,8 @@ class FoundingTest {
   private static final Trust TRUST = Trust.of(Ed25519.verifier());
 
   private final Founding founding =
-      new Founding(3, 500, Availability.ALL, Optional.empty(), ApplicationGenesis.NONE::of, TRUST);
+      new Founding(
+          3, 500, Availability.ALL, 1, Optional.empty(), ApplicationGenesis.NONE::of, TRUST);
 
   private static PublicKey key(int id) {
     return new PublicKey(Bytes.copyOf(new byte[] {(byte) id}));
@@ -78,7 +79,7 @@ class FoundingTest {
   void aFoundedNetworkKeepsPayloadsAvailableAsTheServerWasTold() {
     Availability two = Availability.committee(2);
     Founding dispersed =
-        new Founding(3, 500, two, Optional.empty(), ApplicationGenesis.NONE::of, TRUST);
+        new Founding(3, 500, two, 1, Optional.empty(), ApplicationGenesis.NONE::of, TRUST);
     for (int id = 1; id <= 3; id++) {
       dispersed.join(fresh(id));
     }
@@ -245,7 +246,7 @@ class FoundingTest {
     Genesis fixed = genesisOf(1, 2, 3);
     Founding production =
         new Founding(
-            3, 500, Availability.ALL, Optional.of(fixed), ApplicationGenesis.NONE::of, TRUST);
+            3, 500, Availability.ALL, 1, Optional.of(fixed), ApplicationGenesis.NONE::of, TRUST);
     for (int id : List.of(1, 9, 2)) {
       assertEquals(Optional.empty(), production.objection(fresh(id)));
       production.join(fresh(id));
@@ -266,7 +267,7 @@ class FoundingTest {
     Genesis fixed = genesisOf(1, 2, 3);
     Founding production =
         new Founding(
-            3, 500, Availability.ALL, Optional.of(fixed), ApplicationGenesis.NONE::of, TRUST);
+            3, 500, Availability.ALL, 1, Optional.of(fixed), ApplicationGenesis.NONE::of, TRUST);
     production.join(restarted(9, fixed));
     assertFalse(production.start(true), "an observer's word is not enough");
     production.join(fresh(1));
@@ -294,6 +295,7 @@ class FoundingTest {
             2,
             500,
             Availability.ALL,
+            1,
             Optional.empty(),
             (committee, data) ->
                 Bytes.ofUtf8(

@@ -1,0 +1,15 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.examples.common.cli.Converters;
+import picocli.CommandLine.ITypeConverter;
+
+/** Parses a protocol version that a genesis may name. */
+public final class GenesisVersion implements ITypeConverter<Integer> {
+  @Override
+  public Integer convert(String value) {
+    return (int)
+        Converters.number(
+            value, SigningDomain.PROTOCOL_VERSION, SigningDomain.COMMIT_VOTES_VERSION);
+  }
+}
