@@ -50,7 +50,8 @@ public final class MemberChangesProgram extends ScenarioProgram {
       names = "--longest-pause",
       defaultValue = "2",
       paramLabel = "SECONDS",
-      description = "For 'replace': the longest allowed time between two decisions. [default: 2]")
+      description =
+          "For 'replace' and 'version': the longest allowed time between two decisions. [default: 2]")
   private int longestPause;
 
   @Option(

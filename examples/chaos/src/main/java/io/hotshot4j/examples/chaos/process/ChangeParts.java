@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 /** The parts that scenarios with changes of members are made of. Each reports its figures. */
 final class ChangeParts {
   static final String RETAIN = "--retain=1000000";
-  static final String VERSION_2 = "--protocol-version=2";
 
   /**
    * The height of the first snapshot of a node with {@code --retain}, and the distance to the next.
@@ -60,39 +59,6 @@ final class ChangeParts {
                 Row.seconds(took),
                 network.epoch(added.get(0)),
                 network.members()));
-  }
-
-  /** Restarts one member after the other with version 2 allowed. */
-  void raiseVersion() {
-    for (int node : network.members()) {
-      int version = network.status(node).path("protocol_version").intValue();
-      if (version != 1) {
-        throw new ScenarioException(
-            "the version is " + version + " before node " + node + " allows it");
-      }
-      network.load.withdraw(node);
-      network.processes.sequencer(node).stop();
-      network.configure(node, VERSION_2);
-      network.launch(List.of(node));
-      network.awaitReady(List.of(node));
-      network.awaitDecision(node);
-      report.line("node " + node + " allows version 2");
-    }
-    awaitVersion2();
-  }
-
-  /** Waits until every node runs version 2, and has {@code verify} check a block of it. */
-  void awaitVersion2() {
-    for (int node : network.running()) {
-      network.awaitStatus(
-          node, "runs version 2", status -> status.path("protocol_version").intValue() == 2);
-    }
-    int node = network.members().get(0);
-    long first = network.status(node).path("first_height").longValue();
-    network.awaitDecision(node);
-    report.line(
-        "version 2 is in force from height %s, in epoch %s".formatted(first, network.epoch(node)));
-    new Followers(network, report).verify(node, List.of(first));
   }
 
   /**

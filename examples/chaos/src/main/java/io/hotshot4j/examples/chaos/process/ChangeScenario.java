@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public enum ChangeScenario {
   REPLACE("4 members, then 7, then 4 without a founder; then a key is replaced"),
   KILLS("kill -9 of one member, and of all, at each step of a boundary"),
-  VERSION("members restart one at a time and raise the protocol version"),
+  VERSION("members move to version 2 with commit votes; then kill -9 of one and of all"),
   CATCH_UP("a member is offline for 10 epochs; new nodes and clients follow; always --quick");
 
   private static final int EPOCHS_OFFLINE = 10;
@@ -58,7 +58,7 @@ public enum ChangeScenario {
           parts.replaceKey();
         }
         case KILLS -> kills(new BoundaryKills(network, report), steps, report);
-        case VERSION -> parts.raiseVersion();
+        case VERSION -> new VersionSwitch(network, report).run();
         case CATCH_UP -> catchUp(network, parts, report);
       }
       report.line(network.check());

@@ -62,7 +62,7 @@ final class ChangingNetwork extends LoadedNetwork {
   void start() {
     members.addAll(processes.members());
     members.forEach(this::connectGate);
-    processes.cdn().start(Commands.ENVIRONMENT);
+    processes.cdn().start();
     start(setup.seed(), setup.rate());
   }
 

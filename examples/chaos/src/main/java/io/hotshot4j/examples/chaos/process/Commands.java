@@ -8,16 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /** Runs the operator's commands through their launchers, with their output in numbered files. */
 final class Commands implements AutoCloseable {
-  /** Lets every program accept protocol version 2, which exists only in tests. */
-  static final Map<String, String> ENVIRONMENT =
-      Map.of("HOTSHOT4J_JAVA_OPTS", Program.JAVA_OPTIONS + " -Dhotshot4j.test.protocolVersion=2");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -76,7 +72,7 @@ final class Commands implements AutoCloseable {
             Optional.of(output),
             command);
     started.add(program);
-    program.start(ENVIRONMENT);
+    program.start();
     return new Run(program, output);
   }
 

@@ -49,7 +49,7 @@ class LoadedNetwork implements AutoCloseable {
 
   /** Starts the processes of nodes and returns at once. */
   void launch(Collection<Integer> nodes) {
-    nodes.forEach(node -> processes.sequencer(node).start(Commands.ENVIRONMENT));
+    nodes.forEach(node -> processes.sequencer(node).start());
     running.addAll(nodes);
   }
 

@@ -40,6 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1800)
 @Tag("slow")
 class AlertsTest {
+  /** Lets a program accept a protocol version that exists only in tests. */
+  private static final Map<String, String> WITH_VERSION_3 =
+      Map.of("HOTSHOT4J_JAVA_OPTS", Program.JAVA_OPTIONS + " -Dhotshot4j.test.protocolVersion=3");
+
   private static final int PACE = Integer.getInteger("alerts.pace", 20);
   private static final int MEMBERS = 4;
 
@@ -75,7 +79,7 @@ class AlertsTest {
     disk = new SmallDisk(directory.resolve("small"));
     observer = observer("observer", network.cdnPort(), directory.resolve("small"));
     open.add(observer::stopIfAlive);
-    network.start(Commands.ENVIRONMENT);
+    network.start(WITH_VERSION_3);
     observer.start(); // Not sooner: the first four that connect are the members.
     NodeApi api = new NodeApi(HttpClient.newHttpClient(), MEMBERS + 1, observerPort);
     Eventually.until("the observer is ready", api::isReady);
@@ -214,8 +218,8 @@ class AlertsTest {
   }
 
   private void restartWithNextVersion(int node) {
-    network.configure(node, List.of(ChangeParts.VERSION_2));
-    network.sequencer(node).start(Commands.ENVIRONMENT);
+    network.configure(node, List.of("--protocol-version=3"));
+    network.sequencer(node).start(WITH_VERSION_3);
   }
 
   @Test

@@ -41,8 +41,11 @@ class MemberChangesTest {
       new Followers(network, figures).client(1);
       network.retire(List.of(1));
 
-      kills.run(BoundaryStep.CERTIFIED, true, ChangeParts.VERSION_2);
-      parts.awaitVersion2();
+      kills.run(BoundaryStep.CERTIFIED, true, VersionSwitch.VERSION_2, VersionSwitch.COMMIT_VOTES);
+      VersionSwitch version = new VersionSwitch(network, figures);
+      long first = version.awaitVersion2();
+      version.requireCommitVotes("after the switch");
+      new Followers(network, figures).verify(network.members().get(0), List.of(first));
       figures.line(network.check());
     }
     assertEquals(List.of(), figures.faults());
