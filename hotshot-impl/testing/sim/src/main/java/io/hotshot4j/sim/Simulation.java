@@ -15,6 +15,7 @@ import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.sim.net.SimNetwork;
+import io.hotshot4j.sim.plan.FaultKind;
 import io.hotshot4j.sim.plan.FaultPlan;
 import io.hotshot4j.sim.plan.Role;
 import io.hotshot4j.sim.plan.Scenario;
@@ -29,6 +30,7 @@ import io.hotshot4j.sim.world.World;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -134,7 +136,8 @@ public final class Simulation {
     Genesis genesis =
         Genesis.of(Committee.of(members))
             .withChainId(keys.below(1_000))
-            .withAvailability(scenario.availability);
+            .withAvailability(scenario.availability)
+            .withProtocolVersion(config.protocolVersion());
     if (config.seed() % 3 == 0) {
       // Then a block of two transactions is load enough for the next leader to send its payload.
       genesis = genesis.withMaxTransactions(SimPool.PER_BLOCK);
@@ -282,6 +285,8 @@ public final class Simulation {
   }
 
   private SimReport report(Optional<Violation> violation) {
+    Map<FaultKind, Long> counts = plan.injected();
+    counts.put(FaultKind.COMMIT_DECISION, world.checkers.decidedByCommitVotes());
     return new SimReport(
         config,
         violation,
@@ -292,7 +297,7 @@ public final class Simulation {
         world.checkers.agreement.height(),
         world.checkers.delivery.decidedTransactions(),
         world.payloadsAhead,
-        plan.injected(),
+        counts,
         plan.struck(),
         scenario + "; faults: " + plan);
   }

@@ -27,7 +27,8 @@ class CanaryTest {
   }
 
   private static boolean kills(Mutant mutant, int seed) {
-    SimConfig config = config(mutant, seed).with(mutant);
+    SimConfig config =
+        config(mutant, seed).with(mutant).withProtocolVersion(mutant.isAboutCommitVotes() ? 2 : 1);
     Optional<Violation> violation = Simulation.run(config).violation();
     violation.ifPresent(
         found -> System.out.printf("%s: seed %d, caught by %s%n", mutant, seed, found.checker()));

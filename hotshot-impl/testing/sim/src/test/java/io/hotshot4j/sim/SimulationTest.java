@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * Sound replicas under everything that can go wrong, on networks of 1 to 18 members. The fast tier
  * runs the first seeds; the slow tier runs the rest up to {@code -Dsim.seeds=...}, and as many
  * fresh ones. Members change in a third of the fresh seeds, and in a few fixed ones that have every
- * kind of fault at a boundary.
+ * kind of fault at a boundary. Three fresh seeds in seven start with protocol version 2.
  */
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("sim.seeds", 120);
@@ -107,6 +107,37 @@ class SimulationTest {
           report::summary);
     }
     assertEquals(traces(reports), traces(Runs.inParallel(configs, THREADS, report -> {})));
+  }
+
+  /** One network switches to version 2, and the other starts with it. */
+  @Test
+  void commitVotesDecideUnderEveryAttackOnThem() throws InterruptedException, IOException {
+    List<SimConfig> configs =
+        List.of(
+            SimConfig.swarmWithChanges(10),
+            SimConfig.swarm(24).withViews(30).withProtocolVersion(2));
+    Tally tally = new Tally();
+    List<SimReport> reports = Runs.inParallel(configs, THREADS, tally::add);
+    failOnViolation(reports);
+    for (SimReport report : reports) {
+      assertTrue(report.faults().getOrDefault(FaultKind.COMMIT_DECISION, 0L) > 0, report::summary);
+    }
+    tally
+        .faults()
+        .forEach(
+            (kind, count) -> assertTrue(count > 0 || !kind.isAboutCommitVotes(), "no " + kind));
+    assertReproducible(reports);
+  }
+
+  @Test
+  void theRestrictionCarriesTheProtocolVersion() {
+    SimConfig plain = SimConfig.of(1, 4);
+    SimConfig second = plain.withProtocolVersion(2);
+    assertEquals(1, plain.protocolVersion());
+    assertEquals(
+        2, plain.with(Restriction.parse(second.restriction().toString())).protocolVersion());
+    assertEquals(1, second.withProtocolVersion(1).protocolVersion());
+    assertThrows(IllegalArgumentException.class, () -> plain.withProtocolVersion(3));
   }
 
   /** The replay command and the file of a failing run know only the restriction. */

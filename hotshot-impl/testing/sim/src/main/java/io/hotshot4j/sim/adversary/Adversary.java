@@ -2,6 +2,7 @@ package io.hotshot4j.sim.adversary;
 
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.internal.MessageEpoch;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.sim.kit.Dice;
@@ -31,7 +32,7 @@ public final class Adversary {
   private boolean stopped;
 
   /** The adversary's part in one epoch. */
-  private record Front(Campaign campaign, Saboteur saboteur) {}
+  private record Front(Campaign campaign, Saboteur saboteur, CommitAttacks commits) {}
 
   public Adversary(World world, SimNetwork network, Cluster cluster, Dice dice) {
     this.world = world;
@@ -54,8 +55,8 @@ public final class Adversary {
         membership.epoch(),
         new Front(
             campaign,
-            new Saboteur(
-                world, membership, network, cluster, campaign.knowledge(), previous, dice)));
+            new Saboteur(world, membership, network, cluster, campaign.knowledge(), previous, dice),
+            new CommitAttacks(world, membership, network, campaign.knowledge())));
   }
 
   public void stop() {
@@ -67,6 +68,7 @@ public final class Adversary {
   public void tick() {
     if (!stopped) {
       fronts.values().forEach(front -> front.campaign().tick(front.saboteur()));
+      fronts.lastEntry().getValue().commits().tick();
       world.time.after(campaign(Epoch.FIRST).span(0.02, 0.3), this::tick);
     }
   }
@@ -74,7 +76,9 @@ public final class Adversary {
   /** Observes a message from an honest node, whatever its recipient. */
   public void overhear(int from, Message message) {
     if (!stopped) {
-      campaign(epochOf(from, message)).overhear(from, message);
+      Front front = front(epochOf(from, message));
+      front.campaign().overhear(from, message);
+      front.commits().overhear(from, message);
     }
   }
 
@@ -98,7 +102,11 @@ public final class Adversary {
     return new Mouth() {
       @Override
       public void broadcast(Message message) {
-        mouth.apply(message).broadcast(message);
+        if (message instanceof CommitVote vote) {
+          front(vote.epoch()).commits().cast(world.nodes.get(node), vote.view(), vote.leaf());
+        } else {
+          mouth.apply(message).broadcast(message);
+        }
       }
 
       @Override
@@ -115,6 +123,10 @@ public final class Adversary {
   }
 
   private Campaign campaign(Epoch epoch) {
-    return Objects.requireNonNull(fronts.get(epoch)).campaign();
+    return front(epoch).campaign();
+  }
+
+  private Front front(Epoch epoch) {
+    return Objects.requireNonNull(fronts.get(epoch));
   }
 }

@@ -126,7 +126,7 @@ final class Knowledge {
         .sum();
   }
 
-  private static SignerSet signers(SortedMap<Integer, Signature> signatures) {
+  static SignerSet signers(SortedMap<Integer, Signature> signatures) {
     return SignerSet.of(signatures.keySet().stream().mapToInt(Integer::intValue).toArray());
   }
 

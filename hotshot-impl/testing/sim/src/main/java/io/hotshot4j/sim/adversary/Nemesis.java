@@ -1,5 +1,6 @@
 package io.hotshot4j.sim.adversary;
 
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Proposal;
@@ -82,7 +83,8 @@ public final class Nemesis {
       later(lasting(1, 5), () -> network.slowDown(victim.index, 0));
     }
     if (plan.strikes(FaultKind.SELECTIVE_LOSS, 0.6, dice)) {
-      network.filter(victim.index, dice.pick(KINDS));
+      boolean commitVotes = world.latest().domain().hasCommitVotes() && dice.chance(0.2);
+      network.filter(victim.index, commitVotes ? CommitVote.class : dice.pick(KINDS));
       later(lasting(0.2, 3), () -> network.filter(-1, Vote.class));
     }
     if (plan.strikes(FaultKind.SLOW_DISK, 0.3, dice)) {

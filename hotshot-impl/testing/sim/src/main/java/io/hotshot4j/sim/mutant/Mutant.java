@@ -132,16 +132,55 @@ public enum Mutant {
   /** Takes itself for a member that has signed nothing once it has caught up to a later epoch. */
   CLEAN_BY_CATCHING_UP,
   /** Asks only the members of its own epoch for blocks, although they may have left. */
-  ASKS_ONLY_FORMER_MEMBERS;
+  ASKS_ONLY_FORMER_MEMBERS,
+
+  // ---------------------------------------------------------------- in protocol version 2
+
+  /** Casts a commit vote for an ending block. */
+  COMMIT_VOTE_FOR_ENDING_BLOCK,
+  /** Casts a commit vote in a view in which it has timed out. */
+  COMMIT_VOTE_AFTER_TIMEOUT,
+  /** Casts a commit vote after it has timed out in a later view. */
+  COMMIT_VOTE_AFTER_LATER_TIMEOUT,
+  /** Casts a commit vote along with its vote, before the block is certified. */
+  COMMIT_VOTE_WITHOUT_CERTIFICATE,
+  /** Casts a commit vote at or below its signing floor. */
+  COMMIT_VOTE_BELOW_FLOOR,
+  /** Sends a commit vote before its lock is durable. */
+  COMMIT_VOTE_BEFORE_DURABLE,
+  /** Does not verify the signature of a commit vote. */
+  COMMIT_VOTE_SIGNATURE_UNCHECKED,
+  /** Accepts a quorum certificate in place of a commit certificate. */
+  QC_AS_COMMIT_CERTIFICATE;
 
   /** Returns whether the defect has an effect only with dispersed payloads. */
   public boolean isAboutDispersal() {
-    return compareTo(SHARE_UNCHECKED) >= 0 && !isAboutEpochs();
+    return compareTo(SHARE_UNCHECKED) >= 0 && compareTo(END_UNCHECKED) < 0;
   }
 
   /** Returns whether the defect has an effect only if members change. */
   public boolean isAboutEpochs() {
-    return compareTo(END_UNCHECKED) >= 0;
+    return compareTo(END_UNCHECKED) >= 0 && compareTo(COMMIT_VOTE_FOR_ENDING_BLOCK) <= 0;
+  }
+
+  /** Returns whether the defect has an effect only in protocol version 2. */
+  public boolean isAboutCommitVotes() {
+    return compareTo(COMMIT_VOTE_FOR_ENDING_BLOCK) >= 0;
+  }
+
+  /** Returns a copy of the rules with which a member that has this defect casts commit votes. */
+  public Ruleset withCommitVotes(Ruleset rules) {
+    return breaksCommitVoteRule()
+        ? new Ruleset(
+            rules.voting(),
+            new MutantCommitRule(this, rules.commit()),
+            rules.restart(),
+            rules.thresholds())
+        : rules.withCommitVotes();
+  }
+
+  private boolean breaksCommitVoteRule() {
+    return isAboutCommitVotes() && compareTo(COMMIT_VOTE_BELOW_FLOOR) <= 0;
   }
 
   public Ruleset rules(Committee committee) {
@@ -308,7 +347,7 @@ public enum Mutant {
 
   /** Returns whether the safety guard in front of the signing key is disabled too. */
   public boolean isUnguarded() {
-    return this == VOTE_AFTER_TIMEOUT || this == VOTE_TWICE;
+    return this == VOTE_AFTER_TIMEOUT || this == VOTE_TWICE || breaksCommitVoteRule();
   }
 
   private static Ruleset withAvailability(Ruleset sound, AvailabilityRule by) {

@@ -36,6 +36,7 @@ public final class MutantCrypto<C extends Verifier & QuorumScheme>
     }
     return switch (mutant) {
       case VOTE_SIGNATURE_UNCHECKED -> statement.type() == StatementType.VOTE;
+      case COMMIT_VOTE_SIGNATURE_UNCHECKED -> statement.type() == StatementType.COMMIT;
       case LEADER_UNCHECKED ->
           statement.type() == StatementType.PROPOSAL
               && committee.members().stream()
@@ -43,6 +44,11 @@ public final class MutantCrypto<C extends Verifier & QuorumScheme>
       case CHAIN_ID_DROPPED -> sound.verify(key, abroad(statement), signature);
       default -> false;
     };
+  }
+
+  private static Statement asVote(Statement commit) {
+    return new Statement(
+        commit.domain(), StatementType.VOTE, commit.epoch(), commit.view(), commit.body());
   }
 
   private Statement abroad(Statement statement) {
@@ -65,6 +71,9 @@ public final class MutantCrypto<C extends Verifier & QuorumScheme>
   public boolean verify(Committee members, Statement statement, SignerSet signers, Bytes proof) {
     return sound.verify(members, statement, signers, proof)
         || mutant == Mutant.CERTIFICATE_PROOF_UNCHECKED
+        || mutant == Mutant.QC_AS_COMMIT_CERTIFICATE
+            && statement.type() == StatementType.COMMIT
+            && sound.verify(members, asVote(statement), signers, proof)
         || mutant == Mutant.CHAIN_ID_DROPPED
             && sound.verify(members, abroad(statement), signers, proof);
   }

@@ -167,10 +167,37 @@ public enum FaultKind {
   /** A Byzantine member knows the end of an epoch and sends it to one node at most. */
   WITHHELD_END,
   /** A Byzantine member sends an end whose block is not final. */
-  FORGED_END;
+  FORGED_END,
+
+  // ---------------------------------------------------------------- in protocol version 2
+
+  /**
+   * The genesis names version 2. This occurs only {@linkplain SimConfig#withProtocolVersion on
+   * request}.
+   */
+  VERSION_2_GENESIS,
+  /** An honest node decides a block by a commit certificate. This is counted, not injected. */
+  COMMIT_DECISION,
+  /** A replica starts with commit votes turned off. */
+  COMMIT_VOTES_OFF,
+  /** A Byzantine member withholds its commit vote. */
+  WITHHELD_COMMIT_VOTE,
+  /** A Byzantine member sends its commit vote to only some nodes. */
+  SPLIT_COMMIT_VOTE,
+  /** A Byzantine member sends commit votes for two leaves of one view. */
+  CONFLICTING_COMMIT_VOTE,
+  /** A Byzantine member forges a commit vote, or passes one kind of vote off as the other. */
+  FORGED_COMMIT_VOTE,
+  /** A Byzantine member forms a commit certificate and shows it to one node. */
+  PRIVATE_COMMIT_PROOF,
+  /** A Byzantine member passes one form of commit proof off as the other. */
+  SWAPPED_PROOF_FORM;
 
   /** Returns whether this fault requires a member that counts as Byzantine. */
   public boolean isByzantine() {
+    if (isAboutCommitVotes()) {
+      return compareTo(WITHHELD_COMMIT_VOTE) >= 0;
+    }
     return isAboutEpochs()
         ? compareTo(OLD_EPOCH_REPLAY) >= 0
         : compareTo(LYING_SYNC) >= 0 && this != STUCK_PRESENCE && this != WIPED_DISK;
@@ -178,6 +205,11 @@ public enum FaultKind {
 
   /** Returns whether this kind occurs only in a run that changes members. */
   public boolean isAboutEpochs() {
-    return compareTo(EPOCH_END) >= 0;
+    return compareTo(EPOCH_END) >= 0 && !isAboutCommitVotes();
+  }
+
+  /** Returns whether this kind occurs only in a run that reaches protocol version 2. */
+  public boolean isAboutCommitVotes() {
+    return compareTo(VERSION_2_GENESIS) >= 0;
   }
 }

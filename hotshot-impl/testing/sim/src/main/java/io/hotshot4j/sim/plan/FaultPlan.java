@@ -20,7 +20,7 @@ public final class FaultPlan {
     this.restriction = restriction;
     List<Long> changes = restriction.changes();
     for (FaultKind kind : FaultKind.values()) {
-      boolean on = dice.chance(0.5) && !(kind.isAboutEpochs() && changes.isEmpty());
+      boolean on = dice.chance(0.5) && isDrawn(kind, restriction);
       double unit = dice.unit();
       // A network that loses nearly everything shows little; an adversary may be as busy as it can.
       double intensity = kind.isByzantine() ? 0.3 + 0.7 * unit : 0.1 + 0.9 * unit * unit;
@@ -28,10 +28,23 @@ public final class FaultPlan {
       injected.put(kind, 0L);
       struck.put(kind, 0L);
     }
+    if (restriction.startsWithVersion2()) {
+      intensities.put(FaultKind.VERSION_2_GENESIS, 1.0);
+      struck.put(FaultKind.VERSION_2_GENESIS, 1L);
+      count(FaultKind.VERSION_2_GENESIS);
+    }
     if (!changes.isEmpty()) {
       intensities.put(FaultKind.EPOCH_END, 1.0);
       struck.put(FaultKind.EPOCH_END, changes.get(changes.size() - 1));
     }
+  }
+
+  private static boolean isDrawn(FaultKind kind, Restriction restriction) {
+    if (kind == FaultKind.VERSION_2_GENESIS || kind == FaultKind.COMMIT_DECISION) {
+      return false;
+    }
+    return !restriction.changes().isEmpty()
+        || (kind.isAboutCommitVotes() ? restriction.startsWithVersion2() : !kind.isAboutEpochs());
   }
 
   /** Returns the intensity of a kind, from 0 (disabled) to 1. */

@@ -13,7 +13,8 @@ import java.util.TreeSet;
  *
  * @param off the kinds that are disabled entirely
  * @param kept for each listed kind, the occurrences that are injected, numbered from 1; other kinds
- *     are not restricted, except that {@link FaultKind#EPOCH_END} occurs only if it is listed
+ *     are not restricted, except that {@link FaultKind#EPOCH_END} and {@link
+ *     FaultKind#VERSION_2_GENESIS} occur only if they are listed
  */
 public record Restriction(Set<FaultKind> off, Map<FaultKind, Set<Long>> kept) {
   /** The restriction that suppresses nothing. */
@@ -32,6 +33,11 @@ public record Restriction(Set<FaultKind> off, Map<FaultKind, Set<Long>> kept) {
     return off.contains(FaultKind.EPOCH_END)
         ? List.of()
         : kept.getOrDefault(FaultKind.EPOCH_END, Set.of()).stream().sorted().toList();
+  }
+
+  boolean startsWithVersion2() {
+    return !off.contains(FaultKind.VERSION_2_GENESIS)
+        && !kept.getOrDefault(FaultKind.VERSION_2_GENESIS, Set.of()).isEmpty();
   }
 
   boolean allows(FaultKind kind, long ordinal) {

@@ -3,6 +3,7 @@ package io.hotshot4j.sim.plan;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.mutant.Mutant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -103,5 +104,27 @@ public record SimConfig(
         restriction.keeping(
             FaultKind.EPOCH_END,
             LongStream.rangeClosed(1, count).boxed().collect(Collectors.toSet())));
+  }
+
+  /**
+   * Returns a copy whose genesis names this protocol version. The version is part of the {@link
+   * #restriction}, as {@link FaultKind#VERSION_2_GENESIS}, so set the restriction first.
+   *
+   * @throws IllegalArgumentException unless the version is 1 or 2
+   */
+  public SimConfig withProtocolVersion(int version) {
+    if (version != 1 && version != 2) {
+      throw new IllegalArgumentException(
+          "the protocol version is " + version + "; it must be 1 or 2");
+    }
+    return version == protocolVersion()
+        ? this
+        : with(
+            restriction.keeping(FaultKind.VERSION_2_GENESIS, version == 2 ? Set.of(1L) : Set.of()));
+  }
+
+  /** Returns the protocol version of the first epoch. The default is 1. */
+  public int protocolVersion() {
+    return restriction.startsWithVersion2() ? 2 : 1;
   }
 }

@@ -1,7 +1,6 @@
 package io.hotshot4j.sim.plan;
 
 import io.hotshot4j.api.types.Availability;
-import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.sim.kit.Dice;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,7 +56,7 @@ final class Succession {
         new Term(
             IntStream.range(0, config.nodes()).boxed().toList(),
             Arrays.stream(founders.stakes).boxed().toList(),
-            SigningDomain.PROTOCOL_VERSION,
+            config.protocolVersion(),
             0));
     List<Long> changes = config.restriction().changes();
     if (observer && !changes.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.hotshot4j.sim.rounds;
 
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
@@ -30,6 +31,9 @@ final class Letter {
       return proposal.view().value();
     }
     if (message instanceof Vote vote) {
+      return vote.view().value();
+    }
+    if (message instanceof CommitVote vote) {
       return vote.view().value();
     }
     if (message instanceof Timeout timeout) {

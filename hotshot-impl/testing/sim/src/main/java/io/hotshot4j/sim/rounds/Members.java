@@ -29,6 +29,11 @@ public record Members(Genesis genesis, FakeCrypto crypto) {
     return new Members(Genesis.of(Committee.ofEqualStake(keys)), crypto);
   }
 
+  /** Returns the same members in a network of this protocol version, 1 or 2. */
+  public Members withProtocolVersion(int version) {
+    return new Members(genesis.withProtocolVersion(version), crypto);
+  }
+
   /** Returns the number of members. */
   public int size() {
     return genesis.committee().size();

@@ -1,6 +1,7 @@
 package io.hotshot4j.sim.rounds;
 
 import io.hotshot4j.core.Recipients;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
@@ -78,6 +79,7 @@ final class Post {
     Letter letter = parcel.letter();
     return round.connects(letter.from.index(), parcel.to().index())
         && !(letter.message instanceof Vote && round.mutes(letter.from.index()))
+        && !(letter.message instanceof CommitVote && round.mutes(parcel.to().index()))
         && !(letter.message instanceof Timeout && round.timeoutsLost());
   }
 }

@@ -4,7 +4,7 @@ package io.hotshot4j.sim.rounds;
  * The faults of one round. Sets of seats are bit masks, with seat 0 in the lowest bit.
  *
  * @param farSide the seats that are partitioned from the others; 0 for no partition
- * @param muted the seats whose votes are lost
+ * @param muted the seats whose votes are lost, and which receive no commit votes
  * @param hasty the seats that time out before any message of this round arrives
  * @param timeoutsLost whether all timeouts are lost
  * @param stale whether Byzantine leaders extend the certificate below the highest they know

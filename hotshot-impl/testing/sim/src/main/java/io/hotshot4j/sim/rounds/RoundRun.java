@@ -47,7 +47,7 @@ public final class RoundRun {
     this.script = script;
     this.watch = watch;
     Genesis genesis = members.genesis();
-    rules = mutant.rules(genesis.committee());
+    rules = mutant.withCommitVotes(mutant.rules(genesis.committee()));
     leaders = Members.leaders(script);
     CertificateVerifier certificates =
         new CertificateVerifier(genesis, rules.thresholds(), members.crypto());

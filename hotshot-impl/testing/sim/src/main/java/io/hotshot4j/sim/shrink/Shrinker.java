@@ -68,7 +68,8 @@ public final class Shrinker {
   }
 
   private static long faults(SimReport report) {
-    return report.faults().values().stream().mapToLong(Long::longValue).sum();
+    return report.faults().values().stream().mapToLong(Long::longValue).sum()
+        - report.faults().getOrDefault(FaultKind.COMMIT_DECISION, 0L);
   }
 
   private boolean fails(SimConfig smaller) {
@@ -87,7 +88,7 @@ public final class Shrinker {
 
   private void dropKinds() {
     for (FaultKind kind : FaultKind.values()) {
-      if (best.faults().getOrDefault(kind, 0L) > 0) {
+      if (kind != FaultKind.COMMIT_DECISION && best.faults().getOrDefault(kind, 0L) > 0) {
         fails(best.config().with(best.config().restriction().without(kind)));
       }
     }

@@ -1,5 +1,6 @@
 package io.hotshot4j.sim.twins;
 
+import io.hotshot4j.sim.check.Checkers;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.mutant.Mutant;
 import io.hotshot4j.sim.rounds.Checked;
@@ -17,6 +18,7 @@ public final class Twins {
   private final Mutant mutant;
   private final Map<Sight, Long> sights = new EnumMap<>(Sight.class);
   private long scenarios;
+  private long decidedByCommitVotes;
 
   /** Creates a runner whose replicas have the given defect, or none. */
   public Twins(Members members, Mutant mutant) {
@@ -28,8 +30,9 @@ public final class Twins {
   public Optional<Violation> run(TwinsScenario scenario) {
     scenarios++;
     try {
-      Watch checked = new Checked(members.checkers(scenario.twins(), new TwinsScript(scenario)));
-      RoundRun run = play(scenario, checked);
+      Checkers checkers = members.checkers(scenario.twins(), new TwinsScript(scenario));
+      RoundRun run = play(scenario, new Checked(checkers));
+      decidedByCommitVotes += checkers.decidedByCommitVotes();
       checkLiveness(run, scenario);
       return Optional.empty();
     } catch (Violation e) {
@@ -69,5 +72,10 @@ public final class Twins {
   /** Returns how often each situation has occurred. */
   public Map<Sight, Long> sights() {
     return sights;
+  }
+
+  /** Returns how often a seat has decided a block by a commit certificate in {@link #run}. */
+  public long decidedByCommitVotes() {
+    return decidedByCommitVotes;
   }
 }

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Sha256;
+import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.Recovered;
@@ -18,6 +19,7 @@ import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
@@ -111,6 +113,18 @@ final class Handover {
         mutant == Mutant.OLD_THRESHOLDS ? world.genesis.committee() : membership.committee());
   }
 
+  /** The option may change at every start of a replica. In version 1 it must have no effect. */
+  private boolean castsCommitVotes() {
+    return !membership.domain().hasCommitVotes()
+        || !world.plan.strikes(FaultKind.COMMIT_VOTES_OFF, 0.5, dice);
+  }
+
+  boolean sendsBeforeDurable(Unsigned unsigned) {
+    return mutant == Mutant.SEND_BEFORE_DURABLE
+        || mutant == Mutant.COMMIT_VOTE_BEFORE_DURABLE
+            && unsigned.statement(membership.domain()).type() == StatementType.COMMIT;
+  }
+
   /** Creates the replica for the epoch that follows the stored chain. */
   Replica replica(Recovered stored) {
     membership = epochs.at(stored.decided().height().next());
@@ -130,7 +144,7 @@ final class Handover {
             node.key,
             guard.maySignIn(membership.epoch()),
             world.scenario.timing,
-            rules(),
+            castsCommitVotes() ? mutant.withCommitVotes(rules()) : rules(),
             LeaderSchedule.of(membership),
             world.crypto),
         membership,

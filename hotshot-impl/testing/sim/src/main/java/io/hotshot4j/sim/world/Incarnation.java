@@ -303,7 +303,7 @@ public final class Incarnation implements Effect.Visitor {
       return;
     }
     unsaid.add(effect);
-    if (world.config.mutant() == Mutant.SEND_BEFORE_DURABLE) {
+    if (handover.sendsBeforeDurable(effect.statement())) {
       world.time.after(0, () -> whenAwake(this::sayNext));
       persistence.sync(() -> {});
     } else {

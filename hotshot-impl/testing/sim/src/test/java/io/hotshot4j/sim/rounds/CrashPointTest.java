@@ -1,10 +1,12 @@
 package io.hotshot4j.sim.rounds;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.sim.check.Checkers;
 import io.hotshot4j.sim.check.SignatureChecker;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FreshSeeds;
@@ -21,14 +23,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A run without accidents, again and again, with a crash at each of its points. */
+/**
+ * A run without accidents, again and again, with a crash at each of its points. {@code
+ * -Dcrash.version=2} runs all of them with commit votes.
+ */
 class CrashPointTest {
   private static final int VIEWS = 30;
   private static final int ROUNDS = VIEWS + RoundRobin.bound(4);
   private static final int PAIRS = Integer.getInteger("crash.pairs", 300);
   private static final int FAST_PAIRS = 50;
 
-  private final Members members = Members.of(4);
+  private Members members =
+      Members.of(4).withProtocolVersion(Integer.getInteger("crash.version", 1));
   private int runs;
 
   @Test
@@ -48,14 +54,27 @@ class CrashPointTest {
   @Test
   @DisplayName("C-01 C-03: two crashes, of two members or of one while it comes back")
   void pairs() {
-    playPairs(1, 0, FAST_PAIRS);
+    playPairs(1, 0, FAST_PAIRS * 2 / 3);
+    useCommitVotes();
+    playPairs(1, FAST_PAIRS * 2 / 3, FAST_PAIRS);
   }
 
   @Test
   @Tag("slow")
   void morePairs() {
     playPairs(1, FAST_PAIRS, PAIRS);
-    playPairs(FreshSeeds.first("pairs of crashes"), 0, PAIRS);
+    long fresh = FreshSeeds.first("pairs of crashes");
+    playPairs(fresh, 0, PAIRS / 2);
+    useCommitVotes();
+    playPairs(fresh, PAIRS / 2, PAIRS);
+  }
+
+  private void useCommitVotes() {
+    members = members.withProtocolVersion(2);
+    Checkers checkers = members.checkers();
+    assertEquals(
+        Optional.empty(), play(Mutant.NONE, RoundRobin.set(), List.of(), new Checked(checkers)));
+    assertTrue(checkers.decidedByCommitVotes() >= 4 * VIEWS, "commit votes decide too few blocks");
   }
 
   /** Plays the pairs of a seed whose index is at least {@code from} and below {@code to}. */

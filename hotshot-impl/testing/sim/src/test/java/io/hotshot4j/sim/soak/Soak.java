@@ -46,7 +46,12 @@ public final class Soak {
     Soak soak;
     if (arguments[0].equals("changes")) {
       long seeds = Long.parseLong(arguments[1]);
-      soak = new Soak(first, seed -> seed - first < seeds, SimConfig::swarmWithChanges, failures);
+      soak =
+          new Soak(
+              first,
+              seed -> seed - first < seeds,
+              seed -> inEitherVersion(SimConfig.swarmWithChanges(seed)),
+              failures);
       System.out.printf("changing members in seeds %d to %d%n", first, first + seeds - 1);
     } else {
       double minutes = Double.parseDouble(arguments[1]);
@@ -60,7 +65,13 @@ public final class Soak {
 
   /** Returns a seed's configuration. Members change in every third seed. */
   public static SimConfig mixed(long seed) {
-    return seed % 3 == 1 ? SimConfig.swarmWithChanges(seed) : SimConfig.swarm(seed);
+    return inEitherVersion(
+        seed % 3 == 1 ? SimConfig.swarmWithChanges(seed) : SimConfig.swarm(seed));
+  }
+
+  /** Three seeds in seven start with version 2. No other choice has a period of seven. */
+  private static SimConfig inEitherVersion(SimConfig config) {
+    return config.withProtocolVersion(config.seed() % 7 < 3 ? 2 : 1);
   }
 
   private long run(int threads) throws InterruptedException {

@@ -44,9 +44,10 @@ public final class Tally {
   /** One line. */
   public synchronized String line() {
     double minutes = (System.nanoTime() - begin) / 60e9;
+    long commitDecisions = faults.getOrDefault(FaultKind.COMMIT_DECISION, 0L);
     return String.format(
         "%.1f min: seeds=%d (%.0f/min) virtualHours=%.1f views=%d (%.0f/s) events=%d decided=%d"
-            + " transactions=%d epochsEnded=%d faults=%d findings=%d",
+            + " transactions=%d epochsEnded=%d commitDecisions=%d faults=%d findings=%d",
         minutes,
         seeds,
         seeds / minutes,
@@ -57,7 +58,8 @@ public final class Tally {
         blocks,
         transactions,
         faults.getOrDefault(FaultKind.EPOCH_END, 0L),
-        faults.values().stream().mapToLong(Long::longValue).sum(),
+        commitDecisions,
+        faults.values().stream().mapToLong(Long::longValue).sum() - commitDecisions,
         findings);
   }
 
@@ -65,7 +67,7 @@ public final class Tally {
   public synchronized String faultTable() {
     StringBuilder text = new StringBuilder("faults injected:\n");
     for (FaultKind kind : FaultKind.values()) {
-      text.append(String.format("  %-22s %12d%n", kind, faults.getOrDefault(kind, 0L)));
+      text.append(String.format("  %-23s %12d%n", kind, faults.getOrDefault(kind, 0L)));
     }
     return text.toString();
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.ForkEvidence;
+import io.hotshot4j.api.ForkEvidence.BrokenCommit;
 import io.hotshot4j.api.ForkEvidence.DoubleCertificate;
 import io.hotshot4j.api.ForkEvidence.ForgottenLock;
 import io.hotshot4j.api.ForkException;
@@ -11,6 +12,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.TimeoutCertificate;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.core.rules.Thresholds;
@@ -34,10 +36,8 @@ class TwinsForkTest {
   private static final int TWINS = 2;
   private static final int SCENARIOS = Integer.getInteger("twins.beyond", 1_500);
 
-  private final Members members = Members.of(4);
-  private final CertificateVerifier certificates =
-      new CertificateVerifier(
-          members.genesis(), Thresholds.of(members.genesis().committee()), members.crypto());
+  private Members members = Members.of(4);
+
   private long accused;
   private long unproven;
 
@@ -45,7 +45,7 @@ class TwinsForkTest {
   @Tag("slow")
   @DisplayName("B-46 I-15: 2 of 4 members with twins fork; who sees it stops and names both")
   void forksAreSeenAndProven() {
-    Twins twins = new Twins(members, Mutant.NONE);
+
     Dice dice = Dice.of(5);
     int forks = 0;
     int stopped = 0;
@@ -53,7 +53,8 @@ class TwinsForkTest {
     for (int i = 0; i < SCENARIOS; i++) {
       Aftermath aftermath = new Aftermath();
       TwinsScenario scenario = TwinsGenerator.random(4, TWINS, dice);
-      twins.play(scenario, aftermath);
+      members = members.withProtocolVersion(i % 3 == 2 ? 2 : 1);
+      new Twins(members, Mutant.NONE).play(scenario, aftermath);
       if (!aftermath.forks.isEmpty()) {
         stopped++;
       }
@@ -105,6 +106,17 @@ class TwinsForkTest {
     assertTrue(!aftermath.forks.isEmpty(), "an honest node sees both");
   }
 
+  @Test
+  void aBrokenCommitVoteIsProven() {
+    members = members.withProtocolVersion(2);
+    ForkEvidence evidence =
+        Objects.requireNonNull(forgetLock(Turn.of(3, 0)).forks.get(2)).evidence();
+    assertTrue(
+        evidence.accusations().stream().anyMatch(BrokenCommit.class::isInstance),
+        evidence::toString);
+    assertEquals(SignerSet.of(0, 1), evidence.culprits());
+  }
+
   /** What became of the honest members, numbers 2 and 3. */
   private final class Aftermath implements Watch {
     final Map<Integer, ForkException> forks = new HashMap<>();
@@ -143,6 +155,8 @@ class TwinsForkTest {
         guilty.or(signersOfBoth(twice));
       } else if (accusation instanceof ForgottenLock lock) {
         guilty.or(forgetful(lock));
+      } else if (accusation instanceof BrokenCommit broken) {
+        guilty.or(forgetful(broken));
       }
     }
     assertEquals(guilty, BitSet.valueOf(evidence.culprits().encoded().toByteArray()));
@@ -171,23 +185,38 @@ class TwinsForkTest {
     assertValid(lock.childQc());
     assertEquals(lock.child().commitment(), lock.childQc().leaf());
     assertEquals(lock.parent().commitment(), lock.child().parent());
-    assertTrue(certificates.verified(lock.timeouts()).isPresent());
     assertTrue(!lock.child().view().isAfter(lock.timeouts().view()));
+    return signedBelow(lock.parent().view(), lock.timeouts(), lock.childQc().signers());
+  }
+
+  private BitSet forgetful(BrokenCommit broken) {
+    assertTrue(certificates().verified(broken.commits()).isPresent());
+    assertTrue(!broken.commits().view().isAfter(broken.timeouts().view()));
+    return signedBelow(broken.commits().view(), broken.timeouts(), broken.commits().signers());
+  }
+
+  private BitSet signedBelow(View lock, TimeoutCertificate timeouts, SignerSet locked) {
+    assertTrue(certificates().verified(timeouts).isPresent());
     BitSet low = new BitSet();
-    for (TimeoutCertificate.Group group : lock.timeouts().groups()) {
-      if (group.highQcView().value() < lock.parent().view().value()) {
+    for (TimeoutCertificate.Group group : timeouts.groups()) {
+      if (group.highQcView().value() < lock.value()) {
         low.or(BitSet.valueOf(group.signers().encoded().toByteArray()));
       }
     }
-    low.and(bits(lock.childQc()));
+    low.and(BitSet.valueOf(locked.encoded().toByteArray()));
     return low;
   }
 
   private void assertValid(QuorumCertificate qc) {
-    assertTrue(certificates.verified(qc).isPresent(), () -> qc + " is not valid");
+    assertTrue(certificates().verified(qc).isPresent(), () -> qc + " is not valid");
   }
 
   private static BitSet bits(QuorumCertificate qc) {
     return BitSet.valueOf(qc.signers().encoded().toByteArray());
+  }
+
+  private CertificateVerifier certificates() {
+    return new CertificateVerifier(
+        members.genesis(), Thresholds.of(members.genesis().committee()), members.crypto());
   }
 }

@@ -22,10 +22,12 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /**
  * Sound replicas among twins. {@code -Dtwins.views=4} tries all scenarios of that many free views,
  * {@code -Dtwins.sample=100000} so many random ones of each kind, and {@code -Dtwins.replay=FILE}
- * plays a scenario that failed.
+ * plays a scenario that failed. Every third random scenario runs protocol version 2; {@code
+ * -Dtwins.version=2} selects it for the exhaustive run and for a replay.
  */
 class TwinsTest {
   private static final int VIEWS = Integer.getInteger("twins.views", 3);
+  private static final int VERSION = Integer.getInteger("twins.version", 1);
   private static final int SAMPLE = Integer.getInteger("twins.sample", 2_000);
 
   /** The fast tier plays this many scenarios of seed 1 among four, and a quarter among seven. */
@@ -36,8 +38,8 @@ class TwinsTest {
   @DisplayName("B-01 I-1 I-10: one twin of four, every leader and partition of three views")
   void everySmallScenario() {
     // T-2. HS-3: leaders of two views in a row are among the scripts.
-    Twins twins = new Twins(Members.of(4), Mutant.NONE);
-    TwinsGenerator.all(VIEWS, scenario -> check(twins, scenario));
+    Twins twins = new Twins(Members.of(4).withProtocolVersion(VERSION), Mutant.NONE);
+    TwinsGenerator.all(VIEWS, scenario -> check(twins, scenario, VERSION));
     report("every scenario of " + VIEWS + " free views", twins);
     for (Sight sight : Sight.values()) {
       assertTrue(
@@ -79,14 +81,19 @@ class TwinsTest {
       return; // twins.sample is so small that the fast tier has played them all.
     }
     Twins twins = new Twins(Members.of(members), Mutant.NONE);
+    Twins committing = new Twins(Members.of(members).withProtocolVersion(2), Mutant.NONE);
     Dice dice = Dice.of(seed);
     for (int i = 0; i < to; i++) {
       TwinsScenario scenario = TwinsGenerator.random(members, count, dice);
       if (i >= from) {
-        check(twins, scenario);
+        int version = i % 3 == 2 ? 2 : 1;
+        check(version == 2 ? committing : twins, scenario, version);
       }
     }
     report(count + " twins of " + members + ", seed " + seed, twins);
+    report("the same in version 2", committing);
+    assertEquals(0, twins.decidedByCommitVotes());
+    assertTrue(committing.decidedByCommitVotes() > 0, "no decision by a commit certificate");
     for (Sight sight : Sight.values()) {
       assertTrue(
           twins.sights().getOrDefault(sight, 0L) > 0, () -> "no scenario brings about " + sight);
@@ -111,19 +118,28 @@ class TwinsTest {
   void replay() throws IOException {
     TwinsScenario scenario =
         TwinsScenario.parse(Files.readString(Path.of(System.getProperty("twins.replay"))));
-    check(new Twins(Members.of(scenario.members()), Mutant.NONE), scenario);
+    check(
+        new Twins(Members.of(scenario.members()).withProtocolVersion(VERSION), Mutant.NONE),
+        scenario,
+        VERSION);
   }
 
-  private static void check(Twins twins, TwinsScenario scenario) {
-    twins.run(scenario).ifPresent(violation -> reportFailure(violation, scenario));
+  private static void check(Twins twins, TwinsScenario scenario, int version) {
+    twins.run(scenario).ifPresent(violation -> reportFailure(violation, scenario, version));
   }
 
-  private static void reportFailure(Violation violation, TwinsScenario scenario) {
+  private static void reportFailure(Violation violation, TwinsScenario scenario, int version) {
     try {
       Path directory = Files.createDirectories(Path.of("target", "twins"));
       Path file = Files.createTempFile(directory, "failed-", ".txt");
       Files.writeString(file, scenario.toString());
-      fail(violation.getMessage() + "; replay it with -Dtwins.replay=" + file, violation);
+      fail(
+          violation.getMessage()
+              + "; replay it with -Dtwins.replay="
+              + file
+              + " -Dtwins.version="
+              + version,
+          violation);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot keep " + scenario, e);
     }

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Limits;
+import io.hotshot4j.core.internal.CommitVote;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.DaProposal;
@@ -144,6 +145,16 @@ final class Coalition {
   }
 
   private boolean passes(Message message, int to, long current) {
+    if (message instanceof CommitVote vote) {
+      long view = vote.view().value();
+      return switch (run.plan.commitVotesTo) {
+        case EVERYONE -> true;
+        case NOBODY -> false;
+        case VICTIMS -> isVictim(to, view);
+        case OTHERS -> !isVictim(to, view);
+        case NEXT_LEADER -> to == run.leader(view + 1);
+      };
+    }
     if (message instanceof Vote vote) {
       long view = vote.view().value();
       Tactics tactics = run.plan.tactics(view);

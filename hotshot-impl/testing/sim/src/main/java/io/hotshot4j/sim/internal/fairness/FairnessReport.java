@@ -8,6 +8,7 @@ import java.util.Optional;
 /**
  * The result of a run.
  *
+ * @param commitDecisions how often an honest member decided a block by a commit certificate
  * @param usage the largest share of each bound that was used
  * @param scenario a description of what the seed generated
  */
@@ -17,6 +18,7 @@ record FairnessReport(
     int members,
     long views,
     long decidedBlocks,
+    long commitDecisions,
     long events,
     long virtualNanos,
     Map<String, Double> usage,

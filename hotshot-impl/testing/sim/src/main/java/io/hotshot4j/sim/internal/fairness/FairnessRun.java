@@ -2,6 +2,7 @@ package io.hotshot4j.sim.internal.fairness;
 
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
@@ -47,13 +48,14 @@ final class FairnessRun {
   private final Map<PeerId, Integer> indices = new HashMap<>();
   private long highestView;
   private long enteredNanos;
+  private long commitDecisions;
   private boolean healed;
   private boolean finished;
 
   private FairnessRun(long seed, RunLog.Detail detail, Consumer<String> lines) {
     log = new RunLog(time, detail, lines);
     Dice root = Dice.of(seed);
-    plan = new Plan(root.split());
+    plan = new Plan(root.split(), seed % 3 == 1 ? 2 : 1);
     genesis = createGenesis(plan, crypto, root.split());
     LeaderSchedule schedule = LeaderSchedule.of(genesis);
     leaders = schedule;
@@ -94,6 +96,7 @@ final class FairnessRun {
         run.nodes.size(),
         run.highestView,
         run.agreement.height(),
+        run.commitDecisions,
         run.time.events(),
         run.time.nowNanos(),
         run.checker.usage(),
@@ -105,7 +108,7 @@ final class FairnessRun {
     for (int i = 0; i < plan.seating.size(); i++) {
       members.add(new Member(crypto.createKey(i, dice), plan.seating.stake(i)));
     }
-    Genesis genesis = Genesis.of(Committee.of(members));
+    Genesis genesis = Genesis.of(Committee.of(members)).withProtocolVersion(plan.protocolVersion);
     return plan.load == Plan.Load.LOADED
         ? genesis.withMaxTransactions(LOADED_BLOCK_LIMIT)
         : genesis;
@@ -191,7 +194,8 @@ final class FairnessRun {
   }
 
   /** An honest member has decided a block. */
-  void onDecided(int member, Block block) {
+  void onDecided(int member, Block block, CommitProof proof) {
+    commitDecisions += proof.commitCertificate().isPresent() ? 1 : 0;
     boolean first = block.height().value() > agreement.height();
     agreement.onDecided(member, block);
     Contents.Content content = contents.of(block);

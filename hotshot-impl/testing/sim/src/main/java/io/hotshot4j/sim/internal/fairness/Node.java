@@ -78,11 +78,11 @@ final class Node implements Effect.Visitor {
     faulty = run.plan.seating.isFaulty(index);
     Recovered fresh = Recovered.fresh(genesis);
     disk = new SimDisk(run.time, fresh.record());
+    ReplicaConfig config =
+        new ReplicaConfig(
+            genesis, key, true, run.plan.timing, Ruleset.of(genesis.committee()), run.crypto);
     replica =
-        new Replica(
-            new ReplicaConfig(
-                genesis, key, true, run.plan.timing, Ruleset.of(genesis.committee()), run.crypto),
-            fresh);
+        new Replica(run.plan.commitVotesOff.get(index) ? config : config.withCommitVotes(), fresh);
     tip = genesis.block();
     accepted.put(tip.commitment(), tip);
     nextProposer = index;
@@ -284,7 +284,7 @@ final class Node implements Effect.Visitor {
       pool.andNot(content.chain());
       own.andNot(content.chain());
       if (!faulty) {
-        run.onDecided(index, block);
+        run.onDecided(index, block, decided.proof());
       }
     }
     reportPool();

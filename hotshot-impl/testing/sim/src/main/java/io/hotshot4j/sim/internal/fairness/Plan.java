@@ -6,6 +6,7 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /** Everything that a seed determines before its run starts. */
@@ -22,6 +23,21 @@ final class Plan {
     /** The same, with blocks so full that leaders send their payloads ahead. */
     LOADED
   }
+
+  /** The honest members that get the commit votes of faulty ones. */
+  enum CommitVotesTo {
+    EVERYONE,
+    NOBODY,
+    VICTIMS,
+    OTHERS,
+    NEXT_LEADER
+  }
+
+  final int protocolVersion;
+  final CommitVotesTo commitVotesTo;
+
+  /** The members that have turned commit votes off. */
+  final BitSet commitVotesOff = new BitSet();
 
   final Seating seating;
   final Timing timing;
@@ -41,7 +57,8 @@ final class Plan {
   private final List<Tactics> tactics = new ArrayList<>();
   private final int viewsPerTactics;
 
-  Plan(Dice dice) {
+  Plan(Dice dice, int protocolVersion) {
+    this.protocolVersion = protocolVersion;
     seating = Seating.draw(dice.split());
     timing = drawTiming(dice.split());
     delays = new Delays(seating.size(), dice.split());
@@ -53,6 +70,11 @@ final class Plan {
     viewsPerTactics = dice.pick(List.of(1, seating.size(), 2 * seating.size()));
     for (int i = dice.pick(List.of(1, 1, 1, 2, 5)); i > 0; i--) {
       tactics.add(Tactics.draw(delays, dice.split()));
+    }
+    commitVotesTo = dice.pick(List.of(CommitVotesTo.values()));
+    double off = dice.pick(List.of(0.0, 0.2));
+    for (int member = 0; member < seating.size(); member++) {
+      commitVotesOff.set(member, dice.chance(off));
     }
   }
 
@@ -85,7 +107,7 @@ final class Plan {
 
   @Override
   public String toString() {
-    return "%s; load %s; %s; disk %d us; unreliable for up to %d ms\n  %s\n  %s\n  every %d views the next of %s"
+    return "%s; load %s; %s; disk %d us; unreliable for up to %d ms\n  %s\n  %s\n  every %d views the next of %s%s"
         .formatted(
             seating,
             load,
@@ -95,6 +117,10 @@ final class Plan {
             application,
             timing,
             viewsPerTactics,
-            tactics);
+            tactics,
+            protocolVersion == 1
+                ? ""
+                : "\n  version 2; commit votes off at %s, faulty ones go to %s"
+                    .formatted(commitVotesOff, commitVotesTo));
   }
 }

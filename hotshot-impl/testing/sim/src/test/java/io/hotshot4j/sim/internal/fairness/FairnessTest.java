@@ -43,11 +43,13 @@ class FairnessTest {
   }
 
   @Test
-  void aSeedGivesTheSameRunWithAndWithoutALog() {
+  void aSeedOfVersion2GivesTheSameRunWithAndWithoutALog() {
     long seed = 4;
     List<String> lines = new ArrayList<>();
     FairnessReport logged = FairnessRun.run(seed, RunLog.Detail.VIEWS, lines::add);
     assertEquals(FairnessRun.run(seed), logged);
+    assertTrue(logged.violation().isEmpty(), logged::summary);
+    assertTrue(logged.commitDecisions() > 0, "no decision by a commit certificate");
     assertTrue(lines.size() > logged.views());
     assertTrue(logged.summary().endsWith("sim/run --log statements 1 " + seed), logged::summary);
   }

@@ -13,6 +13,7 @@ public final class Search {
   private int large;
   private long views;
   private long events;
+  private long commitDecisions;
 
   private Search() {}
 
@@ -42,6 +43,7 @@ public final class Search {
     large += report.members() > Limits.VOTE_TO_EVERYONE_MEMBERS ? 1 : 0;
     views += report.views();
     events += report.events();
+    commitDecisions += report.commitDecisions();
     if (report.violation().isPresent()) {
       failures.merge(report.violation().get().checker(), 1, Integer::sum);
       return;
@@ -62,6 +64,7 @@ public final class Search {
             System.out.printf(
                 "%s: at most %.0f%% of the bound (seed %d)%n",
                 bound, 100 * used(report, bound), report.seed()));
+    System.out.println(commitDecisions + " decisions by commit certificate");
     int failed = failures.values().stream().mapToInt(Integer::intValue).sum();
     System.out.printf(
         "%d seeds (%d with more than %d members), %d views, %d events, %d s: %d failed%s%n",
