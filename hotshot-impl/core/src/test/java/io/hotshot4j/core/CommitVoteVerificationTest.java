@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.internal.CommitVote;
@@ -45,10 +47,7 @@ class CommitVoteVerificationTest {
 
   @Test
   void theFormsCannotBeConfusedWhateverTheVerifierHasCached() {
-    CommitProofVerifier verifier =
-        new CommitProofVerifier(
-            new CertificateVerifier(
-                epoch.membership, Thresholds.of(epoch.membership.committee()), new ToyCrypto()));
+    CommitProofVerifier verifier = verifier(epoch);
     List<Leaf> parent = List.of(first.leaf());
     assertTrue(verifier.isValid(proof));
     assertFalse(verifier.isValid(new CommitProof(parent, second.leaf(), proof.childQc())));
@@ -78,7 +77,15 @@ class CommitVoteVerificationTest {
     assertFalse(passes(epoch, epoch.range(epoch.committed(first, 1, 2), first)));
     EpochFixture next = epoch.next(epoch.ending(epoch.root(), 1, "zbcd"));
     assertFalse(passes(next, epoch.commitVote(1, second)));
-    assertFalse(passes(next, epoch.range(proof, second)));
+    assertFalse(verifier(next).isValid(proof));
+    CommitCertificate outsider =
+        new CommitCertificate(
+            second.commitment(),
+            second.view(),
+            Epoch.FIRST,
+            SignerSet.of(1, 2, 4),
+            proof.childQc().proof());
+    assertFalse(verifier(epoch).isValid(CommitProof.of(proof.path(), outsider)));
   }
 
   @Test
@@ -86,6 +93,12 @@ class CommitVoteVerificationTest {
     Block ending = epoch.ending(first, 2, "wxyz");
     assertTrue(passes(epoch, epoch.range(epoch.closing(ending, 3), first, ending)));
     assertFalse(passes(epoch, epoch.range(epoch.committed(ending, 1, 2, 3), first, ending)));
+  }
+
+  private static CommitProofVerifier verifier(EpochFixture in) {
+    return new CommitProofVerifier(
+        new CertificateVerifier(
+            in.membership, Thresholds.of(in.membership.committee()), new ToyCrypto()));
   }
 
   private static boolean passes(EpochFixture in, Message message) {
