@@ -26,6 +26,12 @@ final class Act {
   /** Loses its disk, hears a report, or comes back by reports; {@code view} says which. */
   static final int RECOVERY = 7;
 
+  /** Has the block of a leaf and casts a commit vote for it. */
+  static final int COMMIT = 8;
+
+  /** The same after it is shown the leaf's certificate. */
+  static final int COMMIT_AFTER_QC = 9;
+
   /** The disk is lost. */
   static final int WIPE = 0;
 
@@ -59,16 +65,16 @@ final class Act {
    */
   static long of(int kind, int view, int other, int slot, int leaf, int tcLeaf, int learnt) {
     return kind
-        | (long) view << 3
-        | (long) other << 7
-        | (long) slot << 11
+        | (long) view << 4
+        | (long) other << 8
+        | (long) slot << 62
         | (long) leaf << 12
         | (long) tcLeaf << 28
         | (long) learnt << 44;
   }
 
   static int kind(long act) {
-    return (int) (act & 7);
+    return (int) (act & 15);
   }
 
   static int epoch(long act) {
@@ -80,16 +86,26 @@ final class Act {
     return kind(act) <= JOIN;
   }
 
+  /** Returns whether the act is a commit vote. */
+  static boolean commits(long act) {
+    return kind(act) >= COMMIT;
+  }
+
+  /** Returns the leaf whose block and ancestors a member needs for the act, or else the root. */
+  static int needs(long act, Leaves leaves, int root) {
+    return commits(act) ? leaf(act) : kind(act) == VOTE ? leaves.parent(leaf(act)) : root;
+  }
+
   static int view(long act) {
-    return (int) (act >>> 3 & 15);
+    return (int) (act >>> 4 & 15);
   }
 
   static int other(long act) {
-    return (int) (act >>> 7 & 15);
+    return (int) (act >>> 8 & 15);
   }
 
   static int slot(long act) {
-    return (int) (act >>> 11 & 1);
+    return (int) (act >>> 62 & 1);
   }
 
   static int leaf(long act) {

@@ -31,13 +31,14 @@ final class Boundary implements Model {
     }
     this.bounds = bounds;
     this.change = change;
-    first = Evidence.first(bounds.mutant(), Optional.of(change.next()));
+    first = Evidence.first(bounds);
     leaves = first.leaves;
     ledger = new Ledger(bounds.views(), change, leaves);
-    step = new BoundaryStep(change, first);
-    canonicalizer = new BoundaryCanonicalizer(bounds, ledger, step);
-    successors = new BoundarySuccessors(bounds, ledger, step, canonicalizer);
-    properties = new BoundaryProperties(bounds, ledger, step);
+    step = new BoundaryStep(bounds, first);
+    Commits commits = new Commits(bounds, leaves, step.complaints());
+    canonicalizer = new BoundaryCanonicalizer(bounds, ledger, step, commits);
+    successors = new BoundarySuccessors(bounds, ledger, step, commits, canonicalizer);
+    properties = new BoundaryProperties(bounds, ledger, step, commits);
   }
 
   @Override
@@ -114,6 +115,7 @@ final class Boundary implements Model {
         && ledger.tc(next, epoch, Act.view(act)) != BoundaryStep.NONE) {
       text.append(" => TC(").append(Act.view(act)).append(')');
     }
+    text.append(Commits.consequence(leaves, from, next));
     if (ledger.root(next) != ledger.root(from)) {
       text.append(", epoch 2 may begin on ").append(leaves.label(ledger.root(next)));
     }
@@ -141,7 +143,10 @@ final class Boundary implements Model {
     }
     Revival revival =
         new Revival(
-            bounds.mutant(), new View(change.views()), certified, Optional.of(change.next()));
+            bounds.mutant(),
+            new View(change.views()),
+            certified,
+            Optional.of(change.next(bounds.version())));
     for (int node = 0; node < change.nodes(); node++) {
       long bits = state.member(node);
       Evidence epoch = NodeBits.epoch(bits) == 2 ? step.epoch(root) : first;

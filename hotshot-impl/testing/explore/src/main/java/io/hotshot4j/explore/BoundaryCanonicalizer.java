@@ -13,6 +13,7 @@ final class BoundaryCanonicalizer {
   private final Bounds bounds;
   private final Change change;
   private final Leaves leaves;
+  private final Commits commits;
   private final Ledger ledger;
   private final BoundaryStep step;
   private final int[] order;
@@ -20,7 +21,8 @@ final class BoundaryCanonicalizer {
   /** Whether the verifier of the second epoch accepts certificates of the first. */
   private final boolean oldCertificatesCount;
 
-  BoundaryCanonicalizer(Bounds bounds, Ledger ledger, BoundaryStep step) {
+  BoundaryCanonicalizer(Bounds bounds, Ledger ledger, BoundaryStep step, Commits commits) {
+    this.commits = commits;
     this.bounds = bounds;
     this.ledger = ledger;
     this.step = step;
@@ -66,6 +68,11 @@ final class BoundaryCanonicalizer {
     for (int i = 0; i < certified.length && root == Leaves.GENESIS; i++) {
       root = Math.max(Leaves.GENESIS, step.outcome(certified[i], root).root());
     }
+    if (bounds.mutant() == Mutant.COMMIT_VOTE_FOR_THE_END
+        && root == Leaves.GENESIS
+        && leaves.kind(Commits.decided(state)) == Leaves.ENDING) {
+      root = Commits.decided(state);
+    }
     boolean ready = true;
     for (int node = Evidence.HONEST; node < change.nodes() && !ledger.isReady(state); node++) {
       long bits = state.member(node);
@@ -87,6 +94,11 @@ final class BoundaryCanonicalizer {
   private long withoutPast(State state, int node) {
     long bits = state.member(node);
     int epoch = NodeBits.epoch(bits);
+    int timeout = NodeBits.oldTimeout(bits);
+    if (timeout > 0
+        && !commits.needsTimeout(state, epoch, bits, leaves.view(NodeBits.lock(bits)), timeout)) {
+      bits = NodeBits.withOldTimeout(bits, 0);
+    }
     boolean keeps = ledger.losses(state) == 0 && bounds.mutant() != Mutant.RETURNS_TO_THE_OLD_EPOCH;
     return keeps && epoch == 2 && change.isMember(node, 1)
         ? NodeBits.withSigned(bits, 1, NodeBits.LAST_RANK)
@@ -116,11 +128,15 @@ final class BoundaryCanonicalizer {
     }
     // A timeout of the last view can only bring others into an earlier view.
     boolean moot = signers(state, epoch, NodeBits.timeoutRank(last - 1)) == 0;
-    int done = moot ? NodeBits.voteRank(last) : NodeBits.timeoutRank(last);
     int lowest = moot ? NONE : ledger.timeout(state, epoch, last, 0);
     ledger.setTimeouts(state, epoch, last, lowest, NONE);
     for (int node = 0; node < change.nodes(); node++) {
       long bits = state.member(node);
+      // After a vote in the last view, a member can still cast a commit vote for an earlier one.
+      int done =
+          moot && !commits.awaits(state, epoch, bits)
+              ? NodeBits.voteRank(last)
+              : NodeBits.timeoutRank(last);
       if (NodeBits.epoch(bits) == epoch && NodeBits.rank(bits) >= done) {
         state.setMember(node, finished(state, bits, epoch));
       }
@@ -166,8 +182,9 @@ final class BoundaryCanonicalizer {
   }
 
   /**
-   * Whether the root is all that matters of the first epoch: it certifies nothing more, has decided
-   * nothing beside or above the root, and nobody will ask it for reports.
+   * Whether the root is all that matters of the first epoch: it certifies nothing more, gets no
+   * more commit votes, has decided nothing beside or above the root, and nobody will ask it for
+   * reports.
    */
   private boolean isFirstEpochOver(State state, int[] certified) {
     int root = ledger.root(state);
@@ -180,7 +197,12 @@ final class BoundaryCanonicalizer {
     }
     boolean over = true;
     for (int node = 0; node < change.nodes(); node++) {
-      over &= NodeBits.epoch(state.member(node)) > 0;
+      long bits = state.member(node);
+      over &= NodeBits.epoch(bits) > 0;
+      over &=
+          !change.isMember(node, 1)
+              || !commits.awaits(state, 1, bits)
+              || NodeBits.signed(bits, 1) >= NodeBits.timeoutRank(last);
     }
     for (int view = 1; view <= last; view++) {
       over &= ledger.votes(state, 1, view, 0) != 1 && ledger.votes(state, 1, view, 1) != 1;
@@ -189,6 +211,7 @@ final class BoundaryCanonicalizer {
       BoundaryStep.Outcome outcome = step.outcome(leaf, root);
       int highest = Math.max(outcome.decided(), outcome.root());
       over &= leaves.epoch(leaf) == 2 || highest == NONE || leaves.extendsLeaf(root, highest);
+      over &= commits.conflict(state, leaf).isEmpty();
     }
     return over;
   }

@@ -12,10 +12,12 @@ final class BoundaryProperties {
   private final Bounds.Aim aim;
   private final Change change;
   private final Leaves leaves;
+  private final Commits commits;
   private final Ledger ledger;
   private final BoundaryStep step;
 
-  BoundaryProperties(Bounds bounds, Ledger ledger, BoundaryStep step) {
+  BoundaryProperties(Bounds bounds, Ledger ledger, BoundaryStep step, Commits commits) {
+    this.commits = commits;
     this.ledger = ledger;
     this.step = step;
     aim = bounds.aim();
@@ -28,7 +30,11 @@ final class BoundaryProperties {
     int[] certified = ledger.certified(state);
     return fork(state, certified)
         .or(() -> aim == Bounds.Aim.FORK ? Optional.empty() : conflict(state, certified))
-        .or(() -> aim == Bounds.Aim.ANYTHING ? gapInRecord(state) : Optional.empty());
+        .or(
+            () ->
+                aim == Bounds.Aim.ANYTHING
+                    ? gapInRecord(state).or(() -> hiddenLock(state))
+                    : Optional.empty());
   }
 
   /** T1 and E1. A root counts as decided once a member has signed in the epoch that it begins. */
@@ -39,6 +45,7 @@ final class BoundaryProperties {
       begun |= NodeBits.signed(state.member(node), 2) > 0;
     }
     List<Integer> chain = new ArrayList<>(List.of(begun ? root : Leaves.GENESIS));
+    chain.add(Commits.decided(state));
     for (int leaf : certified) {
       BoundaryStep.Outcome outcome = step.outcome(leaf, root);
       chain.add(Math.max(Leaves.GENESIS, outcome.decided()));
@@ -55,9 +62,13 @@ final class BoundaryProperties {
     return Optional.empty();
   }
 
-  /** L2 and T1 within each epoch. */
+  /** L2, T1 and T1a within each epoch. */
   private Optional<String> conflict(State state, int[] certified) {
     for (int leaf : certified) {
+      Optional<String> beside = commits.conflict(state, leaf);
+      if (beside.isPresent()) {
+        return beside;
+      }
       int decided = step.outcome(leaf, ledger.root(state)).decided();
       for (int other : certified) {
         if (other == leaf || leaves.epoch(other) != leaves.epoch(leaf)) {
@@ -78,6 +89,17 @@ final class BoundaryProperties {
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<String> hiddenLock(State state) {
+    int epoch = leaves.epoch(Commits.decided(state));
+    return commits.hiddenLock(
+        state,
+        ledger.lastView(epoch),
+        view -> {
+          int tc = ledger.tc(state, epoch, view);
+          return tc == NONE ? NONE : leaves.view(tc);
+        });
   }
 
   /** E2 and E3: a record that counts in an epoch rules out all that its member has signed there. */

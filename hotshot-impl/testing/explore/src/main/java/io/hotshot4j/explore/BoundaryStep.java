@@ -45,6 +45,7 @@ final class BoundaryStep {
 
   private record Question(int node, long record, int root, int epoch, int requester) {}
 
+  private final Bounds bounds;
   private final Change change;
   private final Evidence first;
   private final Leaves leaves;
@@ -56,8 +57,9 @@ final class BoundaryStep {
   private final Memo memo = new Memo();
   private final List<String> complaints = new ArrayList<>();
 
-  BoundaryStep(Change change, Evidence first) {
-    this.change = change;
+  BoundaryStep(Bounds bounds, Evidence first) {
+    this.bounds = bounds;
+    change = bounds.change().orElseThrow();
     this.first = first;
     leaves = first.leaves;
     epochs.put(Leaves.GENESIS, first);
@@ -80,9 +82,9 @@ final class BoundaryStep {
     return Objects.requireNonNull(ends.get(root));
   }
 
-  /** Returns the record after a vote or timeout, or {@link LocalStep#REFUSED}. */
+  /** Returns the record after a statement, or {@link LocalStep#REFUSED}. */
   long after(int node, long bits, int root, long act) {
-    long key = NodeBits.record(bits) | (long) node << 32;
+    long key = NodeBits.record(bits) | (long) node << NodeBits.RECORD_BITS;
     long known = memo.get(key, root, act);
     if (known == Memo.NONE) {
       known = ask(node, bits, root, act);
@@ -93,8 +95,8 @@ final class BoundaryStep {
 
   private long ask(int node, long bits, int root, long act) {
     Evidence epoch = epoch(Act.epoch(act) == 1 ? Leaves.GENESIS : root);
-    // A vote needs the parent. Otherwise the adversary withholds the blocks that show the end.
-    int known = Act.kind(act) == Act.VOTE ? leaves.parent(Act.leaf(act)) : epoch.root;
+    // Unless the act needs them, the adversary withholds the blocks that show the end.
+    int known = Act.needs(act, leaves, epoch.root);
     try {
       Conversation conversation = start(epoch, node, record(bits, root), known);
       conversation.bringTo(act);
@@ -271,11 +273,17 @@ final class BoundaryStep {
     if (NodeBits.rank(bits) >= NodeBits.voteRank(view)) {
       record = record.withVote(new View(view), Hash.ZERO);
     }
+    if (NodeBits.oldTimeout(bits) > 0) {
+      record = record.withTimeout(new View(NodeBits.oldTimeout(bits)));
+    }
     boolean timedOut = NodeBits.rank(bits) == NodeBits.timeoutRank(view);
     return Optional.of(timedOut ? record.withTimeout(new View(view)) : record);
   }
 
-  /** Keeps of a record what the rules compare with the current view and later ones. */
+  /**
+   * Keeps of a record what the rules compare with the current view and later ones, and what C1
+   * compares with the view of the lock and later ones.
+   */
   long packed(SafetyRecord record) {
     View view = first.rules.restart().resume(record);
     if (record.lastVotedView().isAfter(view)) {
@@ -283,12 +291,19 @@ final class BoundaryStep {
     }
     int number = (int) view.value();
     int rank = record.lastVotedView().equals(view) ? NodeBits.voteRank(number) : 0;
-    boolean stillMatters = record.epoch().equals(Epoch.FIRST) || !view.isAfter(record.floor());
-    return NodeBits.of(
-        (int) record.epoch().value(),
-        number,
-        record.lastTimeoutView().equals(view) ? NodeBits.timeoutRank(number) : rank,
-        leaves.of(record.highQc().leaf()),
-        stillMatters ? (int) record.floor().value() : 0);
+    View lowest =
+        bounds.hasCommitVotes((int) record.epoch().value()) ? record.highQc().view() : view;
+    boolean stillMatters = record.epoch().equals(Epoch.FIRST) || !lowest.isAfter(record.floor());
+    long bits =
+        NodeBits.of(
+            (int) record.epoch().value(),
+            number,
+            record.lastTimeoutView().equals(view) ? NodeBits.timeoutRank(number) : rank,
+            leaves.of(record.highQc().leaf()),
+            stillMatters ? (int) record.floor().value() : 0);
+    View timeout = record.lastTimeoutView();
+    return view.isAfter(timeout) && !lowest.isAfter(timeout)
+        ? NodeBits.withOldTimeout(bits, (int) timeout.value())
+        : bits;
   }
 }

@@ -14,13 +14,19 @@ final class BoundarySuccessors {
   private final Bounds bounds;
   private final Change change;
   private final Leaves leaves;
+  private final Commits commits;
   private final Ledger ledger;
   private final BoundaryStep step;
   private final BoundaryCanonicalizer canonicalizer;
   private final State next;
 
   BoundarySuccessors(
-      Bounds bounds, Ledger ledger, BoundaryStep step, BoundaryCanonicalizer canonicalizer) {
+      Bounds bounds,
+      Ledger ledger,
+      BoundaryStep step,
+      Commits commits,
+      BoundaryCanonicalizer canonicalizer) {
+    this.commits = commits;
     this.bounds = bounds;
     this.ledger = ledger;
     this.step = step;
@@ -43,6 +49,7 @@ final class BoundarySuccessors {
           for (long act : acts) {
             attempt(state, node, act, sink);
           }
+          commitVotes(state, node, epoch, certified, sink);
         }
         rejoins(state, node, epoch, sink);
       }
@@ -133,6 +140,20 @@ final class BoundarySuccessors {
     }
   }
 
+  private void commitVotes(
+      State state, int node, int epoch, int[] certified, Successors.Sink sink) {
+    for (int leaf : certified) {
+      if (leaves.epoch(leaf) == epoch) {
+        commits.acts(
+            state,
+            state.member(node),
+            leaf,
+            ledger.lastView(epoch),
+            act -> attempt(state, node, act, sink));
+      }
+    }
+  }
+
   private void attempt(State state, int node, long act, Successors.Sink sink) {
     long before = state.member(node);
     long record = step.after(change.firstLike(node), before, ledger.root(state), act);
@@ -141,11 +162,16 @@ final class BoundarySuccessors {
     }
     int epoch = Act.epoch(act);
     int view = Act.view(act);
-    long after =
-        NodeBits.withSigned(NodeBits.withRecord(before, record), epoch, NodeBits.rankOf(act));
+    long after = NodeBits.withRecord(before, record);
+    if (Act.signs(act)) {
+      after = NodeBits.withSigned(after, epoch, NodeBits.rankOf(act));
+    }
     next.set(state);
     next.setMember(node, after);
-    if (Act.kind(act) == Act.VOTE) {
+    if (Act.commits(act)) {
+      int root = epoch == 1 ? Leaves.GENESIS : ledger.root(state);
+      commits.add(next, node, step.epoch(root), Act.leaf(act));
+    } else if (Act.kind(act) == Act.VOTE) {
       int votes = Math.min(Ledger.QUORUM, ledger.votes(state, epoch, view, Act.slot(act)) + 1);
       ledger.setVotes(next, epoch, view, Act.slot(act), Act.leaf(act), votes);
     } else {

@@ -1,5 +1,6 @@
 package io.hotshot4j.explore;
 
+import io.hotshot4j.api.types.SigningDomain;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param maxStates give up after so many distinct states
  * @param maxSeconds give up after so much time
  * @param change the second epoch, if there is one; {@code views} then limits the first
+ * @param version the protocol version of the first epoch, 1 or 2
  */
 public record Bounds(
     int views,
@@ -27,7 +29,8 @@ public record Bounds(
     Aim aim,
     int maxStates,
     int maxSeconds,
-    Optional<Change> change) {
+    Optional<Change> change,
+    int version) {
   /** What counts as a violation. */
   public enum Aim {
     /** A fork, or any statement or certificate that a fork could be made of. */
@@ -44,6 +47,12 @@ public record Bounds(
       throw new IllegalArgumentException(
           "views must be 1 to 7, variants 1 or 2 and wipes 0 to 2, not %s, %s and %s"
               .formatted(views, variants, wipes));
+    }
+    if (version < 1 || version > 2) {
+      throw new IllegalArgumentException("version must be 1 or 2, not " + version);
+    }
+    if (change.isPresent() && change.get().versionAfter(version) > 2) {
+      throw new IllegalArgumentException("version 2 cannot rise; set replaced to 1 or 2");
     }
     if (change.isPresent() && (views < 2 || wipes > 1)) {
       throw new IllegalArgumentException(
@@ -64,13 +73,24 @@ public record Bounds(
         Aim.ANYTHING,
         Integer.MAX_VALUE,
         Integer.MAX_VALUE,
-        Optional.empty());
+        Optional.empty(),
+        1);
   }
 
   /** The same with one leaf for each view and parent. */
   public Bounds withVariants(int count) {
     return new Bounds(
-        views, count, mutant, reduced, wipes, tornSends, aim, maxStates, maxSeconds, change);
+        views,
+        count,
+        mutant,
+        reduced,
+        wipes,
+        tornSends,
+        aim,
+        maxStates,
+        maxSeconds,
+        change,
+        version);
   }
 
   /**
@@ -89,25 +109,52 @@ public record Bounds(
         other == Mutant.NONE ? Aim.ANYTHING : Aim.FORK,
         maxStates,
         maxSeconds,
-        change);
+        change,
+        version);
   }
 
   /** The same without reductions, and with crashes between durable and sent. */
   public Bounds unreduced() {
     return new Bounds(
-        views, variants, mutant, false, wipes, true, aim, maxStates, maxSeconds, change);
+        views, variants, mutant, false, wipes, true, aim, maxStates, maxSeconds, change, version);
   }
 
   /** The same with members that may lose their disks. */
   public Bounds withWipes(int count) {
     return new Bounds(
-        views, variants, mutant, reduced, count, tornSends, aim, maxStates, maxSeconds, change);
+        views,
+        variants,
+        mutant,
+        reduced,
+        count,
+        tornSends,
+        aim,
+        maxStates,
+        maxSeconds,
+        change,
+        version);
   }
 
   /** The same with members that may crash after a statement is durable and before it is sent. */
   public Bounds withTornSends() {
     return new Bounds(
-        views, variants, mutant, reduced, wipes, true, aim, maxStates, maxSeconds, change);
+        views, variants, mutant, reduced, wipes, true, aim, maxStates, maxSeconds, change, version);
+  }
+
+  /** The same with this protocol version in the first epoch. */
+  public Bounds withVersion(int first) {
+    return new Bounds(
+        views,
+        variants,
+        mutant,
+        reduced,
+        wipes,
+        tornSends,
+        aim,
+        maxStates,
+        maxSeconds,
+        change,
+        first);
   }
 
   /** The same with a second epoch. */
@@ -122,19 +169,30 @@ public record Bounds(
         aim,
         maxStates,
         maxSeconds,
-        Optional.of(boundary));
+        Optional.of(boundary),
+        version);
   }
 
   /** The same, looking for something else. */
   public Bounds withAim(Aim other) {
     return new Bounds(
-        views, variants, mutant, reduced, wipes, tornSends, other, maxStates, maxSeconds, change);
+        views,
+        variants,
+        mutant,
+        reduced,
+        wipes,
+        tornSends,
+        other,
+        maxStates,
+        maxSeconds,
+        change,
+        version);
   }
 
   /** The same for so many distinct states and seconds at most. */
   public Bounds atMost(int states, int seconds) {
     return new Bounds(
-        views, variants, mutant, reduced, wipes, tornSends, aim, states, seconds, change);
+        views, variants, mutant, reduced, wipes, tornSends, aim, states, seconds, change, version);
   }
 
   /**
@@ -143,6 +201,12 @@ public record Bounds(
    */
   int steadfast() {
     return Evidence.HONEST - Math.max(wipes, mutant.forgets() ? 1 : 0);
+  }
+
+  /** Returns whether the protocol version of epoch 1 or 2 has commit votes. */
+  boolean hasCommitVotes(int epoch) {
+    return (epoch == 1 ? version : change.orElseThrow().versionAfter(version))
+        >= SigningDomain.COMMIT_VOTES_VERSION;
   }
 
   /** Whether signatures may outlive the memory of having made them. */

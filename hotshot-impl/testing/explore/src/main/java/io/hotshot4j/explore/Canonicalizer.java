@@ -7,12 +7,14 @@ package io.hotshot4j.explore;
 final class Canonicalizer {
   private final Bounds bounds;
   private final Leaves leaves;
+  private final Commits commits;
   private final Future future;
   private final int[] order = new int[Evidence.HONEST];
   private final boolean[] certifies;
   private final boolean[] givesUp;
 
-  Canonicalizer(Bounds bounds, Evidence evidence) {
+  Canonicalizer(Bounds bounds, Evidence evidence, Commits commits) {
+    this.commits = commits;
     this.bounds = bounds;
     leaves = evidence.leaves;
     future = new Future(bounds);
@@ -70,7 +72,7 @@ final class Canonicalizer {
   void normalize(State state) {
     if (bounds.reduced()) {
       for (int i = 0; i < Evidence.HONEST; i++) {
-        state.setMember(i, relevant(state.member(i), i));
+        state.setMember(i, relevant(state, i));
       }
       for (int view = 1; view <= state.views; view++) {
         forgetVotes(state, view);
@@ -80,8 +82,9 @@ final class Canonicalizer {
     sortMembers(state);
   }
 
-  /** Rules compare what was signed with the current view and later ones only. */
-  private long relevant(long member, int index) {
+  /** Except for C1, rules compare what was signed with the current view and later ones only. */
+  private long relevant(State state, int index) {
+    long member = state.member(index);
     if (bounds.mutant().forgets() && index >= bounds.steadfast()) {
       return member;
     }
@@ -92,9 +95,13 @@ final class Canonicalizer {
     if (MemberBits.get(member, MemberBits.VOTED) < view && !tells) {
       kept = MemberBits.set(kept, MemberBits.VOTED, 0);
     }
-    if (MemberBits.get(member, MemberBits.TIMEOUT) < view) {
-      kept =
-          MemberBits.set(MemberBits.set(kept, MemberBits.TIMEOUT, 0), MemberBits.TIMEOUT_HIGH, 0);
+    int timeout = MemberBits.get(member, MemberBits.TIMEOUT);
+    if (timeout < view) {
+      kept = MemberBits.set(kept, MemberBits.TIMEOUT_HIGH, 0);
+      int lock = MemberBits.get(member, MemberBits.HIGH_QC);
+      if (!commits.needsTimeout(state, 1, member, lock, timeout)) {
+        kept = MemberBits.set(kept, MemberBits.TIMEOUT, 0);
+      }
     }
     if (MemberBits.get(member, MemberBits.HIGH_TC) + 1 < view) {
       kept = MemberBits.set(kept, MemberBits.HIGH_TC, 0);

@@ -43,10 +43,15 @@ public record Change(int views, int replaced, boolean fresh, boolean live) {
     return new Change(views, replaced, fresh, true);
   }
 
-  /** Returns what an ending block declares. */
-  NextEpoch next() {
+  /** Returns the protocol version of the second epoch, given that of the first. */
+  int versionAfter(int version) {
+    return replaced == 0 ? version + 1 : version;
+  }
+
+  /** Returns what an ending block of this protocol version declares. */
+  NextEpoch next(int version) {
     return NextEpoch.of(
-        replaced == 0 ? 2 : 1, Evidence.committee(IntStream.range(replaced, nodes())));
+        versionAfter(version), Evidence.committee(IntStream.range(replaced, nodes())));
   }
 
   /** Returns the number of honest nodes in either committee. */

@@ -7,6 +7,8 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
@@ -25,7 +27,9 @@ import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
 import io.hotshot4j.core.safety.Unsigned.UnsignedVote;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -43,6 +47,10 @@ final class Conversation {
   private final SafetyRecord record;
   private final Replica replica;
   private final Deque<Effect.Attest> attested = new ArrayDeque<>();
+
+  /** A commit vote that precedes another statement is withheld; an act of its own sends it. */
+  private final Map<Statement, SafetyRecord> commitVotes = new HashMap<>();
+
   private Optional<Effect.Return> returned = Optional.empty();
   private boolean begun;
 
@@ -88,7 +96,7 @@ final class Conversation {
             Limits.VOTE_TO_EVERYONE_MEMBERS);
   }
 
-  /** Delivers what makes a member vote or time out, if its rules allow that. */
+  /** Delivers what makes a member sign, if its rules allow that. */
   void bringTo(long act) {
     if (Act.learnt(act) > 0) {
       show(Act.learnt(act) - 1);
@@ -104,7 +112,8 @@ final class Conversation {
                 : Optional.of(source.tc(view - 1, Act.tcLeaf(act) - 1));
         deliver(evidence.proposal(Act.leaf(act), tc));
       }
-      case Act.TIMEOUT_AFTER_QC -> show(Act.leaf(act));
+      case Act.COMMIT -> showCommitVote(Evidence.BYZANTINE, Act.leaf(act));
+      case Act.TIMEOUT_AFTER_QC, Act.COMMIT_AFTER_QC -> show(Act.leaf(act));
       case Act.TIMEOUT_AFTER_TC ->
           deliver(
               new Certificates(
@@ -118,7 +127,7 @@ final class Conversation {
         // It gives up where it is.
       }
     }
-    if (kind != Act.VOTE && kind != Act.JOIN) {
+    if (kind != Act.VOTE && kind != Act.JOIN && !Act.commits(act)) {
       input(HOUR_NANOS, new Input.TimerFired(TimerKind.VIEW));
     }
   }
@@ -126,6 +135,11 @@ final class Conversation {
   /** Delivers the certificate of a leaf. */
   void show(int leaf) {
     deliver(new Certificates(evidence.qc(leaf), Optional.empty()));
+  }
+
+  /** Delivers a member's commit vote for a leaf. */
+  void showCommitVote(int signer, int leaf) {
+    deliver(evidence.key(signer), evidence.commitVote(signer, leaf));
   }
 
   private void deliver(Message message) {
@@ -188,7 +202,7 @@ final class Conversation {
     while (!inputs.isEmpty()) {
       for (Effect effect : replica.step(now, inputs.remove())) {
         if (effect instanceof Effect.Attest attest) {
-          attested.add(attest);
+          onAttest(attest);
         } else if (effect instanceof Effect.Return back) {
           returned = Optional.of(back);
         } else if (effect instanceof Effect.Validate validate) {
@@ -198,7 +212,18 @@ final class Conversation {
     }
   }
 
-  /** Returns the statement that the replica signs, if any. */
+  private void onAttest(Effect.Attest attest) {
+    Statement statement = attest.statement().statement(evidence.membership.domain());
+    if (statement.type() != StatementType.COMMIT) {
+      attested.add(attest);
+    } else if (!statement.domain().hasCommitVotes()) {
+      complaints.add("a commit vote in protocol version 1: " + attest.statement());
+    } else if (passesGuard(attest)) {
+      commitVotes.put(statement, attest.after());
+    }
+  }
+
+  /** Returns the statement that the replica signs besides commit votes, if any. */
   Optional<Effect.Attest> statement() {
     Effect.Attest attest = attested.poll();
     if (attest == null) {
@@ -208,18 +233,24 @@ final class Conversation {
     if (!attested.isEmpty()) {
       complaints.add("one occasion, two statements: " + statement + ", " + attested);
     }
+    return passesGuard(attest) ? Optional.of(attest) : Optional.empty();
+  }
+
+  private boolean passesGuard(Effect.Attest attest) {
+    Unsigned statement = attest.statement();
     Optional<String> objection = guard.objection(attest.after(), statement);
     if (objection.isPresent() && evidence.mutant == Mutant.NONE) {
       complaints.add("the guard objects to " + statement + ": " + objection.get());
     }
     // The other mutants change rules that the guard enforces too, and stand for both being wrong.
-    return objection.isPresent() && evidence.mutant.needsBoundary()
-        ? Optional.empty()
-        : Optional.of(attest);
+    return objection.isEmpty() || !evidence.mutant.needsBoundary();
   }
 
-  /** Returns the new record if the replica has made the vote or timeout of this act. */
+  /** Returns the new record if the replica has made the statement of this act. */
   Optional<SafetyRecord> recordAfter(long act) {
+    if (Act.commits(act)) {
+      return Optional.ofNullable(commitVotes.get(evidence.commit(Act.leaf(act))));
+    }
     return statement().filter(attest -> isOf(attest.statement(), act)).map(Effect.Attest::after);
   }
 

@@ -1,6 +1,7 @@
 package io.hotshot4j.explore;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -10,6 +11,8 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
@@ -21,6 +24,7 @@ import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.rules.Ruleset;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.verify.CertificateCheck;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.CommitProofVerifier;
@@ -34,6 +38,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -80,11 +86,14 @@ final class Evidence {
     proofs = new CommitProofVerifier(certificates);
   }
 
-  /** Returns the first epoch of a network whose ending blocks, if any, declare {@code next}. */
-  static Evidence first(Mutant mutant, Optional<NextEpoch> next) {
+  /** Returns the first epoch of the network that these bounds describe. */
+  static Evidence first(Bounds bounds) {
+    Mutant mutant = bounds.mutant();
+    Optional<NextEpoch> next = bounds.change().map(change -> change.next(bounds.version()));
     // If only node 0 is replaced, the signers of every certificate keep their seats, so that
     // nothing but its epoch makes an old certificate invalid. In the other changes, seats move.
-    Genesis genesis = Genesis.of(committee(IntStream.of(1, 2, 0)));
+    Genesis genesis =
+        Genesis.of(committee(IntStream.of(1, 2, 0))).withProtocolVersion(bounds.version());
     Leaves leaves = new Leaves(genesis, mutant, next);
     return new Evidence(mutant, Membership.of(genesis), Leaves.GENESIS, leaves, Optional.empty());
   }
@@ -202,6 +211,41 @@ final class Evidence {
         Statement.vote(membership.domain(), membership.epoch(), new View(view), leaf);
     return new Vote(
         new View(view), membership.epoch(), leaf, signer, KeyedHashes.sign(key(signer), statement));
+  }
+
+  /** Returns what a commit vote for a leaf signs. */
+  Statement commit(int leaf) {
+    return Statement.commit(
+        membership.domain(),
+        membership.epoch(),
+        new View(leaves.view(leaf)),
+        leaves.block(leaf).commitment());
+  }
+
+  Message commitVote(int signer, int leaf) {
+    Statement statement = commit(leaf);
+    return Unsigned.commitVote(
+            statement.view(), membership.epoch(), leaves.block(leaf).commitment(), signer)
+        .signed(KeyedHashes.sign(key(signer), statement));
+  }
+
+  /** Whether commit votes of so many honest members and the Byzantine one make a valid proof. */
+  boolean provesByCommitVotes(int leaf, int honest) {
+    Statement statement = commit(leaf);
+    int[] signers = signers((1 << honest) - 1).toArray();
+    SortedMap<Integer, Signature> signatures = new TreeMap<>();
+    for (int signer : signers) {
+      signatures.put(signer, KeyedHashes.sign(key(signer), statement));
+    }
+    Leaf subject = leaves.block(leaf).leaf();
+    CommitCertificate certificate =
+        new CommitCertificate(
+            subject.commitment(),
+            statement.view(),
+            membership.epoch(),
+            SignerSet.of(signers),
+            crypto.assemble(membership.committee(), statement, signatures));
+    return proofs.isValid(CommitProof.of(List.of(subject), certificate));
   }
 
   Timeout timeout(int signer, int view, int highLeaf) {

@@ -28,6 +28,9 @@ public final class Explorer {
 
   /** Within bounds; progress is a line every ten seconds. */
   public Explorer(Bounds bounds, Consumer<String> progress) {
+    if (bounds.mutant().needsCommitVotes() && !bounds.hasCommitVotes(1)) {
+      throw new IllegalArgumentException("this mutant needs commit votes; set version=2");
+    }
     this.bounds = bounds;
     this.progress = progress;
     model =

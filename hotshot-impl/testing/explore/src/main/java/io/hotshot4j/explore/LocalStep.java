@@ -53,12 +53,13 @@ final class LocalStep {
    * @param highLeaf the leaf its highest certificate is of
    */
   long after(long member, int highLeaf, long act) {
-    long known = memo.get(member, highLeaf, act);
+    long own = member & ~Commits.COUNTED;
+    long known = memo.get(own, highLeaf, act);
     if (known == Memo.NONE) {
-      known = ask(member, highLeaf, act);
-      memo.put(member, highLeaf, act, known);
+      known = ask(own, highLeaf, act);
+      memo.put(own, highLeaf, act, known);
     }
-    return known;
+    return known == REFUSED ? REFUSED : known | (member & Commits.COUNTED);
   }
 
   /** The view a member comes back in, as the real rule has it. */
@@ -166,13 +167,13 @@ final class LocalStep {
     int kind = Act.kind(act);
     if (MemberBits.get(member, MemberBits.STATUS) == MemberBits.FOUNDER) {
       // A founder gives up its view before anything else.
-      Conversation first = conversation(member, highLeaf, kind, Leaves.GENESIS);
+      Conversation first = conversation(member, highLeaf, act, Leaves.GENESIS);
       if (first.signsAtOnce()) {
         return kind == Act.TIMEOUT ? answer(first, member, act) : REFUSED;
       }
     }
-    int known = kind == Act.VOTE ? evidence.leaves.parent(Act.leaf(act)) : Leaves.GENESIS;
-    Conversation conversation = conversation(member, highLeaf, kind, known);
+    int known = Act.needs(act, evidence.leaves, Leaves.GENESIS);
+    Conversation conversation = conversation(member, highLeaf, act, known);
     if (kind == Act.RESTATE) {
       return conversation.restated();
     }
@@ -180,9 +181,10 @@ final class LocalStep {
     return answer(conversation, member, act);
   }
 
-  private Conversation conversation(long member, int highLeaf, int kind, int known) {
+  private Conversation conversation(long member, int highLeaf, long act, int known) {
     SafetyRecord kept = record(member, highLeaf);
-    boolean forgetsFloor = mutant == Mutant.TIMEOUTS_BELOW_THE_FLOOR && kind != Act.VOTE;
+    boolean forgetsFloor =
+        mutant == Mutant.TIMEOUTS_BELOW_THE_FLOOR && Act.kind(act) != Act.VOTE && !Act.commits(act);
     return new Conversation(
         evidence,
         evidence.key(0),
@@ -196,6 +198,9 @@ final class LocalStep {
     SafetyRecord after = conversation.recordAfter(act).orElse(null);
     if (after == null) {
       return REFUSED;
+    }
+    if (Act.commits(act) && mutant == Mutant.COMMIT_VOTE_BEFORE_DURABLE) {
+      return member;
     }
     long next = member;
     next = MemberBits.set(next, MemberBits.VIEW, conversation.view());

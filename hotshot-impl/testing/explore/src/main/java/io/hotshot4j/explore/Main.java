@@ -10,6 +10,7 @@ public final class Main {
       With next=N, the first epoch may end in any view, and a second committee of 4 takes over.
       usage: run VIEWS [option=value ...]
         VIEWS             the last view in which members act, 1 to 7
+        version=N         the protocol version of the first epoch, 1 or 2; 2 has commit votes (default 1)
         variants=N        leaves with the same parent that a leader may propose in a view, 1 or 2 (default 2)
         mutant=NAME       the defect to introduce (default none): %s
         aim=NAME          violations to look for: anything, certificates or fork (default fork with a mutant)
@@ -18,7 +19,7 @@ public final class Main {
         live=N            check liveness for 1 in N combinations of member states (default 0: never)
         torn=BOOLEAN      true adds crashes between storing and sending across a boundary (default false)
         next=N            the last view of a second epoch, 2 to 7 (default: the first epoch never ends)
-        replaced=N        honest members that the second epoch replaces, 0 to 2 (default 0: a higher version)
+        replaced=N        honest members that the second epoch replaces, 0 to 2 (default 0: version 1 becomes 2)
         fresh=BOOLEAN     true starts the new members without a safety record (default false)
         seconds=N         stop after N seconds (default 3600)
         states=N          stop after N distinct states; 10 million take about 1.5 GB (default 20000000)
@@ -65,6 +66,7 @@ public final class Main {
       String option = args[i].replaceFirst("=.*", "");
       String value = args[i].substring(Math.min(args[i].length(), option.length() + 1));
       switch (option) {
+        case "version" -> bounds = bounds.withVersion(number(option, value));
         case "variants" -> bounds = bounds.withVariants(number(option, value));
         case "mutant" -> bounds = bounds.withMutant(mutant(value));
         case "aim" -> bounds = bounds.withAim(aim(value));

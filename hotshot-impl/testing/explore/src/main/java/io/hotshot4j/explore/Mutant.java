@@ -1,5 +1,6 @@
 package io.hotshot4j.explore;
 
+import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.Epoch;
@@ -60,6 +61,16 @@ public enum Mutant {
   FOUNDERS_OF_ONE_LESS,
   /** A member with a wiped disk founds the network with members that have voted in view 1. */
   VOTERS_FOUND,
+  /** C1 allows a commit vote after a timeout of its view. */
+  COMMIT_VOTE_AFTER_TIMEOUT,
+  /** C1 allows a commit vote after a timeout of a later view. */
+  COMMIT_VOTE_AFTER_LATER_TIMEOUT,
+  /** A member sends its commit vote, and crashes before the lock is durable. */
+  COMMIT_VOTE_BEFORE_DURABLE,
+  /** A member casts a commit vote for the leaf that it voted for, without its certificate. */
+  COMMIT_VOTE_WITHOUT_CERTIFICATE,
+  /** A member with a wiped disk casts commit votes at or below its floor. */
+  COMMIT_VOTE_BELOW_THE_FLOOR,
   /** The next epoch begins on an ending block that is certified but not final. */
   BEGINS_BEFORE_FINAL,
   /** The old committee certifies and decides blocks with content above the ending block. */
@@ -80,6 +91,8 @@ public enum Mutant {
   OLD_FLOOR_COUNTS,
   /** A signing floor two views above the ending block still counts in the new epoch. */
   FLOOR_ONE_TOO_HIGH,
+  /** An ending block gets commit votes, and their certificate begins the next epoch. */
+  COMMIT_VOTE_FOR_THE_END,
   /** A member that knows the end does not send it to anybody. */
   NOBODY_TELLS_THE_END,
   /** The epoch ends without waiting for new members to get a record. */
@@ -88,6 +101,11 @@ public enum Mutant {
   /** Returns whether the defect concerns the boundary between two epochs. */
   boolean needsBoundary() {
     return compareTo(BEGINS_BEFORE_FINAL) >= 0;
+  }
+
+  /** Returns whether the defect concerns commit votes. */
+  boolean needsCommitVotes() {
+    return name().startsWith("COMMIT_VOTE_");
   }
 
   /** Returns the certificate check of the second epoch, given the real ones of both epochs. */
@@ -105,6 +123,11 @@ public enum Mutant {
         return Mutant.this == OLD_TIMEOUTS_COUNT
             ? real.verified(tc).or(() -> old.verified(tc))
             : real.verified(tc);
+      }
+
+      @Override
+      public Optional<CommitCertificate> verified(CommitCertificate certificate) {
+        return real.verified(certificate);
       }
 
       @Override
@@ -150,8 +173,19 @@ public enum Mutant {
         : real;
   }
 
-  /** The rules to follow. */
+  /** The rules to follow. Commit votes are on, which must have no effect in version 1. */
   Ruleset rules(Committee committee) {
+    Ruleset rules = chainRules(committee).withCommitVotes();
+    return needsCommitVotes()
+        ? new Ruleset(
+            rules.voting(),
+            new BrokenCommitRule(this, rules.commit()),
+            rules.restart(),
+            rules.thresholds())
+        : rules;
+  }
+
+  private Ruleset chainRules(Committee committee) {
     Ruleset real = Ruleset.of(committee);
     return switch (this) {
       case QUORUM_OF_ONE_LESS ->

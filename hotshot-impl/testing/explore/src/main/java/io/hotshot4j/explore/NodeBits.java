@@ -13,12 +13,16 @@ final class NodeBits {
   /** The rank above which nothing is signed within any bounds. */
   static final int LAST_RANK = 15;
 
+  /** The number of low bits that hold the record. */
+  static final int RECORD_BITS = 36;
+
   private static final int VIEW = 0;
   private static final int RANK = 4;
   private static final int FLOOR = 8;
   private static final int EPOCH = 12;
   private static final int LOCK = 16;
-  private static final int SIGNED = 32;
+  private static final int OLD_TIMEOUT = 32;
+  private static final int SIGNED = RECORD_BITS;
 
   private NodeBits() {}
 
@@ -71,6 +75,15 @@ final class NodeBits {
     return (int) (node >>> LOCK & 0xffff);
   }
 
+  /** Returns the view of the last timeout if it is below the current view and C1 needs it, or 0. */
+  static int oldTimeout(long node) {
+    return MemberBits.get(node, OLD_TIMEOUT);
+  }
+
+  static long withOldTimeout(long node, int view) {
+    return MemberBits.set(node, OLD_TIMEOUT, view);
+  }
+
   /** Returns the highest rank that the record rules out. */
   static int covered(long node) {
     return Math.max(rank(node), timeoutRank(Math.max(floor(node), view(node) - 1)));
@@ -78,7 +91,7 @@ final class NodeBits {
 
   /** Returns the record alone. */
   static long record(long node) {
-    return node & 0xffffffffL;
+    return node & ((1L << RECORD_BITS) - 1);
   }
 
   static long withRecord(long node, long record) {

@@ -8,10 +8,12 @@ final class Properties {
   private final Bounds bounds;
   private final Evidence evidence;
   private final Leaves leaves;
+  private final Commits commits;
   private final Canonicalizer canonicalizer;
   private byte[] decides = new byte[1 << 10];
 
-  Properties(Bounds bounds, Evidence evidence, Canonicalizer canonicalizer) {
+  Properties(Bounds bounds, Evidence evidence, Canonicalizer canonicalizer, Commits commits) {
+    this.commits = commits;
     this.bounds = bounds;
     this.evidence = evidence;
     this.leaves = evidence.leaves;
@@ -27,12 +29,28 @@ final class Properties {
         }
         int leaf = state.leaf(view, slot) - 1;
         Optional<String> wrong = violation(state, view, slot, leaf);
+        if (wrong.isEmpty() && state.hasCommitCertificate()) {
+          wrong = besideCommitted(state, leaf);
+        }
         if (wrong.isPresent()) {
           return wrong;
         }
       }
     }
-    return Optional.empty();
+    return bounds.aim() == Bounds.Aim.ANYTHING
+        ? commits.hiddenLock(state, state.views, view -> canonicalizer.leastMaximum(state, view))
+        : Optional.empty();
+  }
+
+  private Optional<String> besideCommitted(State state, int certified) {
+    int decided = Commits.decided(state);
+    int parent = leaves.parent(certified);
+    if (decidesParent(certified) && !extend(parent, decided) && !extend(decided, parent)) {
+      return Optional.of(
+          "a fork: %s is decided by commit votes, and %s by the certificate of %s"
+              .formatted(leaves.label(decided), leaves.label(parent), leaves.label(certified)));
+    }
+    return bounds.aim() == Bounds.Aim.FORK ? Optional.empty() : commits.conflict(state, certified);
   }
 
   private Optional<String> violation(State state, int view, int slot, int leaf) {

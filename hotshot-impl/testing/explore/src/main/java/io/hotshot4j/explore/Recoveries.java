@@ -106,7 +106,7 @@ final class Recoveries {
   private void emit(
       State state, int member, long bits, int what, int other, State next, Successors.Sink sink) {
     next.set(state);
-    next.setMember(member, bits);
+    next.setMember(member, bits | (state.member(member) & Commits.COUNTED));
     canonicalizer.normalize(next);
     sink.accept(next, member, Act.of(Act.RECOVERY, what, other, 0, 0, 0, 0), true);
   }

@@ -36,8 +36,9 @@ public record Report(
   public String summary() {
     return String.format(
         Locale.ROOT,
-        "views=%d%s variants=%d mutant=%s reduced=%b wipes=%d tornSends=%b: %s, states=%,d"
+        "version=%d views=%d%s variants=%d mutant=%s reduced=%b wipes=%d tornSends=%b: %s, states=%,d"
             + " steps=%,d depth=%d asked=%,d seconds=%.1f states/s=%,.0f %s",
+        bounds.version(),
         bounds.views(),
         bounds.change().map(change -> " " + change).orElse(""),
         bounds.variants(),

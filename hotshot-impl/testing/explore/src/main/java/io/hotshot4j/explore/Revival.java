@@ -218,7 +218,7 @@ final class Revival {
       membership = membership.next(root);
       guard.enter(membership, epoch -> root.view());
       timers.clear();
-      replica = newReplica(Ruleset.of(membership.committee()), List.of());
+      replica = newReplica(mutant.rules(membership.committee()), List.of());
       execute(replica.inherit(now, previous));
       start();
     }

@@ -22,11 +22,12 @@ final class SingleEpoch implements Model {
       throw new IllegalArgumentException("this mutant needs a second epoch; set next");
     }
     this.bounds = bounds;
-    evidence = Evidence.first(bounds.mutant(), Optional.empty());
+    evidence = Evidence.first(bounds);
     local = new LocalStep(bounds.mutant(), evidence);
-    canonicalizer = new Canonicalizer(bounds, evidence);
-    successors = new Successors(bounds, evidence, local, canonicalizer);
-    properties = new Properties(bounds, evidence, canonicalizer);
+    Commits commits = new Commits(bounds, evidence.leaves, local.complaints());
+    canonicalizer = new Canonicalizer(bounds, evidence, commits);
+    successors = new Successors(bounds, evidence, local, canonicalizer, commits);
+    properties = new Properties(bounds, evidence, canonicalizer, commits);
     story = new Story(evidence.leaves, canonicalizer, properties);
   }
 

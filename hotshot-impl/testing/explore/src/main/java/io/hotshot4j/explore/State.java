@@ -6,7 +6,8 @@ package io.hotshot4j.explore;
  *
  * <p>Cells, as shorts: for each view two leaves (number plus one) with their honest voters by bit;
  * for each view the certificate view that each honest member signed in its timeout, plus one; the
- * honest members, four shorts each. {@link Ledger} describes how two epochs use the cells.
+ * honest members, four shorts each; the leaf that has {@link Commits}, and whether they decide it.
+ * {@link Ledger} describes how two epochs use the cells.
  */
 final class State {
   /** Leaves that may be voted for in one view: with four members a third cannot be certified. */
@@ -23,7 +24,7 @@ final class State {
   State(int views, int members) {
     this.views = views;
     this.members = members;
-    cells = new short[(2 * SLOTS + Evidence.HONEST) * views + 4 * members];
+    cells = new short[(2 * SLOTS + Evidence.HONEST) * views + 4 * members + 2];
   }
 
   /** Returns room for a state of one epoch that is about to be filled in. */
@@ -93,6 +94,20 @@ final class State {
 
   int field(int member, int field) {
     return MemberBits.get(member(member), field);
+  }
+
+  /** The leaf whose commit votes are counted, or the genesis leaf before the first one. */
+  int commitLeaf() {
+    return cells[cells.length - 2] & 0xffff;
+  }
+
+  boolean hasCommitCertificate() {
+    return cells[cells.length - 1] != 0;
+  }
+
+  void setCommits(int leaf, boolean certified) {
+    cells[cells.length - 2] = (short) leaf;
+    cells[cells.length - 1] = (short) (certified ? 1 : 0);
   }
 
   long fingerprint() {

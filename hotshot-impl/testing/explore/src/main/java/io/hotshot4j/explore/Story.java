@@ -63,7 +63,8 @@ final class Story {
         + action(leaves, act)
         + (report ? " from " + names.charAt(Act.other(act)) : "")
         + (sent ? "" : ", and crashes before sending")
-        + consequences(from, next);
+        + consequences(from, next)
+        + Commits.consequence(leaves, from, next);
   }
 
   /** Describes an act without naming any honest member. */
@@ -80,6 +81,9 @@ final class Story {
                           (act & Act.OLD_TC) == 0 ? "" : "the old ",
                           view - 1,
                           leaves.view(Act.tcLeaf(act) - 1)));
+      case Act.COMMIT -> "casts a commit vote for " + leaves.label(Act.leaf(act));
+      case Act.COMMIT_AFTER_QC ->
+          "receives QC(" + leaves.label(Act.leaf(act)) + ") and casts a commit vote for it";
       case Act.TIMEOUT -> timeout;
       case Act.TIMEOUT_AFTER_QC ->
           "receives QC(" + leaves.label(Act.leaf(act)) + ") and " + timeout;

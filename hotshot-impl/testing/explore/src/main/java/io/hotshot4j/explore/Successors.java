@@ -22,13 +22,22 @@ final class Successors {
 
   private final Bounds bounds;
   private final Leaves leaves;
+  private final Commits commits;
+  private final Evidence evidence;
   private final LocalStep local;
   private final Canonicalizer canonicalizer;
   private final Recoveries recoveries;
   private final boolean anonymous;
   private final State next;
 
-  Successors(Bounds bounds, Evidence evidence, LocalStep local, Canonicalizer canonicalizer) {
+  Successors(
+      Bounds bounds,
+      Evidence evidence,
+      LocalStep local,
+      Canonicalizer canonicalizer,
+      Commits commits) {
+    this.commits = commits;
+    this.evidence = evidence;
     this.bounds = bounds;
     this.leaves = evidence.leaves;
     this.local = local;
@@ -51,6 +60,9 @@ final class Successors {
         continue;
       }
       votes(state, member, sink);
+      if (commits.awaits(state, 1, bits)) {
+        commitVotes(state, member, sink);
+      }
       timeouts(state, member, sink);
       restarts(state, member, sink);
     }
@@ -105,6 +117,22 @@ final class Successors {
     if (tc >= 0) {
       int highest = canonicalizer.certifiedLeaf(state, tc) + 1;
       attemptAll(state, member, Act.of(Act.VOTE, view, 0, slot, leaf, highest, 0), sink);
+    }
+  }
+
+  private void commitVotes(State state, int member, Sink sink) {
+    for (int view = 1; view <= bounds.views(); view++) {
+      for (int slot = 0; slot < State.SLOTS; slot++) {
+        int leaf = state.leaf(view, slot) - 1;
+        if (leaf >= 0 && canonicalizer.isCertified(state, view, slot)) {
+          commits.acts(
+              state,
+              state.member(member),
+              leaf,
+              bounds.views(),
+              act -> attempt(state, member, act, sink));
+        }
+      }
     }
   }
 
@@ -206,6 +234,10 @@ final class Successors {
   }
 
   private void send(State state, int member, long act, long after) {
+    if (Act.commits(act)) {
+      commits.add(state, member, evidence, Act.leaf(act));
+      return;
+    }
     int view = Act.view(act);
     if (Act.kind(act) == Act.VOTE) {
       int voters = state.voters(view, Act.slot(act));

@@ -15,8 +15,8 @@ class BoundaryTest {
   }
 
   @Test
-  void noForkWhenOneMemberIsReplaced() {
-    Exploration.completeAndSound(bounds(2, Change.of(3, 1)));
+  void noForkWhenOneMemberIsReplacedInVersionTwo() {
+    Exploration.completeAndSound(bounds(2, Change.of(3, 1)).withVersion(2));
   }
 
   @Test

@@ -25,6 +25,11 @@ class ExplorerTest {
     Exploration.completeAndSound(Bounds.of(VIEWS - 1).withVariants(2));
   }
 
+  @Test
+  void noForkWithCommitVotes() {
+    Exploration.completeAndSound(Bounds.of(VIEWS - 1).withVariants(1).withVersion(2));
+  }
+
   /**
    * C-01: with crashes between durable and sent, members told apart, nothing forgotten,
    * certificates learnt for no reason. What the reductions leave out is not where the forks are.

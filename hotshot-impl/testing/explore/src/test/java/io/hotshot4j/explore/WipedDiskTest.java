@@ -18,6 +18,12 @@ class WipedDiskTest {
   }
 
   @Test
+  @Tag("slow")
+  void aMemberThatRejoinsNeverContradictsACommitCertificate() {
+    Exploration.completeAndSound(bounds(2, Mutant.NONE, 1).withVersion(2));
+  }
+
+  @Test
   void p9AFloorWithoutPlusOneForks() {
     Exploration.violated(bounds(3, Mutant.FLOOR_WITHOUT_PLUS_ONE, 1), "fork");
   }
@@ -56,6 +62,7 @@ class WipedDiskTest {
   @EnabledIfSystemProperty(named = "explore.deep", matches = "true")
   void p9ThreeViews() {
     Exploration.completeAndSound(bounds(3, Mutant.NONE, 1));
+    Exploration.completeAndSound(bounds(3, Mutant.NONE, 1).withVersion(2));
   }
 
   @Test
