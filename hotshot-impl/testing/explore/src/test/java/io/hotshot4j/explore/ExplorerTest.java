@@ -22,12 +22,7 @@ class ExplorerTest {
   /** B-01: a leader that also shows different leaves on the same parent to different members. */
   @Test
   void noForkWithEquivocatingLeaders() {
-    Exploration.completeAndSound(Bounds.of(VIEWS - 1).withVariants(2));
-  }
-
-  @Test
-  void noForkWithCommitVotes() {
-    Exploration.completeAndSound(Bounds.of(VIEWS - 1).withVariants(1).withVersion(2));
+    Exploration.completeAndSound(Bounds.of(VIEWS - 1).withVariants(2).withVersion(2));
   }
 
   /**
