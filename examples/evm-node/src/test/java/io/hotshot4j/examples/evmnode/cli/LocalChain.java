@@ -40,7 +40,8 @@ public final class LocalChain implements AutoCloseable {
   private final List<Node> founders;
 
   /** Creates keys, clients and the genesis, but starts no node. */
-  public LocalChain(Path directory, int members) throws IOException, KeyFileException {
+  public LocalChain(Path directory, int members, String... genesisOptions)
+      throws IOException, KeyFileException {
     this.directory = directory;
     for (int i = 0; i < members; i++) {
       add();
@@ -50,6 +51,7 @@ public final class LocalChain implements AutoCloseable {
     node(0).client.writeGenesisFile(file("evm-genesis.json"));
     List<String> command = new ArrayList<>(List.of("genesis"));
     command.addAll(node(0).clientOptions());
+    command.addAll(List.of(genesisOptions));
     nodes.forEach(node -> command.add(node.entry().toString()));
     Files.writeString(file("genesis.json"), Command.run(Map.of(), command).output());
   }

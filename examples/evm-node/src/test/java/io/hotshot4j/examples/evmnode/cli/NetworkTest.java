@@ -33,21 +33,33 @@ import org.junit.jupiter.api.io.TempDir;
 /** Networks of nodes in this process. */
 @Tag("slow")
 class NetworkTest {
+  private static final String COMMIT_VOTES = "--commit-votes=true";
+
   @TempDir private Path directory;
   private int nonce;
 
   @Test
   void fourMembersRestartAndAdmitAFifthWithAnEmptyClient() throws Exception {
-    try (LocalChain chain = new LocalChain(directory, 4)) {
-      chain.nodes().forEach(Node::start);
+    try (LocalChain chain = new LocalChain(directory, 4, "--protocol-version=2")) {
+      assertEquals(2, chain.genesis().protocolVersion());
+      var started = chain.nodes().stream().map(node -> node.start(COMMIT_VOTES)).toList();
       transfer(chain, chain.node(1), chain.nodes());
+      chain.await(
+          "commit votes decide",
+          () ->
+              started
+                  .get(0)
+                  .gateway()
+                  .meters()
+                  .lines()
+                  .anyMatch(line -> line.matches("hotshot_decided_by_commit_votes_total [1-9].*")));
       chain.nodes().parallelStream().forEach(Node::stop);
       chain.node(2).client.wipe();
-      chain.nodes().forEach(Node::start);
+      chain.nodes().forEach(node -> node.start(COMMIT_VOTES));
       transfer(chain, chain.node(2), chain.nodes());
 
       Node fifth = chain.add();
-      fifth.start();
+      fifth.start("--commit-votes=false");
       chain.admit(fifth);
       chain.await("the fifth member has fees", () -> !paidTo(fifth, chain.node(0)).isEmpty());
       transfer(chain, fifth, chain.nodes());
@@ -66,7 +78,7 @@ class NetworkTest {
       MoreFiles.deleteRecursively(fifth.storage().resolve("query"), ALLOW_INSECURE);
       assertTrue(Command.run("check", fifth.storage().toString()).output().contains("blocks 1 to"));
       int before = paidTo(fifth, chain.node(0)).size();
-      fifth.start();
+      fifth.start(COMMIT_VOTES);
       chain.await("it leads again", () -> paidTo(fifth, chain.node(0)).size() > before + 1);
       assertEquals(paid, fifth.get("/v0/evm/block/" + paid.path("number")));
     }
