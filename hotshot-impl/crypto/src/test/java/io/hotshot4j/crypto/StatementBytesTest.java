@@ -37,6 +37,7 @@ class StatementBytesTest {
     return switch (type) {
       case PROPOSAL -> Statement.proposal(DOMAIN, epoch, view, LEAF);
       case VOTE -> Statement.vote(DOMAIN, epoch, view, LEAF);
+      case COMMIT -> Statement.commit(DOMAIN, epoch, view, LEAF);
       case TIMEOUT -> Statement.timeout(DOMAIN, epoch, view, new View(6));
       case REPORT ->
           Statement.report(
