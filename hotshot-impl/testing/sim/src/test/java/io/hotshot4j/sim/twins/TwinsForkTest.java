@@ -14,6 +14,7 @@ import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
+import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.verify.CertificateVerifier;
@@ -24,9 +25,12 @@ import io.hotshot4j.sim.rounds.Seat;
 import io.hotshot4j.sim.rounds.Watch;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,7 +125,16 @@ class TwinsForkTest {
   private final class Aftermath implements Watch {
     final Map<Integer, ForkException> forks = new HashMap<>();
     private final Map<Long, Hash> decided = new HashMap<>();
+    private final Map<Integer, Set<TimeoutCertificate>> timeouts = new HashMap<>();
     boolean forked;
+
+    @Override
+    public void onStatus(Seat seat, ReplicaStatus status) {
+      status
+          .record()
+          .highTc()
+          .ifPresent(tc -> timeouts.computeIfAbsent(seat.index(), any -> new HashSet<>()).add(tc));
+    }
 
     @Override
     public void onDecided(Seat seat, Effect.Decided block) {
@@ -141,14 +154,28 @@ class TwinsForkTest {
 
     @Override
     public void onFork(Seat seat, ForkException fork) {
-      check(fork.evidence());
+      check(fork.evidence(), timeouts.getOrDefault(seat.index(), Set.of()));
       if (seat.isHonest()) {
         forks.put(seat.index(), fork);
       }
     }
   }
 
-  private void check(ForkEvidence evidence) {
+  /**
+   * Only a timeout certificate whose signers all report less than the committed view names a third.
+   * A seat that never had one may still find a single culprit in another.
+   */
+  private static boolean missedTheCause(
+      ForkEvidence.Accusation accusation, Set<TimeoutCertificate> held) {
+    if (!(accusation instanceof BrokenCommit broken)) {
+      return false;
+    }
+    View view = broken.commits().view();
+    return Stream.concat(held.stream(), Stream.of(broken.timeouts()))
+        .noneMatch(tc -> !view.isAfter(tc.view()) && view.isAfter(tc.highestSignedView()));
+  }
+
+  private void check(ForkEvidence evidence, Set<TimeoutCertificate> held) {
     BitSet guilty = new BitSet();
     for (ForkEvidence.Accusation accusation : evidence.accusations()) {
       if (accusation instanceof DoubleCertificate twice) {
@@ -161,7 +188,8 @@ class TwinsForkTest {
     }
     assertEquals(guilty, BitSet.valueOf(evidence.culprits().encoded().toByteArray()));
     assertTrue(guilty.length() <= TWINS, () -> "an honest member is accused: " + evidence);
-    if (guilty.isEmpty()) {
+    if (guilty.isEmpty()
+        || evidence.accusations().stream().allMatch(each -> missedTheCause(each, held))) {
       unproven++;
     } else {
       assertTrue(
