@@ -129,7 +129,7 @@ public final class NodeBuilder {
   }
 
   /**
-   * Sets whether this member casts commit votes in epochs of protocol version 2 (default true).
+   * Sets whether this member casts commit votes in epochs of protocol version 2 (default false).
    * Once a quorum does, a block is final three message delays after its proposal instead of four.
    * Each costs a signature and a sync. A member casts none above its {@link #voteBroadcastLimit},
    * or if it has a third of the stake or more. Members may use different values.

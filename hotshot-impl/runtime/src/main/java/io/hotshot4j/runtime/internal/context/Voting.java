@@ -11,7 +11,7 @@ import io.hotshot4j.core.Limits;
  */
 public record Voting(int broadcastLimit, boolean commitVotes) {
   /** The settings of a node that is not configured. */
-  public static final Voting DEFAULT = new Voting(Limits.VOTE_TO_EVERYONE_MEMBERS, true);
+  public static final Voting DEFAULT = new Voting(Limits.VOTE_TO_EVERYONE_MEMBERS, false);
 
   /** Returns the log line that says whether a member casts commit votes, and if not, why. */
   public String describe(Committee committee, int self) {
