@@ -14,7 +14,8 @@ import java.util.List;
  * Byzantine ones. Every certificate has been verified; anyone with the genesis can verify it again.
  *
  * @param what a description of the conflict
- * @param accusations the conflicting statements; empty if this node lacks the certificates
+ * @param accusations the conflicting statements; incomplete or empty if this node lacks the
+ *     certificates
  */
 public record ForkEvidence(String what, List<Accusation> accusations) {
   /** Creates the evidence with a copy of the list. */

@@ -19,7 +19,6 @@ import java.util.Optional;
  * @param repeats how often a node saw a transaction at a second height
  * @param starts of nodes
  * @param statements whose durability was checked where they left
- * @param byCommitVotes how often a node applied a block whose proof has a commit certificate
  * @param faults how often each kind was injected
  * @param scenario the circumstances, in words
  */
@@ -34,7 +33,6 @@ public record RunReport(
     long repeats,
     long starts,
     long statements,
-    long byCommitVotes,
     Map<Fault, Long> faults,
     String scenario) {
   /** Copies the map. */
@@ -50,8 +48,6 @@ public record RunReport(
         + config.nodes()
         + " -Drtsim.seconds="
         + config.seconds()
-        + " -Drtsim.version="
-        + config.version()
         + (config.mutant() == RuntimeMutant.NONE ? "" : " -Drtsim.mutant=" + config.mutant())
         + " -Dsurefire.failIfNoSpecifiedTests=false";
   }

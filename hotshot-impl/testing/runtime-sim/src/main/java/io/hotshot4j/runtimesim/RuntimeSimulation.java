@@ -90,7 +90,7 @@ public final class RuntimeSimulation {
       @Nullable Consumer<String> log) {
     this.config = config;
     this.changes = changes;
-    Dice root = Dice.of(config.seed());
+    Dice root = Dice.of(Math.abs(config.seed()));
     universe = new Universe(root.split(), log);
     universe.faults.asHardAsCanBe(config.mutant().faults());
     world = world(root.split(), options);
@@ -451,9 +451,11 @@ public final class RuntimeSimulation {
         world.watch().delivery().repeats(),
         hosts.stream().mapToLong(Host::starts).sum(),
         world.watch().statements(),
-        world.watch().byCommitVotes(),
         universe.faults.injected(),
         world.succession().map(steps -> steps + "; ").orElse("")
+            + (universe.notes().containsKey(Incarnation.BY_COMMIT_VOTES)
+                ? Incarnation.BY_COMMIT_VOTES + "; "
+                : "")
             + world.options()
             + "; faults: "
             + universe.faults);

@@ -20,8 +20,7 @@ class ReplayRuntimeTest {
             seed,
             Integer.getInteger("rtsim.nodes", usual.nodes()),
             Integer.getInteger("rtsim.seconds", usual.seconds()),
-            RuntimeMutant.valueOf(System.getProperty("rtsim.mutant", "NONE")),
-            Integer.getInteger("rtsim.version", usual.version()));
+            RuntimeMutant.valueOf(System.getProperty("rtsim.mutant", "NONE")));
     ChangingRun changing = changes ? ChangingRun.of(config, System.out::println) : null;
     RunReport report =
         changing != null ? changing.report() : RuntimeSimulation.run(config, System.out::println);

@@ -26,7 +26,6 @@ final class Tally {
     add("virtual seconds", report.virtualNanos() / 1_000_000_000);
     add("starts of nodes", report.starts());
     add("blocks", report.blocks());
-    add("decisions by commit certificate", report.byCommitVotes());
     add("transactions", report.transactions());
     add("transactions seen twice", report.repeats());
     add("statements found on the disk", report.statements());

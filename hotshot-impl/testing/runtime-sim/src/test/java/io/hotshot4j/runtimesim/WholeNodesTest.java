@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.hotshot4j.runtimesim.node.Incarnation;
 import io.hotshot4j.sim.kit.FreshSeeds;
 import java.util.List;
 import java.util.function.Function;
@@ -127,7 +128,7 @@ class WholeNodesTest {
     assertEquals(
         List.of(2),
         reports.stream()
-            .filter(report -> report.byCommitVotes() > 0)
+            .filter(report -> report.scenario().contains(Incarnation.BY_COMMIT_VOTES))
             .map(report -> report.config().version())
             .distinct()
             .toList());

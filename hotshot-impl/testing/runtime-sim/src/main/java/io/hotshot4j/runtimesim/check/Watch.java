@@ -76,7 +76,6 @@ public final class Watch {
   private final long[] reported;
   private long statements;
   private long restored;
-  private long byCommitVotes;
 
   /** For a network whose members do not change. */
   public Watch(
@@ -138,11 +137,6 @@ public final class Watch {
   /** Statements whose durability was checked. */
   public long statements() {
     return statements;
-  }
-
-  /** Returns how many applied blocks had a commit certificate. */
-  public long byCommitVotes() {
-    return byCommitVotes;
   }
 
   /** The height of the chain. */
@@ -466,7 +460,6 @@ public final class Watch {
     epoch.chain.onDecided(node, new Effect.Decided(block, proof));
     applied[node] = block.leaf();
     epoch.certificates.onBelieved(proof);
-    byCommitVotes += proof.commitCertificate().isPresent() ? 1 : 0;
     delivery.onDecided(node, height);
     boundary.requireNamed(block, Objects.requireNonNull(blocks.get(height - 1)));
     if (height > reported[node]

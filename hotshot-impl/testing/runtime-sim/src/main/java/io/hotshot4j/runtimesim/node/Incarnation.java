@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 /** One life of a node: the real one, on parts that are not. */
 public final class Incarnation
     implements SimTransport.Outgoing, SimApp.Witness, FaultyStorage.Ends {
+  /** The note for each applied block whose proof has a commit certificate. */
+  public static final String BY_COMMIT_VOTES = "decisions by commit certificate";
+
   private static final double MOST_DEATHS_PER_FRAME = 0.002;
   private static final Topic KEEPERS = new Topic("hotshot-da");
 
@@ -301,13 +304,14 @@ public final class Incarnation
 
   @Override
   public void onDecided(DecidedBlock block) {
+    block.proof().commitCertificate().ifPresent(any -> universe.note(BY_COMMIT_VOTES));
     onDecided(block.block(), () -> world.watch().onDecided(host.index, block, host.platter()));
   }
 
   @Override
   public void onHeader(Block block, CommitProof proof) {
     if (proof.commitCertificate().isPresent()) {
-      universe.note("decisions by commit certificate, with dispersed payloads");
+      universe.note(BY_COMMIT_VOTES + ", with dispersed payloads");
     }
     onDecided(block, () -> world.watch().onHeader(host.index, block, proof, host.platter()));
   }

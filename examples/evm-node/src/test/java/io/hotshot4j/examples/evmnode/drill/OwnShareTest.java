@@ -16,15 +16,19 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Measures the members' share of a block with scripted clients, which leave the processors to the
- * members. It runs only if it is named; see doc/bench/evm.md.
+ * members. See doc/bench/evm.md.
  */
-class OwnShareBenchmark {
+@Tag("slow")
+@EnabledIfSystemProperty(named = "evm.share", matches = "true")
+class OwnShareTest {
   private static final long PERIOD_MILLIS = 50;
   private static final long BUILD_MILLIS = 5;
   private static final int MEASURED_BLOCKS = 300;
