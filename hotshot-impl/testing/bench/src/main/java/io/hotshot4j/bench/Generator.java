@@ -33,7 +33,7 @@ final class Generator implements AutoCloseable {
   private volatile boolean running = true;
 
   /** A schedule: so many a second from its creation on. */
-  private static final class Pace {
+  static final class Pace {
     final double perNano;
     final boolean forgetsWhatIsLate;
     final long start = System.nanoTime();
@@ -42,6 +42,16 @@ final class Generator implements AutoCloseable {
     Pace(int rate, boolean forgetsWhatIsLate) {
       this.perNano = rate / 1e9;
       this.forgetsWhatIsLate = forgetsWhatIsLate;
+    }
+
+    /** Returns how many transactions are due by this time. */
+    long dueBy(long nanos) {
+      return (long) ((nanos - start) * perNano);
+    }
+
+    /** Returns when the next transaction becomes due. */
+    long nextNanos() {
+      return start + (long) ((done + 1) / perNano);
     }
   }
 
@@ -115,14 +125,13 @@ final class Generator implements AutoCloseable {
 
   private void catchUpWith(Pace schedule) {
     long now = System.nanoTime();
-    long due = (long) ((now - schedule.start) * schedule.perNano);
+    long due = schedule.dueBy(now);
     if (schedule.forgetsWhatIsLate) {
       schedule.done = Math.max(schedule.done, due - (long) (2 * TICK_NANOS * schedule.perNano));
     }
     long done = schedule.done;
     if (due > done) {
-      long planned =
-          schedule.forgetsWhatIsLate ? now : schedule.start + (long) (done / schedule.perNano);
+      long planned = schedule.forgetsWhatIsLate ? now : schedule.nextNanos();
       for (int i = 0; i < lanes.size(); i++) {
         long share = (due + i) / lanes.size() - (done + i) / lanes.size();
         lanes.get(i).submit((int) share, planned);
