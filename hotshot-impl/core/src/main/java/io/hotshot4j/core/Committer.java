@@ -13,6 +13,7 @@ import io.hotshot4j.core.tree.Entry;
 import io.hotshot4j.core.tree.Path;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedList;
 import java.util.List;
@@ -115,10 +116,14 @@ final class Committer {
 
   /** The proofs of all undecided blocks that are final by a child or by commit votes. */
   private List<CommitProof> directProofs() {
-    List<CommitProof> proofs = new ArrayList<>();
-    for (Entry child :
+    List<Entry> children =
         state.tree.entries(
-            each -> each.certificate().isPresent() && parentItDecides(each).isPresent())) {
+            each -> each.certificate().isPresent() && parentItDecides(each).isPresent());
+    if (children.isEmpty() && commitVotes.certificates().isEmpty()) {
+      return Collections.emptyList(); // As after most steps.
+    }
+    List<CommitProof> proofs = new ArrayList<>(2);
+    for (Entry child : children) {
       Leaf parent = parentItDecides(child).orElseThrow().block().leaf();
       proofs.add(
           new CommitProof(
