@@ -25,6 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** An EVM chain in this process: nodes that are started from their options, on scripted clients. */
 public final class LocalChain implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Set<Integer> RESERVED = ConcurrentHashMap.newKeySet();
 
   private final Path directory;
   private final List<Node> nodes = new ArrayList<>();
@@ -54,6 +57,12 @@ public final class LocalChain implements AutoCloseable {
     command.addAll(List.of(genesisOptions));
     nodes.forEach(node -> command.add(node.entry().toString()));
     Files.writeString(file("genesis.json"), Command.run(Map.of(), command).output());
+  }
+
+  /** Returns no port twice, because a node holds its ports only while it runs. */
+  public static int freePort() {
+    int port = FreePorts.next();
+    return RESERVED.add(port) ? port : freePort();
   }
 
   public Path file(String name) {
@@ -113,8 +122,8 @@ public final class LocalChain implements AutoCloseable {
   public final class Node {
     public final ScriptedClient client = ScriptedClient.start(Setup.prague().subsecond());
     public final KeyPair key = Ed25519.generate();
-    public final int port = FreePorts.next();
-    private final int peerPort = FreePorts.next();
+    public final int port = freePort();
+    private final int peerPort = freePort();
     private final NodeClient api = new NodeClient(port);
     private final int index;
     private @Nullable Sequencer running;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.testkit.FreePorts;
+import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -32,7 +32,7 @@ final class LocalL1 implements AutoCloseable {
 
   LocalL1(Path home) throws IOException, InterruptedException {
     String program = Tools.anvil(Path.of("target", "tools")).toString();
-    int port = FreePorts.next();
+    int port = LocalChain.freePort();
     direct = new JsonRpcClient(URI.create("http://127.0.0.1:" + port), Duration.ofSeconds(30));
     provider = Server.provider(this::forward);
     ProcessBuilder builder =
