@@ -16,6 +16,7 @@ import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
+import io.hotshot4j.runtime.internal.apply.PayloadAttempts;
 import io.hotshot4j.runtime.internal.attest.AttestLane;
 import io.hotshot4j.runtime.internal.commit.Decisions;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -48,6 +49,7 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
   private final Decisions decisions;
   private final Forwarder forwarder;
   private final BiConsumer<View, Payload> disseminator;
+  private final PayloadAttempts attempts;
   private Consumer<BlockHeight> seeker = decided -> {};
   private @Nullable AttestLane attestLane;
 
@@ -73,6 +75,9 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
     this.decisions = decisions;
     this.forwarder = forwarder;
     this.disseminator = disseminator;
+    this.attempts =
+        new PayloadAttempts(
+            node.components.options().timing().viewTimeout(), node.scheduling::nanoTime);
   }
 
   /** An epoch begins, whose statements go to this lane. What the previous one began is dropped. */
@@ -82,6 +87,7 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
     }
     attestLane = lane;
     currentView = root;
+    attempts.reset();
     abandonBuild();
   }
 
@@ -172,6 +178,9 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
             .find(effect.payload())
             .orElseThrow(() -> new IllegalStateException("No payload is in memory for " + effect));
     disseminator.accept(effect.view(), payload);
+    if (memory.custody().isDispersed()) {
+      attempts.onSent(effect.view());
+    }
   }
 
   @Override
@@ -187,7 +196,7 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
     abandonBuild();
     long due = node.scheduling.nanoTime() + effect.budgetNanos();
     Runnable substitute =
-        application.build(effect, built -> loop.execute(() -> onBuilt(effect, built)));
+        application.build(effect, attempts, built -> loop.execute(() -> onBuilt(effect, built)));
     building = new Building(effect, loop.timers().set(due, () -> onLate(effect, substitute)));
   }
 
@@ -290,7 +299,17 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
     if (checkpoint != null) {
       effect.blocks().forEach(each -> checkpoint.require(each.block()));
     }
+    if (memory.custody().isDispersed()
+        && effect.blocks().stream().anyMatch(each -> isOwnAndEmpty(each.block()))) {
+      attempts.onEmptyBlockDecided();
+    }
     decisions.decide(effect);
+  }
+
+  private boolean isOwnAndEmpty(Block block) {
+    return block.header().payloadLength() == 0
+        && node.epochs.current().membership().leader(block.view()).index()
+            == memory.custody().self();
   }
 
   @Override
@@ -342,6 +361,7 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
       forwarder.onViewsFailed(currentView, effect.view());
     }
     currentView = effect.view();
+    attempts.onViewEntered(currentView, effect.byQc());
   }
 
   @Override

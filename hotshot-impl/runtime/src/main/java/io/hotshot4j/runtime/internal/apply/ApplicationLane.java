@@ -92,12 +92,12 @@ public final class ApplicationLane {
    * @return an action to run when the time is up, which answers with a substitute. Only the first
    *     answer counts
    */
-  public Runnable build(Effect.Build effect, Consumer<Arrival> answer) {
+  public Runnable build(Effect.Build effect, PayloadAttempts attempts, Consumer<Arrival> answer) {
     BlockBuilder.Job job = builder.job(effect, answer);
     lane.execute(
         () ->
             states.whenKnown(
-                effect.parent().commitment(), parent -> job.start(parent, recheck::ask)));
+                effect.parent().commitment(), parent -> job.start(parent, attempts, recheck::ask)));
     return job::onLate;
   }
 

@@ -107,18 +107,16 @@ final class BlockBuilder {
      *
      * @param onDraft run on the lane once {@code build} has completed or failed
      */
-    void start(States.State parent, Runnable onDraft) {
+    void start(States.State parent, PayloadAttempts attempts, Runnable onDraft) {
       long began = scheduling.nanoTime();
       Optional<NextEpoch> end = epochs.endToPropose(membership.epoch(), parent.reference());
       int maxPayloadBytes = maker.maxPayloadBytes(end);
+      int maxTransactions = attempts.allowsPayload(end.isPresent()) ? genesis.maxTransactions() : 0;
       List<Transaction> pending =
           context
               .pool()
               .select(
-                  effect.view(),
-                  effect.parent().commitment(),
-                  genesis.maxTransactions(),
-                  maxPayloadBytes);
+                  effect.view(), effect.parent().commitment(), maxTransactions, maxPayloadBytes);
       BlockHeader empty = maker.emptyHeader(timestamp(), parentState);
       // The empty block comes first, because a slow build may occupy the lane past the deadline.
       correct(empty, Payload.EMPTY, parent, this::onEmptyHeader);
@@ -128,7 +126,7 @@ final class BlockBuilder {
               effect.parent(),
               parent.reference(),
               pending,
-              genesis.maxTransactions(),
+              maxTransactions,
               maxPayloadBytes,
               Duration.ofNanos(Math.max(0, effect.budgetNanos() - scheduling.nanoTime() + began)));
       BlockStamp stamp =

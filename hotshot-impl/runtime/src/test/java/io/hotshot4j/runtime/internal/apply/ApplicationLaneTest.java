@@ -36,6 +36,7 @@ import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.verify.Arrival;
 import io.hotshot4j.storage.MemoryStorage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -251,7 +252,10 @@ class ApplicationLaneTest {
     Block parent = child(genesis.block(), 1);
     List<Arrival> built = new ArrayList<>();
     lane.decidedAhead(parent);
-    lane.build(new Effect.Build(new View(2), parent, 1_000_000), built::add);
+    lane.build(
+        new Effect.Build(new View(2), parent, 1_000_000),
+        new PayloadAttempts(Duration.ZERO, () -> 0),
+        built::add);
     tasks.run();
     decide(parent);
     tasks.run();
@@ -264,7 +268,11 @@ class ApplicationLaneTest {
   void aLateLeaderProposesAnEmptyBlockWithoutTheLane() {
     List<Arrival> built = new ArrayList<>();
     PAYLOAD.transactions().forEach(pool::submit);
-    lane.build(new Effect.Build(new View(1), genesis.block(), 1_000_000), built::add).run();
+    lane.build(
+            new Effect.Build(new View(1), genesis.block(), 1_000_000),
+            new PayloadAttempts(Duration.ZERO, () -> 0),
+            built::add)
+        .run();
     assertEquals(0, ((Input.Built) built.get(0).input()).header().transactionCount());
   }
 

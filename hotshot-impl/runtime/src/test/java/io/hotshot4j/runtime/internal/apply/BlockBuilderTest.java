@@ -276,7 +276,7 @@ class BlockBuilderTest {
   }
 
   private void start(BlockBuilder.Job job) {
-    job.start(parent(), () -> {});
+    job.start(parent(), new PayloadAttempts(Duration.ZERO, () -> 0), () -> {});
     lane.run();
   }
 

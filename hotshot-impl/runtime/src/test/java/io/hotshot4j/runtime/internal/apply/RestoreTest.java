@@ -34,6 +34,7 @@ import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.storage.MemoryStorage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -125,7 +126,10 @@ class RestoreTest {
   }
 
   private void build(Block parent) {
-    lane.build(new Effect.Build(parent.view().next(), parent, 1_000_000), built -> {});
+    lane.build(
+        new Effect.Build(parent.view().next(), parent, 1_000_000),
+        new PayloadAttempts(Duration.ZERO, () -> 0),
+        built -> {});
   }
 
   private CompletableFuture<Void> suspend() {

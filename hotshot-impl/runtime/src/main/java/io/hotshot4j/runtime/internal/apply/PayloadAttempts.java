@@ -1,0 +1,87 @@
+package io.hotshot4j.runtime.internal.apply;
+
+import io.hotshot4j.api.types.View;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines whether this leader's next block may have transactions, if payloads are dispersed.
+ *
+ * <p>A block with transactions needs a quorum of the DA committee, and an empty one does not. After
+ * its block with transactions has failed, a leader therefore <em>pauses</em>: it proposes empty
+ * blocks until one of them is decided. Only its own views count, so other leaders cannot start a
+ * pause by failing.
+ *
+ * <p>The payload may also have failed because it needs a longer timeout, and quick empty blocks
+ * keep the timeout short. So the 4th, 16th, 64th... pause in a row begins only after an attempt has
+ * had 16 s, 64 s, 256 s... or the configured view timeout. Thread-safe.
+ */
+public final class PayloadAttempts {
+  private static final long NANOS_PER_PAUSE = 4_000_000_000L;
+
+  private final long viewTimeoutNanos;
+  private final LongSupplier nanoTime;
+
+  /** The view of this leader's payload, until that view ends. */
+  private @Nullable View attempt;
+
+  private long sentNanos;
+
+  /** The number of pauses since a payload of this leader was last certified. */
+  private int pauses;
+
+  private boolean paused;
+
+  public PayloadAttempts(Duration viewTimeout, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.viewTimeoutNanos = viewTimeout.toNanos();
+  }
+
+  /** This leader has dispersed a payload for a view. */
+  public synchronized void onSent(View view) {
+    attempt = view;
+    sentNanos = nanoTime.getAsLong();
+  }
+
+  /** A view begins, with a quorum certificate of the previous one or after a timeout. */
+  public synchronized void onViewEntered(View view, boolean byQc) {
+    View sent = attempt;
+    if (sent == null || !view.isAfter(sent)) {
+      return;
+    }
+    attempt = null;
+    if (byQc) {
+      pauses = view.follows(sent) ? 0 : pauses;
+    } else if (nanoTime.getAsLong() - sentNanos >= leastNanosBefore(pauses + 1)) {
+      pauses++;
+      paused = true;
+    }
+  }
+
+  private long leastNanosBefore(int pause) {
+    boolean isPowerOfFour =
+        Integer.bitCount(pause) == 1 && Integer.numberOfTrailingZeros(pause) % 2 == 0;
+    return pause > 1 && isPowerOfFour ? Math.min(pause * NANOS_PER_PAUSE, viewTimeoutNanos) : 0;
+  }
+
+  /** An empty block of this leader is decided. */
+  public synchronized void onEmptyBlockDecided() {
+    paused = false;
+  }
+
+  /** An epoch begins, whose DA committee may be another one. */
+  public synchronized void reset() {
+    attempt = null;
+    pauses = 0;
+    paused = false;
+  }
+
+  /**
+   * Returns whether a block may have transactions. One that ends the epoch may be the only way to a
+   * working DA committee, so it has none while payloads fail.
+   */
+  synchronized boolean allowsPayload(boolean endsEpoch) {
+    return !paused && !(endsEpoch && pauses > 0);
+  }
+}

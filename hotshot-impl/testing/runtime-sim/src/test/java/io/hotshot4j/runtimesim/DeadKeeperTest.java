@@ -1,0 +1,63 @@
+package io.hotshot4j.runtimesim;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Availability;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The DA committee has lost its quorum, the members have not, and a transaction is pending. */
+class DeadKeeperTest {
+  @ParameterizedTest(name = "seed {0}: {1} members, DA committee {2}, {3} dead for {4} s")
+  @CsvSource({"1, 7, 4, 2, 30, 1", "2, 4, 3, 1, 30, 2", "3, 4, 1, 1, 300, 1"})
+  void theOthersReplaceTheDeadMembers(
+      long seed, int members, int keepers, int dead, int seconds, int version) {
+    try (var network =
+        new QuietNetwork(seed, members, members, new Availability(keepers), version)) {
+      int last = members - 1;
+      String pending = loseQuorum(network, members, dead);
+      network.run(Duration.ofSeconds(seconds));
+      network.name(network.committee(IntStream.range(dead, members).toArray()));
+
+      assertTrue(
+          network.runUntil(() -> network.epoch(last) == 2, Duration.ofMinutes(5)),
+          network::toString);
+      assertDecidedSoon(network, last, pending);
+    }
+  }
+
+  @ParameterizedTest(name = "seed {0}: {1} members, DA committee {2}, {3} dead for {4} s")
+  @CsvSource({"1, 7, 4, 2, 60", "2, 4, 3, 1, 120"})
+  void transactionsAreDecidedAgainOnceTheMembersAreBack(
+      long seed, int members, int keepers, int dead, int seconds) {
+    try (var network = new QuietNetwork(seed, members, members, new Availability(keepers), 1)) {
+      int last = members - 1;
+      String pending = loseQuorum(network, members, dead);
+      int before = network.machine(last).ledger.blocks.size();
+      network.run(Duration.ofSeconds(seconds));
+      assertTrue(network.machine(last).ledger.blocks.size() > before, "headers are decided");
+
+      network.start(IntStream.range(0, dead).toArray());
+      assertDecidedSoon(network, last, pending);
+    }
+  }
+
+  /** Kills the first members, and returns a transaction that the last one accepts afterwards. */
+  private static String loseQuorum(QuietNetwork network, int members, int dead) {
+    network.start(IntStream.range(0, members).toArray());
+    network.decide(members - 1);
+    network.run(Duration.ofSeconds(5));
+    network.kill(IntStream.range(0, dead).toArray());
+    return network.submit(members - 1);
+  }
+
+  private static void assertDecidedSoon(QuietNetwork network, int node, String transaction) {
+    assertTrue(
+        network.runUntil(
+            () -> network.machine(node).ledger.transactions.contains(transaction),
+            Duration.ofSeconds(15)),
+        network::toString);
+  }
+}
