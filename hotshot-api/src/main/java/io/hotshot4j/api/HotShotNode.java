@@ -70,8 +70,11 @@ public interface HotShotNode extends AutoCloseable {
    * and is close to that height. A ready node is behind once its application trails by more than 8
    * blocks and more than 3 s. Does not block, and need not be called regularly.
    *
-   * <p>An idle network is ready, so the answer does not imply that blocks are being decided. The
-   * default implementation estimates the answer from {@link #status}.
+   * <p>It is {@linkplain NodeReadiness.Reason#STALLED stalled} while a callback of the application
+   * has taken longer than half of the view timeout, or 10 s if that is more, and while pending work
+   * has not been decided for somewhat longer than that. An idle network is ready. The application
+   * can {@linkplain io.hotshot4j.api.app.Application#unreadyReason add a reason}. The default
+   * implementation estimates the answer from {@link #status}.
    */
   default NodeReadiness readiness() {
     return ReadinessAnswer.estimated(status());
@@ -142,6 +145,10 @@ public interface HotShotNode extends AutoCloseable {
    * Stops the node. Idempotent and callable from any thread. Returns once the last callback has
    * returned and the node's threads have ended; waits at most 1 s for actions that depend on {@link
    * #termination}. If called from a callback, it returns immediately and the node then stops.
+   *
+   * <p>A callback that blocks is interrupted and abandoned after at most 5 s, and the node ignores
+   * its result. Other code that blocks the shutdown, such as a storage's {@code close} or a
+   * subscriber's {@code onComplete}, is abandoned after 10 s. The log shows the stack in each case.
    */
   @Override
   void close();

@@ -26,7 +26,13 @@ public interface NodeReadiness {
      * The state machine's state differs from the network's, and the node has stopped. {@link
      * HotShotNode#readiness} reports {@link #NOT_RUNNING} in this case.
      */
-    DIVERGED
+    DIVERGED,
+
+    /** A callback of the application is overdue, or work is pending and is not being decided. */
+    STALLED,
+
+    /** The application {@linkplain io.hotshot4j.api.app.Application#unreadyReason says so}. */
+    APPLICATION_NOT_READY
   }
 
   /** Returns the reason, for programs. */

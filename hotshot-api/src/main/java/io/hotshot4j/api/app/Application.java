@@ -71,6 +71,19 @@ public interface Application {
   }
 
   /**
+   * Returns why this node should not serve clients at present, or empty, the default, if the
+   * application knows of no reason. Name the cause and the remedy. The text appears in {@link
+   * io.hotshot4j.api.HotShotNode#readiness}, and has no effect on consensus.
+   *
+   * <p>Called twice a second once the node has started, on a thread of its own and concurrently
+   * with the other methods. If it throws, the node is not ready. While it blocks, its last answer
+   * stands until the call is overdue.
+   */
+  default Optional<String> unreadyReason() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns the commitment to a payload. This must be a pure function that gives the same result on
    * every member. It is called concurrently.
    */

@@ -355,6 +355,11 @@ public final class EngineApplication implements Application, AutoCloseable {
   // ---------------------------------------------------------------- called by the node
 
   @Override
+  public Optional<String> unreadyReason() {
+    return worker.trouble();
+  }
+
+  @Override
   public void setProposerSchedule(ProposerSchedule schedule) {
     proposers = schedule;
   }

@@ -67,7 +67,10 @@ public interface ReplicatedState<R> extends AutoCloseable {
   /** Returns the consensus node, for its status, events, epochs and metrics. */
   HotShotNode engine();
 
-  /** Stops the node, fails pending calls and closes the backend. Idempotent. */
+  /**
+   * Stops the node, fails pending calls and closes the backend. Idempotent. Returns in {@linkplain
+   * HotShotNode#close bounded time} even if the state machine or the backend blocks.
+   */
   @Override
   void close();
 }

@@ -9,11 +9,36 @@ import org.slf4j.LoggerFactory;
 final class Resources implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Resources.class);
 
+  private static final long CLOSE_MILLIS = 5_000;
+
   private final Deque<AutoCloseable> open = new ConcurrentLinkedDeque<>();
 
   <T extends AutoCloseable> T add(T resource) {
     open.push(resource);
     return resource;
+  }
+
+  /** Adds a resource whose {@code close} may wait for a callback that never returns. */
+  void addBounded(AutoCloseable resource) {
+    open.push(
+        () -> {
+          Thread thread = new Thread(() -> close(resource), "hotshot-closing-backend");
+          thread.setDaemon(true);
+          thread.start();
+          join(thread);
+          if (thread.isAlive()) {
+            LOG.warn("Closing {} is blocked; continuing without it", resource.getClass().getName());
+          }
+        });
+  }
+
+  private static void join(Thread thread) {
+    try {
+      thread.join(CLOSE_MILLIS);
+    } catch (InterruptedException e) {
+      join(thread);
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Returns a resource that its next owner will close. */
@@ -26,12 +51,16 @@ final class Resources implements AutoCloseable {
   @Override
   public void close() {
     for (AutoCloseable next = open.poll(); next != null; next = open.poll()) {
-      try {
-        next.close();
-      } catch (Exception e) {
-        // Failure policy: the others are still closed, or their threads and locks would remain.
-        LOG.warn("Failed to close a component of the node", e);
-      }
+      close(next);
+    }
+  }
+
+  private static void close(AutoCloseable resource) {
+    try {
+      resource.close();
+    } catch (Exception e) {
+      // Failure policy: the others are still closed, or their threads and locks would remain.
+      LOG.warn("Failed to close a component of the node", e);
     }
   }
 }

@@ -191,7 +191,7 @@ public final class StateBuilder<R> {
   }
 
   private ReplicatedState<R> start(Resources open) {
-    open.add(backend);
+    open.addBounded(backend);
     storage.ifPresent(open::add);
     // First, so that a second process with this home never reaches the backend.
     Optional<ConsensusStorage> locked = home.map(it -> open.add(it.lock()));
@@ -200,6 +200,7 @@ public final class StateBuilder<R> {
     StartingNode local = new StartingNode(network, suite, home);
     StateApplication<R> application =
         new StateApplication<>(machine, backend, network, suite, cacheBytes, System::nanoTime);
+    open.add(application::close);
     NodeBuilder builder = HotShot.node(network);
     engine.accept(builder);
     Transport frames = Objects.requireNonNull(transport).apply(local);

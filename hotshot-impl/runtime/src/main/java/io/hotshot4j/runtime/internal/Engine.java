@@ -30,6 +30,10 @@ import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.epoch.EndingBlocks;
 import io.hotshot4j.runtime.internal.epoch.NamedCommittee;
 import io.hotshot4j.runtime.internal.epoch.ReadyBook;
+import io.hotshot4j.runtime.internal.health.Callbacks;
+import io.hotshot4j.runtime.internal.health.Progress;
+import io.hotshot4j.runtime.internal.health.Watchdog;
+import io.hotshot4j.runtime.internal.health.WatchedApplication;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.lane.Lane;
@@ -69,6 +73,8 @@ final class Engine implements DispersedMode.LatePayloads {
   final EpochSwitch epochSwitch;
   final ReplicaLoop loop;
   final ReadinessTracker readiness;
+  final Watchdog watchdog;
+  final Progress progress;
 
   private final NodeComponents components;
   private final Lifecycle lifecycle;
@@ -94,11 +100,14 @@ final class Engine implements DispersedMode.LatePayloads {
   private volatile BlockHeight applied;
 
   /** Recovers; what has to be closed is in {@code closers} even if this fails. */
-  Engine(NodeComponents components, Scheduling scheduling, Lifecycle lifecycle, Closers closers) {
-    this.components = components;
+  Engine(NodeComponents given, Scheduling scheduling, Lifecycle lifecycle, Closers closers) {
+    Callbacks callbacks = new Callbacks(scheduling);
+    components = given.withApplication(WatchedApplication.of(given.application(), callbacks));
     this.lifecycle = lifecycle;
     node = new NodeContext(components, scheduling, closers, this::fail);
+    closers.add(callbacks::close); // After all loops, and before the storage.
     closers.add(receipts::close);
+    watchdog = new Watchdog(node, callbacks);
 
     Application app = components.application();
     app.setProposerSchedule(node.epochs.history());
@@ -181,7 +190,13 @@ final class Engine implements DispersedMode.LatePayloads {
     if (startup.replacesLostSnapshot()) {
       cursor.repairPrunedBlocks();
     }
-    cursor.watch(change::onApplied);
+    progress =
+        new Progress(node, change::status, due -> book().proposal(due.committee()).isPresent());
+    cursor.watch(
+        block -> {
+          progress.onApplied(block);
+          change.onApplied(block);
+        });
     decisions.watch(epochSwitch::onDurable);
     snapshotSync =
         new SnapshotSync(

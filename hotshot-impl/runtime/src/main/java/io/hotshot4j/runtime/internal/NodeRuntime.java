@@ -61,7 +61,7 @@ public final class NodeRuntime implements HotShotNode {
    */
   public static NodeRuntime start(NodeComponents components, Scheduling scheduling) {
     Lifecycle lifecycle = new Lifecycle();
-    Closers closers = new Closers(scheduling::await);
+    Closers closers = new Closers(scheduling::await, scheduling::runBounded);
     try {
       Engine engine = new Engine(components, scheduling, lifecycle, closers);
 
@@ -69,7 +69,9 @@ public final class NodeRuntime implements HotShotNode {
         transport.reportTo(engine.node.connection::onProblem);
       }
       engine.start();
-      return new NodeRuntime(lifecycle, engine);
+      NodeRuntime node = new NodeRuntime(lifecycle, engine);
+      engine.watchdog.start(components.application(), engine.progress, node::status);
+      return node;
     } catch (RuntimeException | Error e) {
       // Failure policy: whatever kept the node from starting, nothing of it may be left behind.
       lifecycle.stop();
@@ -158,7 +160,7 @@ public final class NodeRuntime implements HotShotNode {
           "epoch %s uses protocol version %d; upgrade this node"
               .formatted(epoch.epoch(), epoch.membership().protocolVersion()));
     }
-    return engine.readiness.readiness(status());
+    return engine.watchdog.readiness(engine.readiness.readiness(status()));
   }
 
   private static Rejoining rejoining(Homecoming progress, Committee committee) {
@@ -218,6 +220,10 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public void requestBlock() {
+    ReplicaStatus replica = engine.loop.status();
+    if (replica.signs()) {
+      engine.progress.onRequested(replica.decided().height());
+    }
     if (lifecycle.isRunning() && requesting.compareAndSet(false, true)) {
       engine.loop.execute(
           () -> {

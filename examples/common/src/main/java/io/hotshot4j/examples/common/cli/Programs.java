@@ -10,6 +10,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +27,9 @@ import picocli.CommandLine.ParameterException;
 
 /** Behaviour shared by all programs: environment variables and one-line error messages. */
 public final class Programs {
+  /** Less than the 30 s after which Kubernetes kills a process by default. */
+  private static final long CLOSE_SECONDS = 25;
+
   /** Set by the launchers. */
   private static final String STATE_PROPERTY = "hotshot4j.state";
 
@@ -95,18 +102,30 @@ public final class Programs {
 
   /** Closes a resource when the JVM shuts down. */
   public static void closeAtExit(AutoCloseable part) {
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(
-                () -> {
-                  try {
-                    part.close();
-                  } catch (Exception e) {
-                    // The process ends in any case.
-                    LoggerFactory.getLogger(Programs.class).warn("cleanup at shutdown failed", e);
-                  }
-                },
-                "shutdown"));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> closeInTime(part), "shutdown"));
+  }
+
+  /** Closes a resource before the process ends, and waits at most 25 s for that. */
+  public static void closeInTime(AutoCloseable part) {
+    FutureTask<Boolean> closing =
+        new FutureTask<>(
+            () -> {
+              part.close();
+              return true;
+            });
+    Thread thread = new Thread(closing, "closing");
+    thread.setDaemon(true);
+    thread.start();
+    try {
+      closing.get(CLOSE_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException e) {
+      LoggerFactory.getLogger(Programs.class).warn("cleanup at shutdown failed", e.getCause());
+    } catch (TimeoutException e) {
+      e.setStackTrace(thread.getStackTrace());
+      LoggerFactory.getLogger(Programs.class).warn("cleanup at shutdown is blocked; exiting", e);
+    }
   }
 
   private int explain(ParameterException error, String[] arguments) {

@@ -65,12 +65,15 @@ public abstract class NodeProgram implements Callable<Integer> {
 
   /** Starts a node, waits until it has ended and returns the exit code. */
   protected static int runUntilEnd(Supplier<Sequencer> start) {
-    try (Sequencer sequencer = Programs.expecting(start, QueryException.class)) {
+    Sequencer sequencer = Programs.expecting(start, QueryException.class);
+    try {
       Programs.closeAtExit(sequencer);
       sequencer.ended().toCompletableFuture().join();
       return 0;
     } catch (CompletionException e) {
       throw new ProgramException(Programs.message(e), e);
+    } finally {
+      Programs.closeInTime(sequencer);
     }
   }
 

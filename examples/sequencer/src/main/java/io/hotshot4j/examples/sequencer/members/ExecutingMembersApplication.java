@@ -104,6 +104,11 @@ public final class ExecutingMembersApplication extends MembersApplication {
   }
 
   @Override
+  public Optional<String> unreadyReason() {
+    return executor.unreadyReason().or(super::unreadyReason);
+  }
+
+  @Override
   public long quotaKey(Transaction transaction) {
     return executor.quotaKey(transaction);
   }

@@ -237,6 +237,11 @@ public class MembersApplication implements DispersedApplication {
   }
 
   @Override
+  public Optional<String> unreadyReason() {
+    return blocks.unreadyReason();
+  }
+
+  @Override
   public long quotaKey(Transaction transaction) {
     return blocks.quotaKey(transaction);
   }

@@ -125,6 +125,7 @@ final class RunState {
     String rest = engine.ready() ? "; still running as " : "; also ";
     return trouble
         .get()
+        .filter(why -> engine.ready() || !engine.detail().contains(why))
         .map(why -> new Readiness(false, why + rest + engine.detail()))
         .orElse(engine);
   }

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.context;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -13,13 +14,20 @@ public final class Closers {
   private static final Logger LOG = LoggerFactory.getLogger(Closers.class);
 
   private final Consumer<CompletableFuture<Void>> await;
+  private final Executor steps;
   private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
   private final AtomicReference<CompletableFuture<Void>> lastCall =
       new AtomicReference<>(CompletableFuture.completedFuture(null));
 
   /** Waits with {@code await} instead of a lock, which a simulated scheduler could not release. */
   public Closers(Consumer<CompletableFuture<Void>> await) {
+    this(await, Runnable::run);
+  }
+
+  /** The same with an executor that waits for each step, for a limited time. */
+  public Closers(Consumer<CompletableFuture<Void>> await, Executor steps) {
     this.await = await;
+    this.steps = steps;
   }
 
   public void add(Runnable closer) {
@@ -32,7 +40,8 @@ public final class Closers {
     try {
       await.accept(lastCall.getAndSet(done));
       for (Runnable next = closers.poll(); next != null; next = closers.poll()) {
-        close(next);
+        Runnable closer = next;
+        steps.execute(() -> close(closer));
       }
     } finally {
       done.complete(null);

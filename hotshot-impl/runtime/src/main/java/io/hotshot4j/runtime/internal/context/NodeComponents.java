@@ -86,6 +86,21 @@ public record NodeComponents(
         Custody.of(genesis, crypto.signer().publicKey()));
   }
 
+  /** Returns a copy with this application. */
+  public NodeComponents withApplication(Application other) {
+    return new NodeComponents(
+        genesis,
+        crypto,
+        transport,
+        storage,
+        other,
+        options,
+        custody,
+        voting,
+        forcesRejoin,
+        epochSettings);
+  }
+
   /** Returns a copy with these settings for votes. */
   public NodeComponents withVoting(Voting settings) {
     return new NodeComponents(

@@ -27,6 +27,9 @@ final class EventSubscription implements Flow.Subscription {
   private @Nullable Throwable failure;
   private boolean ended;
 
+  /** Still set after the loop is closed if the subscriber blocks it. */
+  private volatile boolean calling;
+
   EventSubscription(
       Scheduling scheduling,
       Flow.Subscriber<? super NodeEvent> subscriber,
@@ -57,7 +60,7 @@ final class EventSubscription implements Flow.Subscription {
     loop.close();
     boolean last;
     synchronized (this) {
-      last = subscribed && !ended;
+      last = subscribed && !ended && !calling;
       ended = true;
     }
     if (last) {
@@ -94,7 +97,9 @@ final class EventSubscription implements Flow.Subscription {
     if (callback == null) {
       return Turn.IDLE;
     }
+    calling = true;
     callback.run();
+    calling = false;
     return 0;
   }
 

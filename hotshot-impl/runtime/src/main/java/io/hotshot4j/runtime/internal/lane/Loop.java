@@ -8,6 +8,9 @@ public interface Loop {
   /** There is something to do; cheap if the loop is awake. Any thread. */
   void wake();
 
-  /** Ends after the current turn and waits for that, unless called from within it. Idempotent. */
+  /**
+   * Ends after the current turn and waits for that, unless called from within it. A turn that takes
+   * too long is interrupted and abandoned. Idempotent.
+   */
   void close();
 }

@@ -7,20 +7,29 @@ import java.util.function.Function;
 
 /** A loop on a thread of its own, parked while there is nothing to do. */
 final class LoopThread implements Loop, SpinWait.Waiter {
+  /** Closing waits until the current turn has taken this long, but at least for the grace. */
+  private static final long TURN_MILLIS = 5_000;
+
+  private static final long GRACE_MILLIS = 1_000;
+
   private final Thread thread;
+  private final Consumer<Thread> abandon;
   private final Turn turn;
   private final Consumer<Throwable> onFailure;
   private final SpinWait waiting;
   private final AtomicBoolean signalled = new AtomicBoolean();
   private volatile boolean parked;
   private volatile boolean closed;
+  private volatile long turnNanos = System.nanoTime();
 
   LoopThread(
       Function<Runnable, Thread> threads,
+      Consumer<Thread> abandon,
       Turn turn,
       Consumer<Throwable> onFailure,
       long spinNanos) {
     this.waiting = new SpinWait(spinNanos, this);
+    this.abandon = abandon;
     this.turn = turn;
     this.onFailure = onFailure;
     this.thread = threads.apply(this::runTurns);
@@ -44,11 +53,11 @@ final class LoopThread implements Loop, SpinWait.Waiter {
     try {
       while (!closed) {
         signalled.set(false);
+        turnNanos = System.nanoTime();
         long nanos = turn.run();
         if (nanos > 0) {
           waiting.await(nanos);
-          // Nobody ends this thread by an interrupt, and left pending it would keep it from
-          // parking.
+          // An interrupt does not end the loop, and left pending it would keep it from parking.
           Thread.interrupted();
         }
       }
@@ -89,10 +98,19 @@ final class LoopThread implements Loop, SpinWait.Waiter {
 
   @Override
   public void close() {
+    boolean idle = parked;
     closed = true;
     LockSupport.unpark(thread);
     if (thread != Thread.currentThread()) {
-      join(thread, 0);
+      join(thread, GRACE_MILLIS);
+      long left = TURN_MILLIS - (idle ? GRACE_MILLIS : (System.nanoTime() - turnNanos) / 1_000_000);
+      if (left > 0) {
+        join(thread, left);
+      }
+      if (thread.isAlive()) {
+        abandon.accept(thread);
+        thread.interrupt();
+      }
     }
   }
 

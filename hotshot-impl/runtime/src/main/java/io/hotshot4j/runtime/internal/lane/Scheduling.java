@@ -37,6 +37,11 @@ public interface Scheduling {
     return loop(name, turn, onFailure);
   }
 
+  /** The same for a loop that only observes the node. A simulation need not vary its timing. */
+  default Loop backgroundLoop(String name, Turn turn, Consumer<Throwable> onFailure) {
+    return loop(name, turn, onFailure);
+  }
+
   /** An ordered lane, running from now on; failures as in {@link #loop}. */
   default Lane lane(String name, Consumer<Throwable> onFailure) {
     return new QueueLane(this, name, onFailure);
@@ -44,6 +49,11 @@ public interface Scheduling {
 
   /** Runs a task once, on a thread that ends with it. */
   void detach(String name, Runnable task);
+
+  /** Runs one step of closing the node. Stops waiting for it if the host's code blocks it. */
+  default void runBounded(Runnable step) {
+    step.run();
+  }
 
   /**
    * Waits for a future: only at the start and the end of a node, and on no thread that came from

@@ -5,9 +5,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Real time and real threads, named after the node. */
 public final class SystemScheduling implements Scheduling {
+  private static final Logger LOG = LoggerFactory.getLogger(SystemScheduling.class);
+
+  /** How long one step of closing may take. It exceeds the wait for a loop's turn. */
+  private static final long STEP_MILLIS = 10_000;
+
   /** The last thread runs what the host has chained to the end, which may wait for who waits. */
   private static final long CALLBACK_MILLIS = 1_000;
 
@@ -42,17 +49,45 @@ public final class SystemScheduling implements Scheduling {
 
   @Override
   public Loop loop(String name, Turn turn, Consumer<Throwable> onFailure) {
-    return new LoopThread(body -> thread(name, body), turn, onFailure, 0);
+    return new LoopThread(body -> thread(name, body), this::abandon, turn, onFailure, 0);
   }
 
   @Override
   public Loop urgentLoop(String name, Turn turn, Consumer<Throwable> onFailure) {
-    return new LoopThread(body -> thread(name, body), turn, onFailure, spinNanos);
+    return new LoopThread(body -> thread(name, body), this::abandon, turn, onFailure, spinNanos);
   }
 
   @Override
   public void detach(String name, Runnable task) {
-    thread(name, task).start();
+    thread(name, () -> runUnlessAbandoned(task)).start();
+  }
+
+  private static void runUnlessAbandoned(Runnable task) {
+    try {
+      task.run();
+    } catch (Abandoned e) {
+      LOG.debug("A thread has returned after its node was closed", e);
+    }
+  }
+
+  @Override
+  public void runBounded(Runnable step) {
+    Thread thread = thread("closing", step);
+    try {
+      thread.start();
+    } catch (OutOfMemoryError e) {
+      step.run(); // A process that has run out of threads must still release the storage.
+    }
+    LoopThread.join(thread, STEP_MILLIS);
+    if (thread.isAlive()) {
+      abandon(thread); // Not interrupted: a storage might release its lock while it still writes.
+    }
+  }
+
+  private void abandon(Thread thread) {
+    Throwable stack = new Throwable("The stack of " + thread.getName());
+    stack.setStackTrace(thread.getStackTrace());
+    LOG.warn("{} is closing without thread {}, which is blocked", node, thread.getName(), stack);
   }
 
   @Override
@@ -67,7 +102,9 @@ public final class SystemScheduling implements Scheduling {
 
   @Override
   public void awaitThreads() {
-    threads.forEach(thread -> LoopThread.join(thread, CALLBACK_MILLIS));
+    long deadline = nanoTime() / 1_000_000 + CALLBACK_MILLIS;
+    threads.forEach(
+        thread -> LoopThread.join(thread, Math.max(1, deadline - nanoTime() / 1_000_000)));
   }
 
   private Thread thread(String name, Runnable body) {

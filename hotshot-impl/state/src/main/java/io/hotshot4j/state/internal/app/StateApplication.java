@@ -141,6 +141,11 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     return speculation.quarantine.cause(request.id());
   }
 
+  /** Writes nothing more to the backend. Any thread. */
+  public void close() {
+    versions.close();
+  }
+
   /** Returns why the chain has not confirmed the stored state yet, if so. Any thread. */
   public Optional<String> doubt() {
     return isAhead

@@ -31,6 +31,7 @@ public final class Versions {
   private final StoredNodes nodes;
   private final Set<Pin> pins = new HashSet<>();
   private volatile Head head;
+  private volatile boolean closed;
   private Optional<Bytes> stored;
 
   /** Whether an unfinished restore may have left records above those of the state. */
@@ -183,6 +184,9 @@ public final class Versions {
   }
 
   private void write(Head next, List<Range> removed, Map<Long, Bytes> added) {
+    if (closed) {
+      throw new BackendException("cannot write to " + backend + ": the node has been closed");
+    }
     if (mayHaveLeftovers) {
       removed.add(new Range(head.nextId(), Long.MAX_VALUE));
     }
@@ -198,6 +202,13 @@ public final class Versions {
     mayHaveLeftovers = false;
     stored = Optional.of(encoded);
     head = next;
+  }
+
+  /**
+   * Refuses further writes, which a callback that the node has abandoned might make. Any thread.
+   */
+  public void close() {
+    closed = true;
   }
 
   @Override

@@ -111,6 +111,11 @@ class CheckedApplication implements Application {
   }
 
   @Override
+  public Optional<String> unreadyReason() {
+    return application.unreadyReason();
+  }
+
+  @Override
   public long quotaKey(Transaction transaction) {
     return call("quotaKey", member.height(), () -> application.quotaKey(transaction));
   }

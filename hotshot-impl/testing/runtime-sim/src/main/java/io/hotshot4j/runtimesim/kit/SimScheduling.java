@@ -62,6 +62,15 @@ public final class SimScheduling implements Scheduling {
     return loop;
   }
 
+  /** Draws no delays, so that observing a node does not change the run of a seed. */
+  @Override
+  public Loop backgroundLoop(String name, Turn turn, Consumer<Throwable> onFailure) {
+    SimLoop loop = new SimLoop(name, turn, onFailure);
+    loop.punctual = true;
+    loops.add(loop);
+    return loop;
+  }
+
   @Override
   public void detach(String name, Runnable task) {
     universe.time.after(
@@ -125,6 +134,7 @@ public final class SimScheduling implements Scheduling {
     private final String name;
     private final Turn turn;
     private final Consumer<Throwable> onFailure;
+    private boolean punctual;
     private boolean started;
     private boolean running;
     private boolean woken;
@@ -156,6 +166,10 @@ public final class SimScheduling implements Scheduling {
     @Override
     public void close() {
       closed = true;
+    }
+
+    private long delay() {
+      return punctual ? 0 : SimScheduling.this.delay();
     }
 
     private void schedule(long nanos) {

@@ -1,0 +1,183 @@
+package io.hotshot4j.runtime.internal.health;
+
+import io.hotshot4j.api.EpochStatus;
+import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.Role;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** Detects that work is pending and is not decided. It must be checked regularly. Any thread. */
+public final class Progress {
+  /** Added for each member that may be faulty, because they may lead one after the other. */
+  private static final long FAULTY_LEADER_NANOS = 3_000_000_000L;
+
+  /** Work may arrive just after a proposal, and its block is decided by the next one. */
+  private static final int VIEWS = 3;
+
+  private final NodeContext node;
+  private final Supplier<Optional<EpochStatus.Change>> dueChange;
+  private final Predicate<EpochStatus.Change> canTakePlace;
+
+  // Guarded by this.
+  private final Wait work = new Wait();
+  private final Wait change = new Wait();
+  private final Wait transactions = new Wait();
+  private long requestedHeight;
+  private long viewsTimedOut;
+
+  /** The height of the last applied block that has transactions. */
+  private volatile long filledHeight;
+
+  /** Measures how long something has been pending while a height has stayed the same. */
+  private static final class Wait {
+    private long height = -1;
+    private long sinceNanos;
+
+    long nanos(boolean isPending, long reached, long now) {
+      if (!isPending || reached != height) {
+        sinceNanos = now;
+      }
+      height = isPending ? reached : -1;
+      return now - sinceNanos;
+    }
+  }
+
+  /**
+   * Creates the check for one node.
+   *
+   * @param canTakePlace whether enough members are ready for a change that is due
+   */
+  public Progress(
+      NodeContext node,
+      Supplier<Optional<EpochStatus.Change>> dueChange,
+      Predicate<EpochStatus.Change> canTakePlace) {
+    this.node = node;
+    this.dueChange = dueChange;
+    this.canTakePlace = canTakePlace;
+  }
+
+  /** Records that this member has requested a block above a height. */
+  public synchronized void onRequested(BlockHeight decided) {
+    requestedHeight = Math.max(requestedHeight, decided.value() + 1);
+  }
+
+  public void onApplied(Block block) {
+    if (block.header().transactionCount() > 0) {
+      filledHeight = block.height().value();
+    }
+  }
+
+  /** Returns the cause and the remedy if work has waited for this long, plus what views take. */
+  synchronized Optional<String> check(NodeStatus status, long limitNanos, long viewNanos) {
+    long now = node.scheduling.nanoTime();
+    Timing timing = node.components.options().timing();
+    Membership membership = node.epochs.current().membership();
+    int faulty = (membership.committee().size() - 1) / 3;
+    long limit =
+        limitNanos + faulty * FAULTY_LEADER_NANOS + VIEWS * (viewNanos + pause(timing, status));
+    long height = status.decidedHeight().value();
+    Optional<EpochStatus.Change> due = dueChange.get();
+    Optional<String> pending = pending(status, due);
+
+    boolean connected = status.connected();
+    long workNanos = work.nanos(connected && pending.isPresent(), height, now);
+    long changeNanos = change.nanos(connected && due.isPresent(), height, now);
+    Optional<String> leftOut = leftOut(status, membership, limit, now);
+    if (leftOut.isPresent()) {
+      return leftOut;
+    }
+    if (workNanos >= limit) {
+      return pending.map(what -> undecided(status, workNanos, what));
+    }
+    // While a change waits for members to get ready, only idle views are expected.
+    return changeNanos >= limit + (VIEWS + faulty) * timing.viewTimeout().toNanos()
+        ? Optional.of(undecided(status, changeNanos, "a change of members or version is due"))
+        : Optional.empty();
+  }
+
+  /** Returns how long leaders are configured to wait before they propose. */
+  private static long pause(Timing timing, NodeStatus status) {
+    int waiting = status.waitingTransactions();
+    boolean tooFew = waiting > 0 && waiting < timing.minTransactions();
+    Duration wait = tooFew ? timing.maxProposeTime() : timing.minProposeTime();
+    return Math.min(wait.toNanos(), timing.viewTimeout().toNanos() / 2)
+        + timing.roundStartDelay().toNanos();
+  }
+
+  private Optional<String> pending(NodeStatus status, Optional<EpochStatus.Change> due) {
+    if (status.waitingTransactions() > 0) {
+      return Optional.of(count(status.waitingTransactions()));
+    }
+    if (requestedHeight > status.decidedHeight().value()) {
+      return Optional.of("a block was requested");
+    }
+    return due.filter(canTakePlace).map(any -> "a change of members or version is due");
+  }
+
+  private static String count(int pending) {
+    return pending == 1 ? "1 transaction is pending" : pending + " transactions are pending";
+  }
+
+  private static String undecided(NodeStatus status, long nanos, String pending) {
+    return ("nothing was decided for %d s although %s (height %s, view %s); check the readiness"
+            + " and the logs of the members to find those that do not vote")
+        .formatted(nanos / 1_000_000_000L, pending, status.decidedHeight(), status.view());
+  }
+
+  /**
+   * Without a quorum of the DA committee, only empty blocks are decided. The same happens when the
+   * application skips a transaction, which is no stall. But then no view needs to fail, and a
+   * member stops waiting for that transaction once it has led a view.
+   */
+  private Optional<String> leftOut(NodeStatus status, Membership membership, long limit, long now) {
+    if (!membership.genesis().availability().isDispersed()) {
+      return Optional.empty();
+    }
+    List<Integer> absent =
+        IntStream.range(0, membership.committee().size())
+            .filter(membership.daCommittee()::contains)
+            .filter(member -> !isPresent(membership.committee().member(member).key()))
+            .boxed()
+            .toList();
+    long absentStake =
+        absent.stream().mapToLong(member -> membership.committee().member(member).stake()).sum();
+    boolean lacksQuorum =
+        membership.daCommittee().totalStake() - absentStake < membership.daCommittee().quorum();
+    int pending =
+        lacksQuorum
+            ? status.poolTransactions()
+            : status.role() == Role.MEMBER ? status.waitingTransactions() : 0;
+    long nanos = transactions.nanos(status.connected() && pending > 0, filledHeight, now);
+    if (nanos == 0) {
+      viewsTimedOut = status.viewsTimedOut();
+    }
+    if (nanos < limit || !lacksQuorum && status.viewsTimedOut() == viewsTimedOut) {
+      return Optional.empty();
+    }
+    String remedy =
+        lacksQuorum
+            ? "the reachable members of the DA committee are not a quorum; start or replace "
+                + absent.stream()
+                    .limit(10)
+                    .map(member -> membership.committee().member(member).key())
+                    .toList()
+            : "views time out; check the readiness and the logs of the DA committee's members";
+    return Optional.of(
+        "no transaction was decided for %d s although %s: %s"
+            .formatted(nanos / 1_000_000_000L, count(pending), remedy));
+  }
+
+  private boolean isPresent(PublicKey member) {
+    return member.equals(node.components.self()) || node.peers.isPresent(member.toPeerId());
+  }
+}

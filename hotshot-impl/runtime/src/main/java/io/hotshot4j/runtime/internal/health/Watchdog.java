@@ -1,0 +1,133 @@
+package io.hotshot4j.runtime.internal.health;
+
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.NodeReadiness.Reason;
+import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.lane.Loop;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks twice a second whether the node is stalled, logs each stall once, and adds stalls and the
+ * application's own reason to the node's readiness. Any thread.
+ */
+public final class Watchdog {
+  private static final long PERIOD_NANOS = 500_000_000L;
+  private static final long SHORTEST_LIMIT_NANOS = 10_000_000_000L;
+
+  private final NodeContext node;
+  private final Callbacks callbacks;
+  private final long limitNanos;
+  private final Loop checks;
+  private final Loop questions;
+  private volatile @Nullable Supplier<Optional<String>> undecided;
+  private volatile Optional<String> ownReason = Optional.empty();
+
+  // On the loop of the checks.
+  private final Set<String> loggedMethods = new HashSet<>();
+  private boolean stalled;
+
+  /** Starts to watch the callbacks, so that a start that hangs is explained too. */
+  public Watchdog(NodeContext node, Callbacks callbacks) {
+    this.node = node;
+    this.callbacks = callbacks;
+    // A leader's build may take half of the view timeout.
+    long build = node.components.options().timing().viewTimeout().toNanos() / 2;
+    limitNanos = Math.max(SHORTEST_LIMIT_NANOS, build);
+    checks = node.scheduling.backgroundLoop("watchdog", this::check, node.onFailure);
+    questions = node.scheduling.backgroundLoop("readiness", this::ask, node.onFailure);
+    node.closers.add(checks::close);
+    node.closers.add(questions::close);
+    checks.start();
+  }
+
+  /**
+   * Starts the remaining checks, once the node runs.
+   *
+   * @param application the application without any wrapper of the node's
+   */
+  public void start(Application application, Progress progress, Supplier<NodeStatus> status) {
+    undecided =
+        () -> progress.check(status.get(), limitNanos, Math.min(limitNanos, callbacks.viewNanos()));
+    if (mayHaveReason(application)) {
+      ownReason = Optional.of("it has not answered yet");
+      questions.start();
+    }
+  }
+
+  /** Most applications keep the default, and need no thread that asks them. */
+  private static boolean mayHaveReason(Application application) {
+    try {
+      return application.getClass().getMethod("unreadyReason").getDeclaringClass()
+          != Application.class;
+    } catch (NoSuchMethodException | LinkageError e) {
+      return true; // Another method names a class that is missing.
+    }
+  }
+
+  /** Has a loop of its own, because the application may block it. */
+  private long ask() {
+    try {
+      ownReason =
+          Objects.requireNonNull(node.components.application().unreadyReason(), "it returned null");
+    } catch (RuntimeException | AssertionError | LinkageError e) {
+      // Failure policy: a broken health check makes the node unready, but does not stop it.
+      ownReason = Optional.of("unreadyReason failed: " + e);
+    }
+    return PERIOD_NANOS;
+  }
+
+  private long check() {
+    List<Callbacks.Overdue> overdue = callbacks.overdue(limitNanos);
+    for (Callbacks.Overdue call : overdue) {
+      if (loggedMethods.add(call.method())) {
+        node.reports.warn("stalled: " + call.describe() + call.stack());
+      }
+    }
+    loggedMethods.retainAll(overdue.stream().map(Callbacks.Overdue::method).toList());
+    Optional<String> work = undecided();
+    if (!stalled && overdue.isEmpty()) {
+      work.ifPresent(why -> node.reports.warn("stalled: " + why));
+    }
+    boolean before = stalled;
+    stalled = work.isPresent() || !overdue.isEmpty();
+    if (before && !stalled && node.connection.isConnected()) {
+      node.reports.info("no longer stalled");
+    }
+    return PERIOD_NANOS;
+  }
+
+  private Optional<String> undecided() {
+    Supplier<Optional<String>> check = undecided;
+    return check == null ? Optional.empty() : check.get();
+  }
+
+  /** Returns the node's readiness, given the answer from comparing it with the other nodes. */
+  public NodeReadiness readiness(NodeReadiness compared) {
+    Reason reason = compared.reason();
+    if (reason == Reason.NOT_RUNNING) {
+      return compared;
+    }
+    // These two come first, because they may be the cause of everything else.
+    Optional<String> own = ownReason.map(why -> "the application is not ready: " + why);
+    List<Callbacks.Overdue> overdue = callbacks.overdue(limitNanos);
+    if (!overdue.isEmpty()) {
+      return stall(overdue.get(0).describe() + own.map(why -> "; " + why).orElse(""));
+    }
+    if (own.isPresent() && reason != Reason.REJOINING && reason != Reason.NOT_CONNECTED) {
+      return NodeReadiness.of(Reason.APPLICATION_NOT_READY, own.get());
+    }
+    return compared.isReady() ? undecided().map(Watchdog::stall).orElse(compared) : compared;
+  }
+
+  private static NodeReadiness stall(String why) {
+    return NodeReadiness.of(Reason.STALLED, "stalled: " + why);
+  }
+}

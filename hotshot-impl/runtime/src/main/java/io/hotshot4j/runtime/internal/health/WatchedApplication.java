@@ -1,0 +1,75 @@
+package io.hotshot4j.runtime.internal.health;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.app.SnapshotChunks;
+import io.hotshot4j.api.app.SnapshotVerifier;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports every call of an application to {@link Callbacks}. It is a dynamic proxy, because it must
+ * implement exactly the interfaces that the application does, and must miss no method. Any thread.
+ */
+public final class WatchedApplication implements InvocationHandler {
+  private final Object target;
+  private final Callbacks callbacks;
+
+  private WatchedApplication(Object target, Callbacks callbacks) {
+    this.target = target;
+    this.callbacks = callbacks;
+  }
+
+  /** Returns an application of the same kinds, which forwards all calls. */
+  public static Application of(Application application, Callbacks callbacks) {
+    Class<?>[] kinds =
+        Stream.of(
+                Application.class,
+                DispersedApplication.class,
+                SnapshotApplication.class,
+                StreamingSnapshotApplication.class)
+            .filter(kind -> kind.isInstance(application))
+            .toArray(Class<?>[]::new);
+    return (Application) proxy(new WatchedApplication(application, callbacks), kinds);
+  }
+
+  private static Object proxy(InvocationHandler handler, Class<?>... kinds) {
+    return Proxy.newProxyInstance(Application.class.getClassLoader(), kinds, handler);
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+      throws Throwable {
+    Callbacks.Call call = callbacks.begin(method.getName());
+    Object result = null;
+    try {
+      if (arguments != null && arguments[arguments.length - 1] instanceof SnapshotChunks chunks) {
+        arguments[arguments.length - 1] = renewing(chunks, call);
+      }
+      result = method.invoke(target, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    } finally {
+      callbacks.end(call, result instanceof CompletionStage<?> stage ? stage : null);
+    }
+    Class<?> type = method.getReturnType();
+    return result != null && (type == SnapshotChunks.class || type == SnapshotVerifier.class)
+        ? proxy(new WatchedApplication(result, callbacks), type)
+        : result;
+  }
+
+  /** A restore may take hours, and is not overdue while it reads chunks. */
+  private SnapshotChunks renewing(SnapshotChunks chunks, Callbacks.Call restore) {
+    return () -> {
+      callbacks.renew(restore);
+      return chunks.next();
+    };
+  }
+}
