@@ -38,6 +38,14 @@ public interface SnapshotStore {
   /** Makes an existing file and its content survive a power loss. */
   void sync(String name) throws IOException;
 
+  /**
+   * Returns the free space, in bytes, on the disk that holds these files. The node writes no
+   * snapshot that would leave too little for its blocks and votes. The default reports no limit.
+   */
+  default long freeBytes() throws IOException {
+    return Long.MAX_VALUE;
+  }
+
   /** Deletes a file if it exists. */
   void delete(String name) throws IOException;
 }

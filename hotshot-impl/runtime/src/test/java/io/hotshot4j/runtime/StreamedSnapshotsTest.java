@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.record.StreamName;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
@@ -25,6 +26,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Taking, keeping and deleting streamed snapshots. */
 class StreamedSnapshotsTest {
@@ -125,6 +128,54 @@ class StreamedSnapshotsTest {
     assertEquals(SnapshotResponse.NONE, node.answer(new SnapshotRequest(node.offer().hash(), 0)));
     assertEquals(Optional.empty(), node.snapshots.load());
     assertLinesMatch(List.of("cannot serve .*", "ignoring .* is missing or truncated"), node.log);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void withdrawsADamagedFileAndReplacesItAtTheNextBlock(boolean truncated) throws IOException {
+    node.snapshotUpTo(1).streams.close();
+    StreamingNode rare = new StreamingNode(time, node.tally, node.storage, 100);
+    Hash id = rare.offer().hash();
+    time.advance(SECOND);
+    rare.store().write(rare.store().names().get(0), 50, Bytes.wrap(new byte[truncated ? 0 : 36]));
+
+    rare.answer(new SnapshotRequest(id, 0));
+    time.advance(10 * SECOND);
+    assertEquals(SnapshotResponse.NONE, rare.answer(new SnapshotRequest(id, 0)));
+    assertLinesMatch(List.of("cannot serve the snapshot at height 1, and no longer .*"), rare.log);
+    rare.snapshots.load();
+    assertEquals(SnapshotResponse.NONE, rare.answer(SnapshotRequest.OFFER));
+
+    assertEquals(2, rare.snapshotUpTo(4).offer().block().height().value());
+    assertEquals(List.of(2L), rare.files());
+  }
+
+  @Test
+  void takesASnapshotAtTheFirstBlockAfterASwitchToStreaming() throws IOException {
+    node.snapshotUpTo(1).streams.close();
+    History chain = StreamingNode.HISTORY;
+    node.storage.keepSnapshot(
+        SnapshotRecord.of(chain.block(1), chain.proof(1), chain.payload(1), Bytes.EMPTY).encoded());
+    StreamingNode switched = new StreamingNode(time, node.tally, node.storage, 100);
+
+    assertEquals(2, switched.snapshotUpTo(4).offer().block().height().value());
+  }
+
+  @Test
+  void leavesSpaceForConsensusAndResumesOnceThereIsRoom() throws IOException {
+    StreamingNode full = new StreamingNode(time, new StreamedTally(List.of(1 << 20, 1 << 20)));
+    full.diskBytes = 18 << 20;
+    assertEquals(List.of(), full.snapshotUpTo(1).files());
+    full.diskBytes = 20 << 20;
+    assertEquals(List.of(2L), full.snapshotUpTo(3).files());
+
+    assertEquals(2, full.tally.snapshots.get(), "the third is not begun");
+    assertTrue(full.leastFree >= 16 << 20, full.leastFree + " bytes were free");
+    String shortage = ".* it needs \\d+ more bytes .* only \\d+ are free.*";
+    assertLinesMatch(List.of(".* height 1:" + shortage, ".* height 3:" + shortage), full.log);
+
+    full.diskBytes = 22 << 20;
+    assertEquals(List.of(4L), full.snapshotUpTo(4).files());
   }
 
   @Test

@@ -3,8 +3,10 @@ package io.hotshot4j.runtime;
 import static io.hotshot4j.runtime.StreamingNode.CODEC;
 import static io.hotshot4j.runtime.StreamingNode.PIECE;
 import static io.hotshot4j.runtime.StreamingNode.SECOND;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.BlockHeight;
@@ -18,6 +20,7 @@ import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.runtime.internal.snapshot.Sources;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collections;
@@ -273,6 +276,78 @@ class StreamedTransferTest {
 
     assertEquals(1, fetch(2));
     assertTrue(sent <= PIECES + 4, sent + " pieces");
+  }
+
+  /** Leaves most of the state at height 1 on the node, and returns the member that has it. */
+  private Member downloadMostOfAnObsoleteState() throws IOException {
+    Member obsolete = new Member(1);
+    assertEquals(0, fetch(2, () -> sent == PIECES - 5));
+    sent = 0;
+    return obsolete;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anObsoleteDownloadDoesNotEvictANewerOne(boolean restarts) throws IOException {
+    downloadMostOfAnObsoleteState().isFaulty = true;
+    members(2, 2);
+    fault = Fault.WITHDRAWS;
+    faulty = restarts ? 0 : 2;
+    assertEquals(0, fetch(20, () -> restarts && sent >= MIDDLE));
+
+    members.values().stream().skip(1).forEach(member -> member.isFaulty = false);
+    sent = 0;
+    assertEquals(2, fetch(20));
+    assertTrue(sent < MIDDLE, sent + " pieces: " + node.log);
+  }
+
+  @Test
+  void filesThatNobodyOffersDoNotEvictTheOneThatMembersDo() throws IOException {
+    members(1, 1);
+    assertEquals(0, fetch(2, () -> sent == MIDDLE));
+    List<Member> honest = List.copyOf(members.values());
+    honest.forEach(member -> member.isFaulty = true);
+    fault = Fault.WITHDRAWS;
+    for (int height = 2; height <= 5; height++) {
+      members.values().retainAll(honest);
+      members(height);
+      long newest = height;
+      assertEquals(0, fetch(20, () -> has(newest)));
+    }
+    assertEquals(List.of(1L, 4L, 5L), node.files());
+  }
+
+  private boolean has(long height) {
+    return assertDoesNotThrow(node::files).contains(height);
+  }
+
+  @Test
+  void deletesAnUnusedDownloadForSpace() throws IOException {
+    downloadMostOfAnObsoleteState();
+    members.clear();
+    members(2, 2);
+    node.diskBytes = 22 << 20;
+
+    assertEquals(2, fetch(10));
+    assertEquals(List.of(2L), node.files());
+  }
+
+  @Test
+  void downloadsNothingThatDoesNotFit() throws IOException {
+    members(1, 1);
+    node.diskBytes = 19 << 20;
+    assertEquals(0, fetch(1));
+    assertEquals(0, sent);
+    assertTrue(
+        node.log.get(0).contains("only " + node.diskBytes + " are free"), node.log::toString);
+
+    BooleanSupplier othersUseTheDisk =
+        () -> {
+          node.diskBytes = (sent == 0 ? 30 : 19) << 20;
+          return false;
+        };
+    assertThrows(UncheckedIOException.class, () -> fetch(5, othersUseTheDisk));
+    assertTrue(node.leastFree >= 16 << 20, node.leastFree + " bytes were free");
   }
 
   @Test

@@ -22,6 +22,9 @@ import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -44,6 +47,12 @@ final class StreamingNode {
   final List<String> log = new ArrayList<>();
   private final VirtualScheduling time;
 
+  /** The size of the disk that holds the files of chunks. */
+  long diskBytes = Long.MAX_VALUE;
+
+  /** The least free space that a write has left. */
+  long leastFree = Long.MAX_VALUE;
+
   private static History history() {
     AtomicReference<Tally.State> state = new AtomicReference<>(Tally.State.EMPTY);
     return new History(
@@ -61,12 +70,16 @@ final class StreamingNode {
   }
 
   StreamingNode(VirtualScheduling time, StreamedTally tally, MemoryStorage storage) {
+    this(time, tally, storage, 1);
+  }
+
+  StreamingNode(VirtualScheduling time, StreamedTally tally, MemoryStorage storage, long every) {
     this.time = time;
     this.tally = tally;
     this.storage = storage;
     Lane lane = time.lane("test", Assertions::fail);
-    NodeOptions options = NodeOptions.defaults().withSnapshotEvery(1).withMaxSnapshotBytes(1);
-    streams = new Streams(tally, store(), PIECE, time, log::add, log::add, Assertions::fail);
+    NodeOptions options = NodeOptions.defaults().withSnapshotEvery(every).withMaxSnapshotBytes(1);
+    streams = new Streams(tally, limitedStore(), PIECE, time, log::add, log::add, Assertions::fail);
     snapshots = new Snapshots(storage, tally, options, PIECE, lane, lane, time::nanoTime, log::add);
     snapshots.streamWith(streams);
     snapshots.load();
@@ -82,6 +95,32 @@ final class StreamingNode {
 
   SnapshotStore store() {
     return storage.snapshotStore().orElseThrow();
+  }
+
+  private SnapshotStore limitedStore() {
+    InvocationHandler limited =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("freeBytes")) {
+            return freeBytes();
+          }
+          try {
+            return method.invoke(store(), arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          } finally {
+            leastFree = Math.min(leastFree, freeBytes());
+          }
+        };
+    Class<?>[] types = {SnapshotStore.class};
+    return (SnapshotStore) Proxy.newProxyInstance(getClass().getClassLoader(), types, limited);
+  }
+
+  private long freeBytes() throws IOException {
+    long free = diskBytes;
+    for (String name : store().names()) {
+      free -= store().length(name);
+    }
+    return free;
   }
 
   /** The heights of the stored files. */

@@ -30,6 +30,11 @@ public interface Disk extends Closeable {
   /** Makes creations, renames and removals durable. */
   void syncDirectory() throws IOException;
 
+  /** Returns the free space in bytes, if it is limited. */
+  default long freeBytes() throws IOException {
+    return Long.MAX_VALUE;
+  }
+
   /** The place of a file, for messages. */
   String describe(String name);
 

@@ -83,6 +83,11 @@ final class DiskSnapshotStore implements SnapshotStore {
   }
 
   @Override
+  public long freeBytes() throws IOException {
+    return disk.freeBytes();
+  }
+
+  @Override
   public void delete(String name) throws IOException {
     if (exists(name)) {
       disk.delete(file(name));

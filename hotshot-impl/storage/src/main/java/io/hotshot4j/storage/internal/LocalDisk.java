@@ -1,5 +1,6 @@
 package io.hotshot4j.storage.internal;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -264,6 +265,13 @@ public final class LocalDisk implements Disk {
     } else {
       sync(directory);
     }
+  }
+
+  @Override
+  public long freeBytes() {
+    // Files.getFileStore would read the table of mounts each time, and can fail in a container.
+    File place = new File(directory.toString());
+    return place.getTotalSpace() == 0 ? Long.MAX_VALUE : place.getUsableSpace();
   }
 
   @Override

@@ -72,10 +72,11 @@ final class ChunkFile {
     }
   }
 
-  /** Writes the next chunk. Nothing changes if the verifier rejects it. */
+  /** Writes the next chunk. Nothing changes if the verifier rejects it or space is short. */
   void append(Bytes chunk) throws IOException, DecodeException {
     long at = position;
     int length = PREFIX_BYTES + checked(chunk.length());
+    Space.require(store, at + length, length);
     verify(chunk);
     store.write(name.toString(), at, new CanonicalWriter(length).bytes(chunk).toBytes());
     if (position - synced >= SYNC_BYTES) {

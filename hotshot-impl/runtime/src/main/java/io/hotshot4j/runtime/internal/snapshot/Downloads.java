@@ -1,10 +1,12 @@
 package io.hotshot4j.runtime.internal.snapshot;
 
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * The part of a search that depends on the kind of snapshot. On the loop of {@link SnapshotFetch}.
@@ -58,8 +60,12 @@ public abstract class Downloads {
     return 0;
   }
 
-  /** Frees what downloads other than these have left. */
-  void retain(List<Download> running) throws IOException {}
+  /**
+   * Frees some of what downloads other than these have left.
+   *
+   * @param offering gives the stake of the members that offer a state
+   */
+  void retain(List<Download> running, ToLongFunction<Hash> offering) throws IOException {}
 
   /** Ends the search, once its loop has ended. Idempotent. */
   void close() {}

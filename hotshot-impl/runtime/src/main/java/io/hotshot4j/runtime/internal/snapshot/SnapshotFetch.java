@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.lane.Loop;
@@ -295,12 +296,19 @@ public final class SnapshotFetch {
       }
     }
     race.advance(now);
-    kind.retain(race.downloads());
+    kind.retain(race.downloads(), this::stakeOffering);
     replies.expectChunks(race.downloads().stream().map(each -> each.candidate.peer).toList());
     for (Download each : race.downloads()) {
       each.request(now, request -> outbound.accept(each.candidate.peer, request));
     }
     return Optional.empty();
+  }
+
+  private long stakeOffering(Hash state) {
+    return lastOffered.entrySet().stream()
+        .filter(each -> each.getValue().header().stateCommitment().equals(state))
+        .mapToLong(each -> sources.stake(each.getKey()))
+        .sum();
   }
 
   private void report(Download download) {

@@ -5,6 +5,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.SnapshotStore;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
@@ -59,6 +60,9 @@ public final class Snapshots {
   private volatile boolean writing;
   private volatile boolean unreadable;
 
+  /** Whether the stored snapshot cannot be offered, so that the next one is due at once. */
+  private volatile boolean lost;
+
   /** Guarded by this, as is the storage's snapshot. */
   private @Nullable Held held;
 
@@ -112,6 +116,7 @@ public final class Snapshots {
   /** Makes snapshots streamed. Call it before any other method. */
   public void streamWith(Streams streamed) {
     streams = streamed;
+    streamed.onLost(() -> lost = true);
   }
 
   /** How long a snapshot of this length is served without an extension. */
@@ -130,8 +135,12 @@ public final class Snapshots {
           loaded = Optional.of(complete(SnapshotRecord.decode(stored.get())));
         }
         onStored(loaded);
+        if (streams != null && loaded.filter(each -> each.chunks().isEmpty()).isPresent()) {
+          lost = true; // The application has switched to streaming.
+        }
       } catch (IOException | DecodeException e) {
         unreadable = true;
+        lost = true;
         trouble.accept("ignoring the unreadable stored snapshot: " + e.getMessage());
       }
     }
@@ -153,10 +162,16 @@ public final class Snapshots {
   }
 
   private void store(SnapshotRecord record) throws IOException {
+    Bytes encoded = record.encoded();
+    Optional<SnapshotStore> disk = storage.snapshotStore();
+    if (disk.isPresent() && record.chunks().isEmpty()) {
+      Space.require(disk.get(), encoded.length(), encoded.length());
+    }
     if (streams != null) {
       streams.files.onRecord(Optional.of(record));
     }
-    storage.keepSnapshot(record.encoded());
+    storage.keepSnapshot(encoded);
+    lost = false;
   }
 
   private void onStored(Optional<SnapshotRecord> record) {
@@ -243,14 +258,17 @@ public final class Snapshots {
     CompletableFuture<Void> taken = new CompletableFuture<>();
     SnapshotApplication able = application;
     Streams streamed = streams;
-    boolean isDue = isDue(block, decided);
+    boolean urgent =
+        lost && block.height().value() > keptHeight && (streamed == null || !streamed.isTaking());
+    boolean isDue = isDue(block, decided, urgent);
     if (isDue) {
+      lost &= !urgent; // If this attempt fails, the next one waits for its height.
       due = (block.height().value() / every + 1) * every;
     }
     if (streamed != null) {
       streamed.onApplied(block.height());
       if (isDue && block.height().value() > keptHeight) {
-        streamed.take(block, this::write);
+        streamed.take(block, urgent, this::write);
       }
     }
     if (streamed != null || able == null || !isDue) {
@@ -275,7 +293,7 @@ public final class Snapshots {
     return taken;
   }
 
-  private boolean isDue(DecidedBlock block, BlockHeight decided) {
+  private boolean isDue(DecidedBlock block, BlockHeight decided, boolean urgent) {
     long height = block.height().value();
     if (every == 0 || decided.value() - height >= every) {
       return false;
@@ -284,7 +302,9 @@ public final class Snapshots {
       // The first one since the start.
       due = (height + every - 1) / every * every;
     }
-    return height >= due && !writing && block.proof().isAbout(block.block().commitment());
+    return (urgent || height >= due)
+        && !writing
+        && block.proof().isAbout(block.block().commitment());
   }
 
   private void keep(SnapshotRecord record) {
@@ -318,7 +338,7 @@ public final class Snapshots {
   /** The answer to a peer. */
   public SnapshotResponse answer(SnapshotRequest request, BlockLog log) {
     Streams streamed = streams;
-    return streamed == null ? answerWhole(request, log) : answer(streamed.offers, request, log);
+    return streamed == null ? answerWhole(request, log) : answer(streamed, request, log);
   }
 
   /** Whether a request is for a streamed snapshot of more than this length. */
@@ -332,7 +352,8 @@ public final class Snapshots {
                         && StreamOffers.id(each.block()).equals(request.snapshot()));
   }
 
-  private SnapshotResponse answer(StreamOffers offers, SnapshotRequest request, BlockLog log) {
+  private SnapshotResponse answer(Streams streamed, SnapshotRequest request, BlockLog log) {
+    StreamOffers offers = streamed.offers;
     Optional<SnapshotRecord> record = offers.hold(request.snapshot());
     if (record.isEmpty() || !log.keeps(record.get().block().height())) {
       return SnapshotResponse.NONE;
@@ -341,11 +362,11 @@ public final class Snapshots {
     handedOut.put(
         heightOf(record),
         nanoTime.getAsLong() + HOLD_NANOS + holdNanos(StreamOffers.length(record.get())));
+    streamed.onRequest();
     try {
       return offers.answer(record.get(), request);
     } catch (IOException e) {
-      trouble.accept(
-          "cannot serve the snapshot at height " + heightOf(record) + ": " + e.getMessage());
+      streamed.withdraw(record.get().chunks().orElseThrow().name(), e);
       return SnapshotResponse.NONE;
     }
   }

@@ -21,11 +21,19 @@ import java.util.stream.IntStream;
 final class StreamDownload extends Download {
   private final ChunkFile file;
   private final PayloadCheck payloads;
+  private final Room room;
   private long delivered;
+
+  /** Frees disk space. */
+  interface Room {
+    /** Deletes what it can until a file of this final length has room for so many more bytes. */
+    void make(long length, long missing) throws IOException;
+  }
 
   StreamDownload(
       Candidate candidate,
       ChunkFile file,
+      Room room,
       PayloadCheck payloads,
       int pieceBytes,
       long queueNanos,
@@ -37,6 +45,7 @@ final class StreamDownload extends Download {
         queueNanos,
         now);
     this.file = file;
+    this.room = room;
     this.payloads = payloads;
   }
 
@@ -105,6 +114,7 @@ final class StreamDownload extends Download {
       if (!has(from, length)) {
         return;
       }
+      room.make(from + length, ChunkFile.PREFIX_BYTES + length);
       file.append(read(from, length));
       delivered += ChunkFile.PREFIX_BYTES + length;
     }

@@ -7,29 +7,40 @@ import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.record.StreamName;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.ToLongFunction;
 
 /**
- * The files of one search for a streamed snapshot. Downloads of the same state share a file. Beside
- * those in use only the longest is kept, also from an earlier search or process.
+ * The files of one search for a streamed snapshot. Downloads of the same state share a file. Of the
+ * files that are not in use, it prefers to keep those that the most stake offers, and then the
+ * newer ones. Length does not count, because a faulty member can send most of an obsolete state.
  */
 final class StreamDownloads extends Downloads {
+  private static final int MAX_FILES = 3;
+
   private final StreamFiles files;
   private final BlockHeight above;
   private final int pieceBytes;
   private final PayloadCheck payloads;
   private final Consumer<String> info;
+  private final Consumer<String> trouble;
   private final Runnable onClosed;
   private final Map<Hash, ChunkFile> byId = new LinkedHashMap<>();
+  private final ArrayDeque<ChunkFile> rereading = new ArrayDeque<>();
+
+  /** The files that no download uses, the first to be deleted first. */
+  private final ArrayDeque<ChunkFile> idle = new ArrayDeque<>();
+
   private boolean open;
-  private @Nullable ChunkFile rereading;
+  private boolean warned;
+  private int inquiries;
 
   StreamDownloads(
       StreamFiles files,
@@ -37,12 +48,14 @@ final class StreamDownloads extends Downloads {
       int pieceBytes,
       PayloadCheck payloads,
       Consumer<String> info,
+      Consumer<String> trouble,
       Runnable onClosed) {
     this.files = files;
     this.above = above;
     this.pieceBytes = pieceBytes;
     this.payloads = payloads;
     this.info = info;
+    this.trouble = trouble;
     this.onClosed = onClosed;
   }
 
@@ -57,33 +70,28 @@ final class StreamDownloads extends Downloads {
     if (!open) {
       open = true;
       files.setSearching(true);
-      openLongest();
+      openStored();
     }
-    ChunkFile file = rereading;
+    ChunkFile file = rereading.peek();
     if (file != null && !reread(file)) {
-      rereading = null;
+      rereading.remove();
       info.accept(
           "found %d bytes of the snapshot at height %d from an earlier download"
               .formatted(file.position(), file.name.height()));
     }
-    return rereading != null;
+    return !rereading.isEmpty();
   }
 
-  private void openLongest() throws IOException {
+  /** An earlier search or process has left a few files. The offers will show which are useful. */
+  private void openStored() throws IOException {
     List<StreamName> names =
-        StreamName.list(files.store).stream().filter(StreamName::fetched).toList();
-    StreamName longest = null;
-    long most = 0;
+        StreamName.list(files.store).stream()
+            .filter(StreamName::fetched)
+            .sorted(Comparator.comparingLong(StreamName::height).reversed())
+            .toList();
     for (StreamName name : names) {
-      long length = files.store.length(name.toString());
-      if (name.height() > above.value() && length > most) {
-        longest = name;
-        most = length;
-      }
-    }
-    for (StreamName name : names) {
-      if (name.equals(longest)) {
-        rereading = file(name);
+      if (name.height() > above.value() && !byId.containsKey(StreamOffers.id(name.state()))) {
+        rereading.add(file(name));
       } else {
         files.discard(name);
       }
@@ -103,29 +111,44 @@ final class StreamDownloads extends Downloads {
     return byId.computeIfAbsent(StreamOffers.id(name.state()), id -> files.open(name));
   }
 
-  private Hash longest() {
-    return byId.entrySet().stream()
-        .max(Comparator.comparingLong(each -> each.getValue().position()))
-        .map(Map.Entry::getKey)
-        .orElse(Hash.ZERO);
-  }
-
+  /** Names the stored states in turn, because a member that has moved on may still hold one. */
   @Override
   SnapshotRequest inquiry() {
-    return new SnapshotRequest(longest(), StreamOffers.NO_PIECE);
+    List<Hash> ids = List.copyOf(byId.keySet());
+    Hash id = ids.isEmpty() ? Hash.ZERO : ids.get(Math.floorMod(inquiries++, ids.size()));
+    return new SnapshotRequest(id, StreamOffers.NO_PIECE);
   }
 
   @Override
   Optional<String> objectionTo(SnapshotResponse.Offer offer) {
-    return offer.hash().equals(StreamOffers.id(offer.block()))
-        ? Optional.empty()
-        : Optional.of("it is not streamed, but this application's snapshots are");
+    if (!offer.hash().equals(StreamOffers.id(offer.block()))) {
+      return Optional.of("it is not streamed, but this application's snapshots are");
+    }
+    // The stored files are either part of this snapshot, or can be deleted for it.
+    long stored = byId.values().stream().mapToLong(ChunkFile::position).sum();
+    long length = offer.length() * StreamOffers.LENGTH_UNIT;
+    Optional<String> shortage;
+    try {
+      shortage = Space.shortage(files.store.freeBytes(), length, length - stored);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (shortage.isPresent() && !warned) {
+      warned = true;
+      trouble.accept(
+          "cannot download the snapshot at height "
+              + offer.block().height()
+              + ": "
+              + shortage.get());
+    }
+    return shortage;
   }
 
   @Override
   Download begin(Candidate candidate, long queueNanos, long now) {
     ChunkFile file = file(StreamName.of(true, candidate.offer.block()));
-    return new StreamDownload(candidate, file, payloads, pieceBytes, queueNanos, now);
+    return new StreamDownload(
+        candidate, file, this::makeRoom, payloads, pieceBytes, queueNanos, now);
   }
 
   @Override
@@ -135,14 +158,31 @@ final class StreamDownloads extends Downloads {
   }
 
   @Override
-  void retain(List<Download> running) throws IOException {
-    Hash longest = longest();
-    for (Hash id : List.copyOf(byId.keySet())) {
-      if (!id.equals(longest)
-          && running.stream().noneMatch(each -> each.candidate.offer.hash().equals(id))) {
-        files.discard(Objects.requireNonNull(byId.remove(id)).name);
-      }
+  void retain(List<Download> running, ToLongFunction<Hash> offering) throws IOException {
+    Map<Hash, ChunkFile> unused = new LinkedHashMap<>(byId);
+    running.forEach(each -> unused.remove(each.candidate.offer.hash()));
+    idle.clear();
+    unused.values().stream()
+        .sorted(
+            Comparator.comparing((ChunkFile file) -> file.position() > 0)
+                .thenComparingLong(file -> offering.applyAsLong(file.name.state()))
+                .thenComparingLong(file -> file.name.height()))
+        .forEach(idle::add);
+    while (byId.size() > MAX_FILES || !idle.isEmpty() && idle.element().position() == 0) {
+      delete(idle.remove());
     }
+  }
+
+  private void makeRoom(long length, long missing) throws IOException {
+    while (!idle.isEmpty()
+        && Space.shortage(files.store.freeBytes(), length, missing).isPresent()) {
+      delete(idle.remove());
+    }
+  }
+
+  private void delete(ChunkFile file) throws IOException {
+    byId.remove(StreamOffers.id(file.name.state()));
+    files.discard(file.name);
   }
 
   @Override

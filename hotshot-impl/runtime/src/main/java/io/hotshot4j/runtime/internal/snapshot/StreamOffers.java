@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.StreamName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,9 @@ final class StreamOffers {
   private final List<Held> held = new ArrayList<>();
   private @Nullable SnapshotRecord latest;
 
+  /** The file of the stored snapshot, if it is damaged. */
+  private @Nullable StreamName damaged;
+
   private static final class Held {
     final SnapshotRecord record;
     long untilNanos;
@@ -77,12 +81,28 @@ final class StreamOffers {
   }
 
   synchronized void setLatest(Optional<SnapshotRecord> record) {
-    latest = record.filter(each -> each.chunks().isPresent()).orElse(null);
+    latest = record.filter(each -> each.chunks().isPresent() && !isIn(each, damaged)).orElse(null);
+  }
+
+  private static boolean isIn(SnapshotRecord record, @Nullable StreamName file) {
+    return record.chunks().orElseThrow().name().equals(file);
+  }
+
+  /** Stops offering a damaged file, and returns whether it was the latest snapshot. */
+  synchronized boolean withdraw(StreamName file) {
+    held.removeIf(each -> isIn(each.record, file));
+    if (latest == null || !isIn(latest, file)) {
+      return false;
+    }
+    latest = null;
+    damaged = file;
+    return true;
   }
 
   /** Ends all holds, because the blocks above those snapshots are gone. */
   synchronized void release() {
     held.clear();
+    damaged = null; // The file may have been downloaded again.
   }
 
   /** The snapshots whose files are needed, oldest first. */

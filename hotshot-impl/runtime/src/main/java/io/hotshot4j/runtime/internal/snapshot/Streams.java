@@ -11,7 +11,6 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.record.StreamName;
 import java.io.IOException;
@@ -24,13 +23,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The streamed snapshots of one node. A loop of its own copies the application's chunks to a file,
- * one in each turn, and deletes unused files. Any thread unless stated otherwise.
+ * one in each turn, verifies the files on offer, and deletes unused files. Any thread unless stated
+ * otherwise.
  */
 public final class Streams {
   private static final long SWEEP_NANOS = 5_000_000_000L;
 
   /** Taking or restoring a smaller snapshot is not logged. */
   private static final long REPORT_BYTES = 64 << 20;
+
+  /** One attempt in so many starts without room for the last length: the state may have shrunk. */
+  private static final int ATTEMPTS_PER_TRIAL = 8;
 
   final StreamOffers offers;
   final StreamFiles files;
@@ -40,10 +43,19 @@ public final class Streams {
   private final Consumer<String> info;
   private final Consumer<String> trouble;
   private final Pace pace = new Pace();
+  private final StreamChecks checks;
   private final Loop loop;
   private final AtomicReference<@Nullable Taking> taking = new AtomicReference<>();
   private volatile long applied;
   private volatile boolean closed;
+
+  /** The length of the last snapshot, which the next one is expected to have too. */
+  private volatile long lastBytes;
+
+  /** How many snapshots have been begun. On the application lane. */
+  private long attempts;
+
+  private volatile Runnable onLost = () -> {};
 
   private record Taking(
       DecidedBlock at,
@@ -72,6 +84,7 @@ public final class Streams {
     this.trouble = trouble;
     this.offers = new StreamOffers(store, pieceBytes, scheduling::nanoTime);
     this.files = new StreamFiles(store, application, offers);
+    this.checks = new StreamChecks(files, offers, scheduling::nanoTime, this::withdraw);
     this.loop = scheduling.loop("snapshot-writer", this::turn, onFailure);
   }
 
@@ -90,11 +103,36 @@ public final class Streams {
 
   /** Returns the downloads of a new search for snapshots above a height. One search at a time. */
   public Downloads downloads(BlockHeight above, PayloadCheck payloads) {
-    return new StreamDownloads(files, above, pieceBytes, payloads, info, loop::wake);
+    return new StreamDownloads(files, above, pieceBytes, payloads, info, trouble, loop::wake);
   }
 
   void onApplied(BlockHeight height) {
     applied = height.value();
+  }
+
+  /** Sets what to do when the latest snapshot has been withdrawn. */
+  void onLost(Runnable replace) {
+    onLost = replace;
+  }
+
+  /** A peer has asked for a snapshot. */
+  void onRequest() {
+    if (checks.request()) {
+      loop.wake();
+    }
+  }
+
+  /**
+   * Stops offering a file that cannot be read or verified. It is deleted only once it has been
+   * replaced, because the error may be temporary and the next start may need it.
+   */
+  void withdraw(StreamName file, IOException why) {
+    trouble.accept(
+        "cannot serve the snapshot at height %d, and no longer offers it; check the disk: %s"
+            .formatted(file.height(), why.getMessage()));
+    if (offers.withdraw(file)) {
+      onLost.run();
+    }
   }
 
   /** The stored record is this one, and may be offered. */
@@ -104,17 +142,25 @@ public final class Streams {
     record
         .filter(each -> each.chunks().isPresent())
         .ifPresent(
-            each ->
-                pace.onSnapshot(
-                    each.block().header().timestampMillis(), StreamOffers.length(each), 0));
+            each -> {
+              lastBytes = StreamOffers.length(each);
+              pace.onSnapshot(each.block().header().timestampMillis(), lastBytes, 0);
+            });
   }
 
-  /** Starts to take a snapshot unless it is too soon. On the application lane. */
-  void take(DecidedBlock at, Consumer<SnapshotRecord> keep) {
-    if (!pace.admits(at.block().header().timestampMillis()) || taking.get() != null) {
+  boolean isTaking() {
+    return taking.get() != null;
+  }
+
+  /** Starts to take a snapshot, unless it is too soon and not urgent. On the application lane. */
+  void take(DecidedBlock at, boolean urgent, Consumer<SnapshotRecord> keep) {
+    if (!pace.admits(at.block().header().timestampMillis()) && !urgent || isTaking()) {
       return;
     }
     try {
+      if (++attempts % ATTEMPTS_PER_TRIAL != 0) {
+        Space.require(files.store, lastBytes, lastBytes);
+      }
       ChunkFile file = files.open(StreamName.of(false, at.block()));
       SnapshotChunks chunks =
           Objects.requireNonNull(application.openSnapshot(at), "openSnapshot returned null");
@@ -141,11 +187,14 @@ public final class Streams {
           millis(current));
       abandon();
     }
+    long untilCheck = checks.step();
     try {
-      return files.sweep(applied) ? SWEEP_NANOS : Turn.IDLE;
+      return untilCheck > 0 && files.sweep(applied)
+          ? Math.min(SWEEP_NANOS, untilCheck)
+          : untilCheck;
     } catch (IOException e) {
       cannotDelete(e);
-      return Turn.IDLE;
+      return untilCheck;
     }
   }
 
@@ -213,7 +262,7 @@ public final class Streams {
             throw new IOException("the node is closing");
           }
           long before = file.position() / REPORT_BYTES;
-          Optional<Bytes> chunk = file.isComplete() ? Optional.empty() : Optional.of(file.read());
+          Optional<Bytes> chunk = file.isComplete() ? Optional.empty() : Optional.of(read(file));
           if (file.position() / REPORT_BYTES > before) {
             info.accept(
                 "restored %d of %d bytes of the snapshot"
@@ -221,5 +270,16 @@ public final class Streams {
           }
           return chunk;
         });
+  }
+
+  private Bytes read(ChunkFile file) throws IOException {
+    try {
+      return file.read();
+    } catch (IOException e) {
+      if (offers.withdraw(file.name)) {
+        onLost.run();
+      }
+      throw e;
+    }
   }
 }

@@ -1,0 +1,93 @@
+package io.hotshot4j.runtime.internal.snapshot;
+
+import io.hotshot4j.runtime.internal.lane.Turn;
+import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.StreamName;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies the files on offer after a peer has asked for a snapshot. They have no checksums, so
+ * they are read through the application's verifier. On the loop of {@link Streams}.
+ */
+final class StreamChecks {
+  private static final long SHORTEST_REST_NANOS = 10_000_000_000L;
+
+  /** A rest is this many times as long as the check, which limits the work that peers can cause. */
+  private static final int REST = 16;
+
+  private final StreamFiles files;
+  private final StreamOffers offers;
+  private final LongSupplier nanoTime;
+  private final BiConsumer<StreamName, IOException> onDamaged;
+  private final ArrayDeque<StreamName> unchecked = new ArrayDeque<>();
+  private volatile boolean requested;
+  private @Nullable ChunkFile file;
+  private long begunNanos;
+  private long nextNanos;
+
+  StreamChecks(
+      StreamFiles files,
+      StreamOffers offers,
+      LongSupplier nanoTime,
+      BiConsumer<StreamName, IOException> onDamaged) {
+    this.files = files;
+    this.offers = offers;
+    this.nanoTime = nanoTime;
+    this.onDamaged = onDamaged;
+  }
+
+  /** Asks for a check, and returns whether none had been asked for. Any thread. */
+  boolean request() {
+    boolean isNew = !requested;
+    requested = true;
+    return isNew;
+  }
+
+  /** Verifies one chunk if a check is due, and returns the time until the next step. */
+  long step() {
+    if (unchecked.isEmpty()) {
+      long now = nanoTime.getAsLong();
+      if (!requested || now < nextNanos) {
+        return requested ? nextNanos - now : Turn.IDLE;
+      }
+      requested = false;
+      begunNanos = now;
+      unchecked.addAll(offered());
+    } else if (!readChunk(unchecked.element())) {
+      unchecked.remove();
+      file = null;
+      long now = nanoTime.getAsLong();
+      nextNanos = now + Math.max(SHORTEST_REST_NANOS, REST * (now - begunNanos));
+    }
+    return 0;
+  }
+
+  private List<StreamName> offered() {
+    return offers.available().stream()
+        .flatMap(record -> record.chunks().stream())
+        .map(SnapshotRecord.Chunks::name)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns whether the file has more chunks to check. */
+  private boolean readChunk(StreamName name) {
+    try {
+      ChunkFile reading = file == null ? files.open(name) : file;
+      file = reading;
+      reading.read();
+      return !reading.isComplete();
+    } catch (IOException | RuntimeException e) {
+      // Failure policy: a snapshot that cannot be verified is replaced, and the node continues.
+      if (offered().contains(name)) { // Otherwise it may have been deleted meanwhile.
+        onDamaged.accept(name, e instanceof IOException known ? known : new IOException(e));
+      }
+      return false;
+    }
+  }
+}
