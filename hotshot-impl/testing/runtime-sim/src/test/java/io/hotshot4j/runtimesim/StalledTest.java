@@ -87,6 +87,11 @@ class StalledTest {
     network.machine(index).node = null;
   }
 
+  /** Stops a node's threads, and leaves its connections open. */
+  private void freeze(int index) {
+    processes.get(index).scheduling.kill();
+  }
+
   private boolean isReady(int index) {
     return network.node(index).readiness().isReady();
   }
@@ -162,17 +167,26 @@ class StalledTest {
     await(0, Reason.READY, "", Duration.ofMinutes(5));
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   @Tag("slow")
-  void aDaCommitteeWithoutAQuorumStallsPendingTransactions() {
+  void aDaCommitteeWithoutAQuorumStallsPendingTransactions(boolean reachable) {
     network = new QuietNetwork(SEED, 7, 7, Availability.committee(4), 1);
     start(7);
     var keepers = network.node(0).epochStatus().membership().daCommittee();
-    IntStream.range(0, 7).filter(keepers::contains).limit(2).forEach(this::kill);
+    IntStream.range(0, 7)
+        .filter(keepers::contains)
+        .limit(2)
+        .forEach(reachable ? this::freeze : this::kill);
     int other = IntStream.range(0, 7).filter(i -> !keepers.contains(i)).findFirst().orElseThrow();
     network.submit(other);
 
-    await(other, Reason.STALLED, "DA committee are not a quorum", MINUTE);
+    network.run(MINUTE);
+    await(
+        other,
+        Reason.STALLED,
+        reachable ? "the DA committee's members" : "DA committee are not a quorum",
+        MINUTE);
     assertFalse(network.runUntil(() -> isReady(other), Duration.ofMinutes(3)));
   }
 
