@@ -185,8 +185,8 @@ class SimulationTest {
   }
 
   /**
-   * Lines of seed, number of members and restriction, {@code all} for none and {@code dispersed}
-   * for none and dispersed payloads; what comes after them is a remark.
+   * Lines of seed, number of members and restriction, followed by a remark. The restriction is
+   * {@code all} for none, and starts with {@code dispersed} if payloads are dispersed.
    */
   private static List<SimConfig> regressions() throws IOException {
     try (InputStream stream =
@@ -201,8 +201,8 @@ class SimulationTest {
           .map(
               words ->
                   SimConfig.of(Long.parseLong(words[0]), Integer.parseInt(words[1]))
-                      .withDispersal(words[2].equals("dispersed"))
-                      .with(Restriction.parse(words[2].matches("all|dispersed") ? "" : words[2])))
+                      .withDispersal(words[2].startsWith("dispersed"))
+                      .with(Restriction.parse(words[2].replaceFirst("^(all|dispersed),?", ""))))
           .toList();
     }
   }

@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -28,9 +30,10 @@ public final class SignatureChecker {
   private final View[] lastVote;
   private final View[] lastDaVote;
   private final View[] lastTimeout;
-  private final View[] lastCommit;
   private final View[] highest;
   private final View[] floor;
+  private final Map<Integer, NavigableSet<View>> commits = new HashMap<>();
+  private final Set<View> timedOut = new HashSet<>();
   private final Set<Reported> reports = new HashSet<>();
 
   private record Reported(int member, Statement statement) {}
@@ -40,11 +43,10 @@ public final class SignatureChecker {
   public SignatureChecker(int members) {
     lastVote = new View[members];
     lastTimeout = new View[members];
-    lastCommit = new View[members];
     highest = new View[members];
     floor = new View[members];
     lastDaVote = new View[members];
-    for (View[] views : List.of(lastVote, lastDaVote, lastTimeout, lastCommit, highest, floor)) {
+    for (View[] views : List.of(lastVote, lastDaVote, lastTimeout, highest, floor)) {
       Arrays.fill(views, View.GENESIS);
     }
   }
@@ -108,10 +110,13 @@ public final class SignatureChecker {
     } else if (statement.type() == StatementType.TIMEOUT) {
       Violation.unless(
           view.isAfter(lastTimeout[member]), NAME, () -> what.get() + "timed out in a later view");
-      Violation.unless(
-          lastCommit[member].isAfter(view) || !lastCommit[member].isAfter(signedView(statement)),
-          NAME,
-          () -> what.get() + "hides the lock of its commit vote in view " + lastCommit[member]);
+      for (View commit : commits(member).tailSet(signedView(statement), false)) {
+        Violation.unless(
+            commit.isAfter(view) || mayHaveLostLock(member, commit, view),
+            NAME,
+            () -> what.get() + "hides the lock of its commit vote in view " + commit);
+      }
+      timedOut.add(view);
       lastTimeout[member] = view;
     } else if (statement.type() == StatementType.COMMIT) {
       Violation.unless(
@@ -120,8 +125,20 @@ public final class SignatureChecker {
           view.isAfter(lastTimeout[member]),
           NAME,
           () -> what.get() + "already timed out in view " + lastTimeout[member]);
-      lastCommit[member] = View.max(lastCommit[member], view);
+      commits(member).add(view);
     }
+  }
+
+  private NavigableSet<View> commits(int member) {
+    return commits.computeIfAbsent(member, key -> new TreeSet<>());
+  }
+
+  /**
+   * A wiped member gets the lock of its commit vote back before it times out again, unless the view
+   * of that vote has a timeout certificate, and therefore no commit certificate (L5a).
+   */
+  private boolean mayHaveLostLock(int member, View commit, View timeout) {
+    return !commit.isAfter(floor[member]) && timeout.isAfter(commit) && timedOut.contains(commit);
   }
 
   private static View signedView(Statement timeout) {

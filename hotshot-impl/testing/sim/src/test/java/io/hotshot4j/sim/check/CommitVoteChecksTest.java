@@ -65,6 +65,20 @@ class CommitVoteChecksTest {
     assertViolates("hides the lock", () -> signatures.onSigned(1, timeout(4, 1)));
   }
 
+  @Test
+  void onlyAWipedMemberMayLoseThatLockAndOnlyIfItsViewTimedOut() {
+    SignatureChecker signatures = new SignatureChecker(4);
+    Statement commit = Statement.commit(genesis.domain(), Epoch.FIRST, new View(2), Hash.ZERO);
+    signatures.onSigned(1, commit);
+    signatures.onSigned(2, commit);
+    signatures.onWiped(1);
+    assertViolates("hides the lock", () -> signatures.onSigned(1, timeout(4, 1)));
+    signatures.onSigned(3, timeout(2, 1));
+    assertViolates("hides the lock", () -> signatures.onSigned(1, timeout(2, 0)));
+    signatures.onSigned(1, timeout(5, 1));
+    assertViolates("hides the lock", () -> signatures.onSigned(2, timeout(5, 1)));
+  }
+
   private Statement timeout(long view, long lock) {
     return Statement.timeout(genesis.domain(), Epoch.FIRST, new View(view), new View(lock));
   }
