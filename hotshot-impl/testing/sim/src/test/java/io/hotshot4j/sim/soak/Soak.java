@@ -15,9 +15,9 @@ import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 
 /**
- * Simulates seed after seed. Arguments: {@code minutes} or {@code changes}, the number of minutes
- * or of seeds with changes of members, threads, first seed, directory for failing seeds. Ends with
- * 1 if anything was violated.
+ * Simulates seed after seed. Arguments: {@code minutes}, {@code seeds} or {@code changes}, the
+ * number of minutes, of seeds or of seeds with changes of members, threads, first seed, directory
+ * for failing seeds. Ends with 1 if anything was violated.
  */
 public final class Soak {
   private static final long PROGRESS_SECONDS = 30;
@@ -44,15 +44,14 @@ public final class Soak {
     long first = Long.parseLong(arguments[3]);
     Path failures = Path.of(arguments[4]);
     Soak soak;
-    if (arguments[0].equals("changes")) {
+    if (!arguments[0].equals("minutes")) {
       long seeds = Long.parseLong(arguments[1]);
-      soak =
-          new Soak(
-              first,
-              seed -> seed - first < seeds,
-              seed -> inEitherVersion(SimConfig.swarmWithChanges(seed)),
-              failures);
-      System.out.printf("changing members in seeds %d to %d%n", first, first + seeds - 1);
+      LongFunction<SimConfig> configs =
+          arguments[0].equals("changes")
+              ? seed -> inEitherVersion(SimConfig.swarmWithChanges(seed))
+              : Soak::mixed;
+      soak = new Soak(first, seed -> seed - first < seeds, configs, failures);
+      System.out.printf("running seeds %d to %d%n", first, first + seeds - 1);
     } else {
       double minutes = Double.parseDouble(arguments[1]);
       long deadline = System.nanoTime() + (long) (minutes * 60e9);
@@ -69,9 +68,9 @@ public final class Soak {
         seed % 3 == 1 ? SimConfig.swarmWithChanges(seed) : SimConfig.swarm(seed));
   }
 
-  /** Three seeds in seven start with version 2. No other choice has a period of seven. */
+  /** Seven seeds in 14 start with version 2. No other choice has a period of seven. */
   private static SimConfig inEitherVersion(SimConfig config) {
-    return config.withProtocolVersion(config.seed() % 7 < 3 ? 2 : 1);
+    return config.withProtocolVersion(config.seed() % 14 < 7 ? 2 : 1);
   }
 
   private long run(int threads) throws InterruptedException {
