@@ -160,11 +160,12 @@ final class BlockFetcher {
     return requests;
   }
 
-  /** Asks the leader of a stalled view for each missing item, once in that view. */
+  /** Asks the leader of a stalled view for each ancestor and missing item, once in that view. */
   List<Request> askLeader(long nowNanos, View stalled, PeerId leader) {
     List<Request> requests = new ArrayList<>();
     for (Want want : wants.values()) {
-      if (want.isMissing(nowNanos) && !want.hurriedIn.equals(stalled)) {
+      boolean missing = stalled.isAfter(want.view) || want.isMissing(nowNanos);
+      if (missing && !want.hurriedIn.equals(stalled)) {
         requests.add(want.hurried(leader, stalled, nowNanos));
       }
     }

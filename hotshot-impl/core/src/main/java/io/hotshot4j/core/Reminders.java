@@ -86,7 +86,7 @@ final class Reminders {
   /** The sender applies its heartbeat too, so that it does not time out before the others. */
   private void sendHeartbeat() {
     state.send(Recipients.EVERYONE, state.certificates());
-    schedule.onHeartbeat(self);
+    schedule.onCertificates(self);
     schedule.arm();
   }
 

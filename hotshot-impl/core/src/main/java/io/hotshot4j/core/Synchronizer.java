@@ -209,7 +209,7 @@ final class Synchronizer {
   }
 
   private long patienceNanos() {
-    return Math.min(Math.max(schedule.overdueNanos(), LEAF_PATIENCE_NANOS), LONGEST_PATIENCE_NANOS);
+    return Math.min(schedule.overdueNanos(), LONGEST_PATIENCE_NANOS);
   }
 
   /**
@@ -285,8 +285,8 @@ final class Synchronizer {
   /**
    * Speeds up the requests if the current view has stalled for lack of this member's vote or
    * proposal. Faulty members that are asked first must not make an honest leader's view fail. A
-   * voter asks the leader, which has everything that its block builds on. The leader knows no such
-   * member, so it asks twice as many each time.
+   * voter asks the leader, which has everything that its block builds on, after a fixed wait that
+   * {@link TimeoutRule} subtracts. The leader knows no such member, so it doubles its requests.
    *
    * @return when to call this again
    */
@@ -301,7 +301,7 @@ final class Synchronizer {
       return OptionalLong.empty();
     }
     long start = schedule.startNanos().getAsLong();
-    long patience = patienceNanos();
+    long patience = leads ? patienceNanos() : TimeoutRule.SHORTEST_NANOS;
     long periods = Math.max(0, state.now - start) / patience;
     if (periods > 0) {
       send(

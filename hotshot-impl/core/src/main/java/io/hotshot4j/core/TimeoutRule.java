@@ -3,175 +3,194 @@ package io.hotshot4j.core;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.rules.LeaderSchedule;
-import java.util.Arrays;
-import java.util.stream.IntStream;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
- * Derives view timeouts from the duration of each leader's last view. A failed view counts with the
- * full timeout.
- *
- * <p>The timeout is {@link #FACTOR} times the duration that leaders with more than a third of the
- * stake reached. Faulty leaders alone therefore cannot raise it, and it grows by that factor
- * whenever such leaders fail, whether or not other leaders get their blocks decided. {@code
- * doc/spec/safety.md} has the proof.
+ * Derives the waits of a view from each leader's last view. A wait grows only on evidence that
+ * faulty members cannot produce. {@code doc/spec/safety.md} has the proof (L12).
  */
 final class TimeoutRule {
   /** The ratio of a timeout to the duration that it is derived from. */
   static final int FACTOR = 4;
 
-  /** No timeout is shorter. */
+  /** No timeout is shorter, and a voter waits this long for an ancestor that it lacks. */
   static final long SHORTEST_NANOS = 100_000_000L;
 
-  /** Tolerates a short pause of the leader's process, or a leader that is far away. */
-  private static final long MINIMUM_NANOS = 1_000_000_000L;
+  private static final long SECOND = 1_000_000_000L;
+  private static final ToLongFunction<Turn> LATENCY = turn -> turn.latencyNanos;
+  private static final ToLongFunction<Turn> OVERRAN = turn -> turn.overran ? 1 : 0;
 
-  /** Larger committees have half of the minimum, because more leaders in a row can be faulty. */
-  private static final int SMALL_COMMITTEE = 16;
+  /** The outcome of a leader's last view. */
+  private static final class Turn {
+    long durationNanos;
 
-  /** Turns the minimum into more than the longest timeout that can be configured. */
-  private static final int MOST_DOUBLINGS = 17;
+    /** The part of the duration that counts towards the backoff. */
+    long slowNanos;
 
-  private static final long UNMEASURED = -1;
+    /** The time from proposal to certificate, less a voter's wait; negative until measured. */
+    long latencyNanos = -1;
+
+    boolean failed;
+    boolean silent;
+
+    /** Whether the leader sent heartbeats and the view did not succeed within its timeout. */
+    boolean overran;
+  }
 
   private final Committee committee;
   private final LeaderSchedule leaders;
   private final long minimumNanos;
   private final long maximumNanos;
+  private final Turn[] turns;
 
-  // By leader: its last view whose outcome is known, and that outcome.
-  private final long[] lastView;
-  private final long[] duration;
-  private final boolean[] failed;
-  private final boolean[] silent;
+  /** By leader: twice its last view, plus 1 if that failed. Only a higher outcome is news. */
+  private final long[] outcomes;
 
-  /** Keeps a repeated certificate from counting again after its leader has reconnected. */
-  private final long[] lastFailedView;
-
-  /** The members by descending duration. */
-  private final int[] slowestFirst;
-
-  /** The duration that leaders with more than a third of the stake reached. */
   private long slowNanos;
-
-  /** The duration that more than two thirds of the measured leaders reached, by stake. */
-  private long typicalNanos = UNMEASURED;
+  private long latencyNanos = -1;
 
   /** Creates a rule without measurements. No timeout exceeds {@code maximumNanos}. */
   TimeoutRule(Committee committee, LeaderSchedule leaders, long maximumNanos) {
-    int members = committee.size();
     this.committee = committee;
     this.leaders = leaders;
     this.maximumNanos = maximumNanos;
-    minimumNanos = members <= SMALL_COMMITTEE ? MINIMUM_NANOS : MINIMUM_NANOS / 2;
-    lastView = new long[members];
-    lastFailedView = new long[members];
-    duration = new long[members];
-    Arrays.fill(duration, UNMEASURED);
-    failed = new boolean[members];
-    silent = new boolean[members];
-    slowestFirst = IntStream.range(0, members).toArray();
+    // In a larger committee, more leaders in a row can be faulty.
+    minimumNanos = committee.size() <= 16 ? SECOND : SECOND / 2;
+    turns = Stream.generate(Turn::new).limit(committee.size()).toArray(Turn[]::new);
+    outcomes = new long[committee.size()];
   }
 
-  /**
-   * Returns how long to wait for the certificate of a view of this leader.
-   *
-   * @param failedViews the number of views that have failed since the last decision
-   */
+  /** Returns this leader's timeout after so many failed views since the last decision. */
   long timeoutNanos(int leader, int failedViews) {
-    int failedRounds = failedViews / committee.size();
+    int failedRounds = Math.min(failedViews / turns.length, 17); // Exceeds any maximum.
     if (failedRounds > 0) {
-      long backoff = minimumNanos << Math.min(failedRounds, MOST_DOUBLINGS);
-      return limited(Math.max(backoff, FACTOR * slowNanos));
+      return fullNanos(minimumNanos << failedRounds);
     }
-    if (silent[leader]) {
-      return limited(overdueNanos());
-    }
-    long halved = halvedMinimumNanos(failedViews);
-    long minimum = Math.max(halved, Math.min(minimumNanos, FACTOR * duration[leader]));
-    return limited(Math.max(minimum, FACTOR * slowNanos));
+    return turns[leader].silent
+        ? Math.min(overdueNanos(), maximumNanos)
+        : fullNanos(minimumNanos(turns[leader], failedViews));
   }
 
-  private long limited(long nanos) {
-    return Math.min(Math.max(nanos, SHORTEST_NANOS), maximumNanos);
+  /** The minimum is halved after each failed view, but leaves time for a first heartbeat. */
+  private long minimumNanos(Turn turn, int failedViews) {
+    long needed = Math.max(FACTOR * turn.durationNanos, ViewClock.HEARTBEAT_NANOS * 5 / 4);
+    return Math.max(halvedNanos(failedViews), Math.min(minimumNanos, needed));
   }
 
-  /** The timeout of a leader that is not silent, while no view has failed. */
-  private long fullNanos() {
-    return limited(Math.max(minimumNanos, FACTOR * slowNanos));
-  }
-
-  /** Returns twice the typical duration of a view, or 0 before the first measurement. */
-  long overdueNanos() {
-    return Math.max(0, 2 * typicalNanos);
-  }
-
-  /**
-   * Returns how long to wait before a statement is first retransmitted. On a wide-area network, the
-   * views of distant leaders take more than twice the typical duration.
-   */
-  long retransmitNanos(int failedViews) {
-    return typicalNanos == UNMEASURED
-        ? halvedMinimumNanos(failedViews) * 4 / 5
-        : Math.max(3 * typicalNanos, halvedMinimumNanos(failedViews) / 4);
-  }
-
-  private long halvedMinimumNanos(int failedViews) {
+  private long halvedNanos(int failedViews) {
     return minimumNanos >> Math.min(failedViews, Long.SIZE - 1);
   }
 
-  /** Returns whether the last view of this leader failed. */
+  /** Covers a view in which everything that faulty members can withhold must be recovered. */
+  private long baseNanos(long minimum) {
+    return minimum + 2 * FACTOR * Math.max(0, latencyNanos);
+  }
+
+  private long fullNanos(long minimum) {
+    return Math.min(Math.max(baseNanos(minimum), FACTOR * slowNanos), maximumNanos);
+  }
+
+  /** Returns how long a message that a view needs may be in transit. */
+  long overdueNanos() {
+    return SHORTEST_NANOS + 2 * Math.max(0, latencyNanos);
+  }
+
+  /** Returns how long to wait before a statement is first retransmitted. */
+  long retransmitNanos(int failedViews) {
+    long halved = halvedNanos(failedViews);
+    long latency = latencyNanos;
+    if (latency < 0) { // The first few measurements may shorten the wait, but not lengthen it.
+      latency = reachedByMoreThan(2 * stakeReaching(0, LATENCY) / 3, LATENCY);
+      latency = latency < 0 ? halved / 9 : Math.min(latency, halved / 9);
+    }
+    return halved / 4 + 5 * latency;
+  }
+
+  /**
+   * Returns how much time this leader's heartbeats add: {@code buildNanos} if an honest member's
+   * build is provably slow. Otherwise the first leader to overrun gets a part of the time that the
+   * proof would take, which is 50 ms for each fault that the committee tolerates.
+   */
+  long extensionNanos(int leader, long buildNanos) {
+    if (provesSlowBuilds(leader)) {
+      return buildNanos;
+    }
+    boolean first = stakeReaching(1, OVERRAN) == 0;
+    return first ? Math.min(buildNanos, (turns.length - 1) / 3 * SECOND / 20) : 0;
+  }
+
+  private boolean provesSlowBuilds(int leader) {
+    long own = turns[leader].overran ? 0 : committee.member(leader).stake();
+    return own + stakeReaching(1, OVERRAN) > (committee.totalStake() - 1) / 3;
+  }
+
+  /** Records whether a leader overran. One that had the whole build time uses up the proof. */
+  void setOverran(int leader, boolean overran) {
+    if (overran && provesSlowBuilds(leader)) {
+      Stream.of(turns).forEach(turn -> turn.overran = false);
+    } else {
+      turns[leader].overran = overran;
+    }
+  }
+
   boolean hasFailed(int leader) {
-    return failed[leader];
+    return turns[leader].failed;
   }
 
   /** Returns whether this leader's last view failed without a sign that it can lead. */
   boolean isSilent(int leader) {
-    return silent[leader];
+    return turns[leader].silent;
   }
 
-  /** Records whether a leader is silent. */
-  void setSilent(int leader, boolean isSilent) {
-    silent[leader] = isSilent;
+  void setSilent(int leader, boolean silent) {
+    turns[leader].silent = silent;
   }
 
-  /** Gives a leader that has reconnected the normal timeout. Its recorded duration stays. */
+  /** Gives a leader that has reconnected the normal timeout. Its recorded durations stay. */
   void reconnected(int leader) {
-    silent[leader] = false;
-    failed[leader] = false;
+    turns[leader].silent = false;
+    turns[leader].failed = false;
   }
 
-  /** Records that a view was certified whose duration this replica has not measured. */
-  void certified(View view) {
+  /**
+   * Records a certified view. Faulty members can stretch an honest leader's view up to the base
+   * timeout, so of a shorter view only the build counts as slow.
+   *
+   * @param nanos the time since the proposal was due, or 0 if unknown
+   * @param buildNanos the time for which the leader sent heartbeats
+   * @param votingNanos the time since the proposal arrived, or negative if unknown
+   */
+  void certified(View view, long nanos, long buildNanos, long votingNanos) {
     int leader = leaders.leader(view);
-    lastView[leader] = view.value();
-    silent[leader] = false;
-    failed[leader] = false;
-    if (duration[leader] >= minimumNanos) {
-      record(leader, UNMEASURED); // It may stand for a failure.
+    outcomes[leader] = 2 * view.value();
+    reconnected(leader);
+    Turn turn = turns[leader];
+    turn.durationNanos = Math.min(nanos, fullNanos(minimumNanos));
+    turn.slowNanos = Math.max(buildNanos, nanos < baseNanos(minimumNanos) ? 0 : turn.durationNanos);
+    if (votingNanos >= 0) {
+      turn.latencyNanos = Math.max(0, Math.min(votingNanos, SECOND) - SHORTEST_NANOS);
     }
+    summarize();
   }
 
-  /** Records the time from when the proposal of a view was due until it was certified. */
-  void certified(View view, long nanos) {
-    int leader = leaders.leader(view);
-    lastView[leader] = view.value();
-    failed[leader] = false;
-    silent[leader] = false;
-    record(leader, Math.min(nanos, fullNanos()));
-  }
-
-  /** Records that the views between these two failed, and returns whether that is new. */
-  boolean failedBetween(View before, View after) {
+  /**
+   * Records that the views between these two failed, and returns whether that is new. A view whose
+   * minimum was halved does not count as slow, because faulty leaders can cause that.
+   */
+  boolean failedBetween(View before, View after, int failedViews) {
     boolean isNew = false;
-    long nanos = fullNanos();
-    long first = Math.max(before.value() + 1, after.value() - committee.size());
+    long full = fullNanos(minimumNanos);
+    long first = Math.max(before.value() + 1, after.value() - turns.length);
     for (long view = first; view < after.value(); view++) {
       int leader = leaders.leader(new View(view));
-      if (view > lastView[leader] || view == lastView[leader] && view > lastFailedView[leader]) {
-        lastView[leader] = view;
-        lastFailedView[leader] = view;
-        failed[leader] = true;
-        record(leader, nanos);
+      if (2 * view + 1 > outcomes[leader]) {
+        outcomes[leader] = 2 * view + 1;
+        Turn turn = turns[leader];
+        turn.slowNanos = fullNanos(minimumNanos(turn, failedViews)) < full ? 0 : full;
+        turn.durationNanos = full;
+        turn.failed = true;
+        summarize();
         isNew = true;
       }
     }
@@ -180,47 +199,35 @@ final class TimeoutRule {
 
   /** Takes over a leader's last view in the previous epoch. Call {@link #summarize} afterwards. */
   void inherit(int leader, TimeoutRule previous, int before) {
-    duration[leader] = previous.duration[before];
-    failed[leader] = previous.failed[before];
-    silent[leader] = previous.silent[before];
+    turns[leader] = previous.turns[before];
   }
 
-  private void record(int leader, long nanos) {
-    duration[leader] = nanos;
-    summarize();
-  }
-
-  /** Updates the slow and the typical duration. */
+  /** A faulty member can delay the certificates of two views: as leader and as collector. */
   void summarize() {
-    sort();
-    long measured = 0;
-    for (int member = 0; member < duration.length; member++) {
-      measured += duration[member] == UNMEASURED ? 0 : committee.member(member).stake();
-    }
-    slowNanos = reachedByMoreThan(committee.totalStake() / 3);
-    typicalNanos = reachedByMoreThan(2 * measured / 3);
+    slowNanos = reachedByMoreThan(committee.totalStake() / 3, turn -> turn.slowNanos);
+    latencyNanos = reachedByMoreThan(2 * committee.totalStake() / 3, LATENCY);
   }
 
-  /** An insertion sort, which is linear if only one duration has changed. */
-  private void sort() {
-    for (int i = 1; i < slowestFirst.length; i++) {
-      int member = slowestFirst[i];
-      int place = i;
-      for (; place > 0 && duration[slowestFirst[place - 1]] < duration[member]; place--) {
-        slowestFirst[place] = slowestFirst[place - 1];
+  /** Returns the highest value that leaders with more than this stake have reached, or -1. */
+  private long reachedByMoreThan(long stake, ToLongFunction<Turn> value) {
+    long reached = -1;
+    long missed = Long.MAX_VALUE;
+    for (Turn turn : turns) {
+      long candidate = value.applyAsLong(turn);
+      if (candidate > reached && candidate < missed) {
+        boolean enough = stakeReaching(candidate, value) > stake;
+        reached = enough ? candidate : reached;
+        missed = enough ? missed : candidate;
       }
-      slowestFirst[place] = member;
     }
+    return reached;
   }
 
-  private long reachedByMoreThan(long stake) {
-    long weight = 0;
-    for (int member : slowestFirst) {
-      weight += committee.member(member).stake();
-      if (weight > stake) {
-        return duration[member];
-      }
+  private long stakeReaching(long least, ToLongFunction<Turn> value) {
+    long stake = 0;
+    for (int member = 0; member < turns.length; member++) {
+      stake += value.applyAsLong(turns[member]) >= least ? committee.member(member).stake() : 0;
     }
-    return UNMEASURED;
+    return stake;
   }
 }

@@ -46,6 +46,8 @@ final class ViewSchedule {
   /** Whether the leader of this view has sent a heartbeat, or a block that was not rejected. */
   private boolean leaderIsActive;
 
+  private long heartbeats;
+
   /** The block of this view, if the application has rejected it. */
   private Optional<Hash> rejected = Optional.empty();
 
@@ -81,6 +83,7 @@ final class ViewSchedule {
     long validated = clock.reset(state.now);
     parentValidationNanos = state.view().follows(state.record.highQc().view()) ? validated : 0;
     leaderIsActive = false;
+    heartbeats = 0;
     passedOverUntilNanos = OptionalLong.empty();
     demandedNanos = OptionalLong.empty();
     changed = true;
@@ -102,34 +105,33 @@ final class ViewSchedule {
 
   /** A member has timed out in the current view, or has reminded this leader. */
   void onDemand() {
+    demand(state.now);
+  }
+
+  private void demand(long nanos) {
     if (demandedNanos.isEmpty()) {
       long idle = state.pacemaker.failedViews() > 0 ? 0 : SHORTEST_IDLE_NANOS;
-      long earliest = state.pacemaker.enteredNanos() + idle;
-      demandedNanos = OptionalLong.of(Math.max(state.now, earliest));
+      demandedNanos = OptionalLong.of(Math.max(nanos, state.pacemaker.enteredNanos() + idle));
       changed = true;
     }
   }
 
   /**
-   * A member has sent its certificates. To the leader they are a reminder, unless they are the ones
-   * that several members send when a view begins.
+   * A member has sent its certificates, which shows that it can lead. From the leader they are a
+   * heartbeat, and to the leader a reminder, except those that are sent when a view begins.
    */
   void onCertificates(int sender) {
-    onHeartbeat(sender);
-    if (state.leads(state.view())
-        && state.now - state.pacemaker.enteredNanos() >= ViewClock.HEARTBEAT_NANOS / 4) {
-      onDemand();
-    }
-  }
-
-  /** A member has shown that it can lead. If it leads now, it claims to be building. */
-  void onHeartbeat(int sender) {
+    boolean late = state.now - state.pacemaker.enteredNanos() >= ViewClock.HEARTBEAT_NANOS / 4;
     if (sender != state.leader()) {
       rule.setSilent(sender, false);
+      if (late && state.leads(state.view())) {
+        onDemand();
+      }
     } else if (!clock.hasProposal()) {
       setLeaderActive(true);
-      if (!rule.hasFailed(sender)) {
-        clock.onHeartbeat(state.now, state.buildNanos());
+      // A single message may be an answer to a trailing one, and must not wake an idle network.
+      if (late && (++heartbeats > 1 || state.pacemaker.failedViews() > 0)) {
+        demand(state.now - ViewClock.HEARTBEAT_NANOS);
       }
     }
   }
@@ -188,17 +190,23 @@ final class ViewSchedule {
   /** A view was certified, the current one or a later one. */
   void onCertified(View view) {
     mayLookSilent &= !state.leads(view);
-    OptionalLong elapsed = clock.elapsedNanos(state.now);
-    if (view.equals(state.view()) && elapsed.isPresent()) {
-      rule.certified(view, elapsed.getAsLong());
+    if (view.equals(state.view())) {
+      rule.setOverran(state.leader(), heartbeats > 0 && state.now > clock.deadlineNanos(state.now));
+      // A faulty leader can make another member validate the parent in this view.
+      long nanos = Math.max(0, clock.elapsedNanos(state.now) - parentValidationNanos);
+      long voting = Math.min(nanos, clock.votingNanos(state.now));
+      rule.certified(view, nanos, heartbeats * ViewClock.HEARTBEAT_NANOS, voting);
     } else {
-      rule.certified(view);
+      rule.setOverran(state.leaders.leader(view), false);
+      rule.certified(view, 0, 0, -1);
     }
   }
 
   /** A timeout certificate has ended a view, the current one or a later one. */
   void onTimedOut(View view) {
-    if (!view.equals(state.view()) || !leaderIsActive) {
+    boolean current = view.equals(state.view());
+    rule.setOverran(state.leaders.leader(view), current && heartbeats > 0);
+    if (!current || !leaderIsActive) {
       rule.setSilent(state.leaders.leader(view), true);
     }
   }
@@ -213,7 +221,9 @@ final class ViewSchedule {
 
   /** A certificate proves that every view between these two has a timeout certificate. */
   void onSkipped(View before, View after) {
-    changed |= !after.follows(before) && !isAlone() && rule.failedBetween(before, after);
+    if (!after.follows(before) && !isAlone()) {
+      changed |= rule.failedBetween(before, after, state.pacemaker.failedViews());
+    }
   }
 
   /** The transport reports a member as there or gone. One that has come back leads anew. */
@@ -289,7 +299,8 @@ final class ViewSchedule {
       return;
     }
     long limit = state.pacemaker.enteredNanos() + longestViewNanos();
-    long at = Math.min(limit, clock.deadlineNanos().orElse(limit));
+    long extension = heartbeats > 0 ? rule.extensionNanos(state.leader(), state.buildNanos()) : 0;
+    long at = Math.min(limit, clock.deadlineNanos(limit) + extension);
     state.setTimer(TimerKind.VIEW, Math.max(at, passedOverUntilNanos.orElse(at)));
   }
 

@@ -44,7 +44,7 @@ class SlowBlockTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4, 0, 1500", "4, 0, 55000", "4, 5000, 5000", "17, 14000, 14000", "31, 0, 5000"})
+  @CsvSource({"4, 0, 1500", "4, 0, 55000", "31, 0, 5000", "31, 800, 800"})
   void itCostsOnlyItsExecutionEveryTime(int members, long build, long validation) {
     start(members, build, node -> validation);
     for (int i = 0; i < 3; i++) {
@@ -59,6 +59,36 @@ class SlowBlockTest {
   @CsvSource({"0", "1500"})
   void itCostsOnlyItsExecutionAmongAHundred(long build) {
     itCostsOnlyItsExecutionEveryTime(100, build, 1_500);
+  }
+
+  /** Leaders with a third of the stake must run out of time before one of them is believed. */
+  @ParameterizedTest
+  @CsvSource({
+    "4, 1100, 0",
+    "4, 3000, 0",
+    "4, 5000, 5000",
+    "7, 4100, 0",
+    "17, 14000, 14000",
+    "19, 900, 0",
+    "31, 3000, 3000"
+  })
+  void aSlowBuildCostsAtMostFiveTimesItsTimeEveryTime(int members, long build, long validation) {
+    start(members, build, node -> validation);
+    for (int i = 0; i < 3; i++) {
+      long millis = slowBlockMillis();
+      assertTrue(millis <= 5 * build, "the block took " + millis + " ms");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 14000", "7, 3000"})
+  void viewsStopFailingIfEveryBuildIsSlow(int members, long build) {
+    start(members, 0, node -> 0);
+    cluster.buildMillis = payload -> build;
+    client.decide(members);
+    long timeouts = Outcomes.timeouts(cluster);
+    client.decide(members);
+    assertEquals(timeouts, Outcomes.timeouts(cluster));
   }
 
   /** The slowest member is needed for a quorum, because another one is silent. */
@@ -116,11 +146,11 @@ class SlowBlockTest {
   }
 
   @Test
-  void aLeaderThatNeverFinishesBuildingStallsOnlyOneView() {
+  void aLeaderThatNeverFinishesBuildingCostsOneTimeout() {
     start(4, 0, node -> 0);
     cluster.buildMillis = payload -> cluster.node(0).view().value() % 4 == 2 ? 3_600_000 : 0;
     long first = client.decide(2);
-    assertTrue(first <= 16_100, "the first turn took " + first + " ms");
+    assertTrue(first <= 1_100, "the first turn took " + first + " ms");
     cluster.run(600_000);
     long later = client.decide(12);
     assertTrue(later <= 1_100, "a later turn took " + later + " ms");

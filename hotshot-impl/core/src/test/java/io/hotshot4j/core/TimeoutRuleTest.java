@@ -40,9 +40,9 @@ class TimeoutRuleTest {
     for (int i = 0; i < members; i++) {
       long took = millis.applyAsLong((int) (++view % members));
       if (took == FAILS) {
-        rule.failedBetween(new View(view - 1), new View(view + 1));
+        rule.failedBetween(new View(view - 1), new View(view + 1), 0);
       } else {
-        rule.certified(new View(view), took * MILLI);
+        rule.certified(new View(view), took * MILLI, 0, Math.min(took, 100) * MILLI);
       }
     }
   }
@@ -86,11 +86,64 @@ class TimeoutRuleTest {
   }
 
   @Test
-  void itIsFourTimesWhatTheSlowerThirdNeeds() {
+  void itIsFourTimesWhatTheSlowerThirdNeedsIfThatExceedsTheBaseTimeout() {
     equalStakes(7);
-    round(leader -> 100L * (leader + 1));
-    assertEquals(4 * 500, timeoutMillis(0, 0));
-    assertEquals(2 * 300 * MILLI, rule.overdueNanos());
+    round(leader -> 999);
+    assertEquals(1_000, timeoutMillis(0, 0));
+    round(leader -> FAILS);
+    round(leader -> 300L * (leader + 1));
+    assertEquals(4 * 1_500, timeoutMillis(0, 0));
+  }
+
+  @Test
+  void slowBuildsRaiseItBeforeAViewFails() {
+    equalStakes(4);
+    rule.certified(new View(1), 610 * MILLI, 600 * MILLI, 0);
+    rule.certified(new View(2), 610 * MILLI, 600 * MILLI, 0);
+    assertEquals(2_400, timeoutMillis(0, 0));
+  }
+
+  /** Runs a round in which each certificate follows its proposal after so many milliseconds. */
+  private void votingRound(IntToLongFunction millis) {
+    for (int i = 0; i < members; i++) {
+      long nanos = millis.applyAsLong((int) (++view % members)) * MILLI;
+      rule.certified(new View(view), Math.min(nanos, 400 * MILLI), 0, nanos);
+    }
+  }
+
+  @Test
+  void latencyCountsOnlyIfMoreThanTwoThirdsOfTheViewsShowIt() {
+    equalStakes(19);
+    votingRound(leader -> leader < 12 ? 400 : 100);
+    assertEquals(500, timeoutMillis(0, 0));
+    assertEquals(125 * MILLI, rule.retransmitNanos(0));
+    votingRound(leader -> leader < 13 ? 400 : 100);
+    assertEquals(500 + 8 * 300, timeoutMillis(0, 0));
+    assertEquals((125 + 5 * 300) * MILLI, rule.retransmitNanos(0));
+  }
+
+  @Test
+  void aFailureWithAHalvedMinimumCountsOnlyIfItIsRepeated() {
+    equalStakes(4);
+    rule.failedBetween(new View(0), new View(2), 0);
+    rule.failedBetween(new View(0), new View(3), 1);
+    assertEquals(1_000, timeoutMillis(0, 0));
+    rule.failedBetween(new View(5), new View(7), 1);
+    assertEquals(4_000, timeoutMillis(0, 0));
+  }
+
+  @Test
+  void theBuildTimeNeedsAThirdOfTheStakeAndIsGrantedOnce() {
+    equalStakes(7);
+    long build = 15_000 * MILLI;
+    assertEquals(100 * MILLI, rule.extensionNanos(0, build));
+    rule.setOverran(0, true);
+    rule.setOverran(1, true);
+    assertEquals(0, rule.extensionNanos(0, build));
+    assertEquals(0, rule.extensionNanos(1, build));
+    assertEquals(build, rule.extensionNanos(2, build));
+    rule.setOverran(2, true);
+    assertEquals(100 * MILLI, rule.extensionNanos(3, build));
   }
 
   @Test
@@ -103,12 +156,12 @@ class TimeoutRuleTest {
   @Test
   void oldCertificatesChangeNothing() {
     equalStakes(4);
-    rule.failedBetween(View.GENESIS, new View(5));
-    rule.failedBetween(View.GENESIS, new View(5));
+    rule.failedBetween(View.GENESIS, new View(5), 0);
+    rule.failedBetween(View.GENESIS, new View(5), 0);
     assertEquals(4_000, timeoutMillis(0, 0));
     view = 4;
     round(leader -> 5);
-    rule.failedBetween(View.GENESIS, new View(5));
+    rule.failedBetween(View.GENESIS, new View(5), 0);
     assertEquals(1_000, timeoutMillis(0, 0));
     assertFalse(rule.hasFailed(1));
   }
@@ -117,7 +170,7 @@ class TimeoutRuleTest {
   void aCertifiedViewThatTheChainSkipsHasFailed() {
     equalStakes(4);
     round(leader -> 5);
-    rule.failedBetween(new View(2), new View(4));
+    rule.failedBetween(new View(2), new View(4), 0);
     assertTrue(rule.hasFailed(3));
     assertFalse(rule.hasFailed(2));
   }
@@ -127,19 +180,20 @@ class TimeoutRuleTest {
     equalStakes(10);
     round(leader -> leader == 1 ? FAILS : leader == 2 ? 150 : 5);
     assertEquals(500, timeoutMillis(0, 1));
-    assertEquals(100, timeoutMillis(0, 5));
+    assertEquals(125, timeoutMillis(0, 5));
     assertEquals(1_000, timeoutMillis(1, 5));
     assertEquals(600, timeoutMillis(2, 5));
   }
 
   @Test
-  void aSilentLeaderGetsTwiceTheTypicalDuration() {
+  void aSilentLeaderGetsOnlyTheTimeOfAMessageInTransit() {
     equalStakes(4);
     round(leader -> leader == 1 ? FAILS : 5);
     rule.setSilent(1, true);
     assertEquals(100, timeoutMillis(1, 0));
-    round(leader -> leader == 1 ? FAILS : 200);
-    assertEquals(400, timeoutMillis(1, 0));
+    votingRound(leader -> 200);
+    rule.setSilent(1, true);
+    assertEquals(300, timeoutMillis(1, 0));
   }
 
   @Test

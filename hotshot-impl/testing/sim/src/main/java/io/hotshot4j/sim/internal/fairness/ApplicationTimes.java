@@ -31,12 +31,14 @@ final class ApplicationTimes {
 
   private final double[] shares;
 
-  ApplicationTimes(int members, Timing timing, Dice dice) {
+  ApplicationTimes(int members, Timing timing, boolean instant, Dice dice) {
     long timeout = timing.viewTimeout().toNanos();
-    validation = dice.pick(List.of(Slow.values()));
+    validation = instant ? Slow.NONE : dice.pick(List.of(Slow.values()));
     building =
-        dice.pick(
-            List.of(Slow.NONE, Slow.NONE, Slow.NONE, Slow.ALL, Slow.ONE_IN_TEN, Slow.VARYING));
+        instant
+            ? Slow.NONE
+            : dice.pick(
+                List.of(Slow.NONE, Slow.NONE, Slow.NONE, Slow.ALL, Slow.ONE_IN_TEN, Slow.VARYING));
     mostValidationNanos =
         validation == Slow.NONE
             ? 0

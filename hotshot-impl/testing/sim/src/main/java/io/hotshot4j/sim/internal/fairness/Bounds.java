@@ -2,6 +2,7 @@ package io.hotshot4j.sim.internal.fairness;
 
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.util.function.LongToIntFunction;
+import java.util.stream.IntStream;
 
 /**
  * What a timely network guarantees.
@@ -12,9 +13,10 @@ import java.util.function.LongToIntFunction;
  *     third of the stake have a decided block
  * @param everyLeader whether each honest leader has a decided block in any three consecutive turns
  * @param transactionViews the most views from the submission of a transaction to its decision
- * @param viewNanos the longest that a view makes a transaction wait, apart from validation and
- *     false heartbeats
- * @param heartbeatNanos the longest that false heartbeats add to a view
+ * @param viewNanos the longest that a view makes a transaction wait, apart from validation
+ * @param heartbeatNanos the most that false heartbeats add to that after a slow honest build
+ * @param roundNanos the longest that the views of any round make transactions wait, however many
+ *     rounds have passed; unlimited unless the network and the application are quick
  */
 record Bounds(
     int round,
@@ -23,7 +25,8 @@ record Bounds(
     boolean everyLeader,
     long transactionViews,
     long viewNanos,
-    long heartbeatNanos) {
+    long heartbeatNanos,
+    long roundNanos) {
   private static final long MILLI = VirtualTime.MILLI;
 
   /** An idle leader may wait this long although another member expects its block. */
@@ -44,7 +47,23 @@ record Bounds(
       rounds++;
     }
     boolean everyLeader = delay <= 10 * MILLI && isQuickEnough(plan, minimum);
-    long timeout = Math.max(minimum, 4 * needed);
+    long work = plan.application.mostBuildNanos() + plan.application.mostValidationNanos();
+    boolean quick = delay <= 10 * MILLI && work < (members <= 16 ? 100 : 25) * MILLI;
+    // The latency is what 4 messages and uneven validation take, less what a voter may wait anyway.
+    long latency = Math.min(4 * delay + plan.application.mostValidationNanos(), 900 * MILLI);
+    long base = minimum + 8 * latency;
+    long timeout = quick ? base : Math.max(4 * base, 4 * needed);
+    long extension = (members - 1) / 3 * 50 * MILLI;
+    long propose = plan.timing.minProposeTime().toNanos();
+    long faulty =
+        IntStream.range(0, round)
+            .filter(view -> plan.seating.isFaulty(leaders.applyAsInt(view)))
+            .count();
+    // A faulty leader costs two timeouts, and the repairs in the views before and after its own.
+    long roundNanos =
+        faulty * (2 * base + minimum)
+            + 2 * extension
+            + round * (IDLE_NANOS + propose + work + 6 * delay);
     return new Bounds(
         round,
         plan.unreliableNanos == 0 ? round : 2L * round,
@@ -52,8 +71,9 @@ record Bounds(
         everyLeader,
         // Three turns of the member that has the transaction, and a round for the decision.
         (everyLeader ? 4L : 2L * rounds + 1) * round,
-        2 * timeout + 6 * delay + IDLE_NANOS + plan.timing.minProposeTime().toNanos(),
-        plan.timing.viewTimeout().toNanos() / 2);
+        2 * (timeout + extension) + 6 * delay + IDLE_NANOS + propose,
+        plan.timing.viewTimeout().toNanos() / 2,
+        quick ? roundNanos : Long.MAX_VALUE);
   }
 
   /**

@@ -180,10 +180,11 @@ final class Coalition {
           case ONLY_FOR_VICTIMS -> !isVictim(to, view);
           case NO_PAYLOAD -> payload;
           case NO_PAYLOAD_FOR_VICTIMS -> payload && isVictim(to, view);
-          case NO_PROPOSAL_FOR_VICTIMS -> isVictim(to, view);
+          case NO_PROPOSAL_FOR_VICTIMS, LATE_AND_NOT_FOR_VICTIMS -> isVictim(to, view);
           case PROMPT, LATE_PAYLOAD, LATE_PROPOSAL, LATE_FOR_VICTIMS -> false;
         };
     if (leading == Tactics.Leading.LATE_PROPOSAL
+        || leading == Tactics.Leading.LATE_AND_NOT_FOR_VICTIMS && !withheld
         || leading == Tactics.Leading.LATE_PAYLOAD && payload
         || leading == Tactics.Leading.LATE_FOR_VICTIMS && isVictim(to, view)) {
       late.get(to).hold(packet, view);

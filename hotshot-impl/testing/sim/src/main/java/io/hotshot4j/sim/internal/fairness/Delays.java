@@ -25,8 +25,8 @@ final class Delays {
   private final long[][] longest;
   private final long most;
 
-  Delays(int members, Dice dice) {
-    kind = dice.pick(List.of(Kind.values()));
+  Delays(int members, List<Kind> kinds, Dice dice) {
+    kind = dice.pick(kinds);
     long local =
         kind == Kind.QUICK ? dice.between(20_000, 300_000) : dice.between(MILLI, 3 * MILLI);
     long[][] between = new long[REGIONS][REGIONS];

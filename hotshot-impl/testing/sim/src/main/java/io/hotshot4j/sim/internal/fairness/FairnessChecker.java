@@ -20,15 +20,14 @@ final class FairnessChecker {
   static final String TURNS = "honest turns";
   static final String TRANSACTION = "transaction wait";
   static final String VIEW = "view duration";
+  static final String DRIFT = "round drift";
 
   private static final long MILLI = VirtualTime.MILLI;
   private static final int TURNS_FOR_A_BLOCK = 3;
   private static final int VALIDATIONS_PER_VIEW = 4;
 
-  /**
-   * Heartbeats take a tenth of each member's time, and may delay two members one after the other.
-   */
-  private static final int HEARTBEAT_PAUSE = 5;
+  /** A leader sends its first heartbeat after this time. */
+  private static final long SLOW_BUILD_NANOS = 100 * MILLI;
 
   private record Submission(long view, long nanos) {}
 
@@ -42,6 +41,7 @@ final class FairnessChecker {
   private final int[] missed;
   private final Map<Integer, Submission> waiting = new LinkedHashMap<>();
   private final NavigableMap<Long, Long> validationNanos = new TreeMap<>();
+  private final NavigableMap<Long, Long> waitedNanos = new TreeMap<>();
   private final Map<String, Double> usage = new TreeMap<>();
 
   /** The first view in which the bounds apply. */
@@ -51,7 +51,9 @@ final class FairnessChecker {
   private long enteredNanos;
   private long decidedView;
   private long fairRoundEnd;
-  private long heartbeatsCountFromNanos;
+
+  /** What false heartbeats may still add. Each slow build of an honest leader renews it. */
+  private long heartbeatNanos;
 
   FairnessChecker(Seating seating, LongToIntFunction leaders, Bounds bounds) {
     this.seating = seating;
@@ -94,10 +96,19 @@ final class FairnessChecker {
     validationNanos.merge(ofView, nanos, Math::max);
   }
 
+  /** A leader has started a build that takes this long. Those of faulty leaders take no time. */
+  void onBuilding(long nanos) {
+    if (nanos >= SLOW_BUILD_NANOS) {
+      heartbeatNanos = bounds.heartbeatNanos();
+    }
+  }
+
   /** The first honest member has entered a view. */
   void onViewEntered(long next, long nowNanos) {
     if (view >= settledView && !waiting.isEmpty()) {
-      checkDuration(nowNanos - Math.max(enteredNanos, oldest().nanos()), next - view, nowNanos);
+      long nanos = nowNanos - Math.max(enteredNanos, oldest().nanos());
+      checkDuration(nanos, next - view);
+      checkRound(nanos);
     }
     view = next;
     enteredNanos = nowNanos;
@@ -128,15 +139,14 @@ final class FairnessChecker {
     return waiting.values().iterator().next();
   }
 
-  private void checkDuration(long nanos, long views, long nowNanos) {
+  private void checkDuration(long nanos, long views) {
     long validation = 0;
     for (long each : validationNanos.subMap(view - 1, view + views).values()) {
       validation += each;
     }
     long usual = views * (bounds.viewNanos() + VALIDATIONS_PER_VIEW * validation);
-    boolean heartbeats =
-        seating.isFaulty(leaders.applyAsInt(view)) && nowNanos >= heartbeatsCountFromNanos;
-    long allowed = usual + (heartbeats && nanos > usual ? bounds.heartbeatNanos() : 0);
+    boolean heartbeats = seating.isFaulty(leaders.applyAsInt(view));
+    long allowed = usual + (heartbeats && nanos > usual ? heartbeatNanos : 0);
     require(
         VIEW,
         nanos,
@@ -144,9 +154,21 @@ final class FairnessChecker {
         () ->
             "view %d of member %d made a transaction wait %d ms; the bound is %d ms"
                 .formatted(view, leaders.applyAsInt(view), nanos / MILLI, allowed / MILLI));
-    if (nanos > usual) {
-      heartbeatsCountFromNanos = nowNanos + HEARTBEAT_PAUSE * (nanos - usual);
-    }
+    heartbeatNanos -= Math.max(0, nanos - usual);
+  }
+
+  /** Waits that feed back into each other exceed a fixed limit for the round sooner or later. */
+  private void checkRound(long nanos) {
+    waitedNanos.put(view, nanos);
+    waitedNanos.headMap(view - bounds.round(), true).clear();
+    long sum = waitedNanos.values().stream().mapToLong(Long::longValue).sum();
+    require(
+        DRIFT,
+        sum,
+        bounds.roundNanos(),
+        () ->
+            "the round up to view %d made transactions wait %d ms; the bound is %d ms"
+                .formatted(view, sum / MILLI, bounds.roundNanos() / MILLI));
   }
 
   /** The block of a view has been decided as the next one in the chain. */

@@ -55,7 +55,7 @@ final class FairnessRun {
   private FairnessRun(long seed, RunLog.Detail detail, Consumer<String> lines) {
     log = new RunLog(time, detail, lines);
     Dice root = Dice.of(seed);
-    plan = new Plan(root.split(), seed % 3 == 1 ? 2 : 1);
+    plan = new Plan(root.split(), seed % 3 == 1 ? 2 : 1, seed % 20 == 9);
     genesis = createGenesis(plan, crypto, root.split());
     LeaderSchedule schedule = LeaderSchedule.of(genesis);
     leaders = schedule;

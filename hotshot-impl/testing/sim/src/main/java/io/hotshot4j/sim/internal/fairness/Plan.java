@@ -12,6 +12,7 @@ import java.util.List;
 /** Everything that a seed determines before its run starts. */
 final class Plan {
   private static final long MILLI = VirtualTime.MILLI;
+  private static final List<Integer> STRETCHED_SIZES = List.of(4, 7, 17, 19, 19, 22, 31);
 
   enum Load {
     /** Single transactions, with idle views in between. */
@@ -57,19 +58,28 @@ final class Plan {
   private final List<Tactics> tactics = new ArrayList<>();
   private final int viewsPerTactics;
 
-  Plan(Dice dice, int protocolVersion) {
+  /**
+   * Draws a plan. With {@code stretching}, a quick and busy network faces {@link
+   * Tactics#stretching} for long enough that each round could raise the waits of the next.
+   */
+  Plan(Dice dice, int protocolVersion, boolean stretching) {
     this.protocolVersion = protocolVersion;
-    seating = Seating.draw(dice.split());
+    seating =
+        stretching ? Seating.everyThird(dice.pick(STRETCHED_SIZES)) : Seating.draw(dice.split());
     timing = drawTiming(dice.split());
-    delays = new Delays(seating.size(), dice.split());
-    application = new ApplicationTimes(seating.size(), timing, dice.split());
-    load = dice.pick(List.of(Load.values()));
+    List<Delays.Kind> kinds =
+        stretching ? List.of(Delays.Kind.QUICK, Delays.Kind.LOCAL) : List.of(Delays.Kind.values());
+    delays = new Delays(seating.size(), kinds, dice.split());
+    application = new ApplicationTimes(seating.size(), timing, stretching, dice.split());
+    load = stretching ? Load.BUSY : dice.pick(List.of(Load.values()));
     diskNanos = dice.chance(0.7) ? 0 : Math.min(delays.mostNanos(), dice.between(1, 5 * MILLI));
     unreliableNanos = dice.chance(0.6) ? 0 : dice.between(100 * MILLI, 30_000 * MILLI);
-    rounds = 1 + dice.below(seating.size() <= 7 ? 6 : seating.size() <= 10 ? 3 : 1);
+    rounds =
+        stretching ? 4 : 1 + dice.below(seating.size() <= 7 ? 6 : seating.size() <= 10 ? 3 : 1);
     viewsPerTactics = dice.pick(List.of(1, seating.size(), 2 * seating.size()));
     for (int i = dice.pick(List.of(1, 1, 1, 2, 5)); i > 0; i--) {
-      tactics.add(Tactics.draw(delays, dice.split()));
+      tactics.add(
+          stretching ? Tactics.stretching(delays, dice) : Tactics.draw(delays, dice.split()));
     }
     commitVotesTo = dice.pick(List.of(CommitVotesTo.values()));
     double off = dice.pick(List.of(0.0, 0.2));

@@ -60,6 +60,13 @@ final class Seating {
     return new Seating(stakes, faulty);
   }
 
+  /** Returns equal stakes, with a faulty member in every third seat. */
+  static Seating everyThird(int members) {
+    BitSet faulty = new BitSet();
+    IntStream.range(0, (members - 1) / 3).forEach(i -> faulty.set(3 * i + 2));
+    return new Seating(LongStream.generate(() -> 1).limit(members).toArray(), faulty);
+  }
+
   int size() {
     return stakes.length;
   }

@@ -1,6 +1,7 @@
 package io.hotshot4j.sim.internal.fairness;
 
 import io.hotshot4j.sim.kit.Dice;
+import java.util.EnumSet;
 import java.util.List;
 
 /**
@@ -54,7 +55,9 @@ record Tactics(
     NO_PAYLOAD,
     LATE_PAYLOAD,
     LATE_PROPOSAL,
-    LATE_FOR_VICTIMS
+    LATE_FOR_VICTIMS,
+    /** The victims get nothing, and the others get the block late. */
+    LATE_AND_NOT_FOR_VICTIMS
   }
 
   enum Voting {
@@ -102,10 +105,30 @@ record Tactics(
     ALL
   }
 
+  /**
+   * Lengthens as many views as possible without making one fail: the faulty leader's own, the one
+   * before it by withholding the certificate, and the one after it by withholding the block.
+   */
+  static Tactics stretching(Delays delays, Dice dice) {
+    return new Tactics(
+        dice.pick(List.of(Victims.NEXT_LEADER, Victims.NEXT_LEADERS, Victims.MANY)),
+        Leading.LATE_AND_NOT_FOR_VICTIMS,
+        dice.pick(List.of(Voting.VOTE, Voting.ABSTAIN)),
+        Timeouts.NEVER,
+        Collecting.HOLD_BACK,
+        Answers.NEVER,
+        Planting.NOBODY,
+        mostly(Heartbeats.NOBODY, 0.5, dice),
+        20 * delays.mostNanos(),
+        false);
+  }
+
   static Tactics draw(Delays delays, Dice dice) {
     return new Tactics(
         dice.pick(List.of(Victims.values())),
-        mostly(Leading.NO_PAYLOAD_FOR_VICTIMS, 0.2, dice),
+        dice.chance(0.2)
+            ? Leading.NO_PAYLOAD_FOR_VICTIMS
+            : dice.pick(List.copyOf(EnumSet.range(Leading.PROMPT, Leading.LATE_FOR_VICTIMS))),
         mostly(Voting.ABSTAIN, 0.7, dice),
         mostly(Timeouts.WHEN_DUE, 0.1, dice),
         mostly(Collecting.PROMPT, 0.3, dice),

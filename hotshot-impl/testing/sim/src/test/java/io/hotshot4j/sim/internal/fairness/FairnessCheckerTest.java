@@ -18,6 +18,7 @@ class FairnessCheckerTest {
   private static final long SECOND = 1_000 * VirtualTime.MILLI;
 
   private final BitSet faulty = BitSet.valueOf(new long[] {0b1100000});
+  private long roundNanos = Long.MAX_VALUE;
   private FairnessChecker checker = checker(false, 1, 1, 1, 1, 1, 1, 1);
   private long view;
   private long now;
@@ -28,7 +29,8 @@ class FairnessCheckerTest {
    */
   private FairnessChecker checker(boolean everyLeader, long... stakes) {
     Bounds bounds =
-        new Bounds(ROUND, ROUND, 3 * ROUND, everyLeader, 2 * ROUND, 2 * SECOND, 15 * SECOND);
+        new Bounds(
+            ROUND, ROUND, 3 * ROUND, everyLeader, 2 * ROUND, 2 * SECOND, 15 * SECOND, roundNanos);
     FairnessChecker created =
         new FairnessChecker(new Seating(stakes, faulty), each -> (int) (each % ROUND), bounds);
     created.onTimely();
@@ -90,7 +92,7 @@ class FairnessCheckerTest {
 
   @Test
   void requiresNothingWhileTheNetworkIsUnreliable() {
-    Bounds bounds = new Bounds(ROUND, ROUND, ROUND, true, ROUND, SECOND, SECOND);
+    Bounds bounds = new Bounds(ROUND, ROUND, ROUND, true, ROUND, SECOND, SECOND, roundNanos);
     checker =
         new FairnessChecker(
             new Seating(new long[] {1, 1, 1, 1, 1, 1, 1}, faulty),
@@ -145,8 +147,29 @@ class FairnessCheckerTest {
   }
 
   @Test
-  void allowsHeartbeatsToDelayAFaultyLeadersViewOnlyNowAndThen() {
+  void rejectsRoundsThatDriftUpwardsAlthoughEachViewIsWithinItsBound() {
+    roundNanos = 7 * SECOND;
+    checker = checker(false, 1, 1, 1, 1, 1, 1, 1);
+    runTo(ROUND, leader -> true);
+    checker.onSubmitted(0, now);
+    for (int i = 0; i < ROUND + 2; i++) {
+      endViewAfter(SECOND);
+    }
+    assertViolates(FairnessChecker.DRIFT, () -> endViewAfter(SECOND + 1));
+  }
+
+  @Test
+  void allowsNoFalseHeartbeatsIfAllBuildsAreQuick() {
     runTo(ROUND + 5, leader -> true);
+    checker.onBuilding(99 * VirtualTime.MILLI);
+    checker.onSubmitted(0, now);
+    assertViolates(FairnessChecker.VIEW, () -> endViewAfter(3 * SECOND));
+  }
+
+  @Test
+  void allowsFalseHeartbeatsOnceAfterASlowBuild() {
+    runTo(ROUND + 5, leader -> true);
+    checker.onBuilding(SECOND);
     checker.onSubmitted(0, now);
     endViewAfter(17 * SECOND);
     assertViolates(FairnessChecker.VIEW, () -> endViewAfter(3 * SECOND));
