@@ -24,10 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs written for a release keep working, and the API grows only where it can. */
 class ReleasedApiTest {
-  private static final String LATEST = "c486f2dc";
+  private static final String LATEST = "1a0ed743";
 
   @ParameterizedTest
-  @ValueSource(strings = {"8ff7183", LATEST})
+  @ValueSource(strings = {"8ff7183", "c486f2dc", LATEST})
   void everythingAProgramCouldCallIsThere(String release) throws IOException {
     assertEquals("", ReleasedApi.broken(released(release), ReleasedApi.jar(library())));
   }
