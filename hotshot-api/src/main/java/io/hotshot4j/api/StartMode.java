@@ -6,17 +6,22 @@ package io.hotshot4j.api;
  */
 public enum StartMode {
   /**
-   * A member with empty storage signs immediately. This is safe only if its key has never signed a
-   * vote, proposal or timeout in this network: after a loss of storage, the member could sign
-   * conflicting statements. {@link #JOINING} has no such precondition. A key that is not in the
-   * genesis signs as soon as its epoch begins, if its storage has no record.
+   * For the first start of a key, in a new network or a running one: a member that has no safety
+   * record signs immediately. This is safe only if its key has never signed a vote, proposal or
+   * timeout in this network. After a loss of storage the member could sign conflicting statements,
+   * so use {@link #EXISTING} for all later starts. A key that is not in the genesis signs as soon
+   * as its epoch begins.
    */
   FOUNDING,
   /**
-   * The default, suitable for every start. A member with a safety record resumes from it. A member
-   * with empty storage asks the others for their progress. If a quorum has no record either, they
-   * bootstrap a new network. Otherwise it follows the network and signs only in views above those
-   * that a quorum has reported.
+   * The default, which finds out whether the network is new. A member with a safety record resumes
+   * from it. A member with empty storage asks the others for their progress. If a quorum of the
+   * genesis has no record either, they bootstrap a new network. Otherwise it follows the network
+   * and signs only in views above those that a quorum has reported.
+   *
+   * <p>A member that is a quorum of the genesis by itself first asks its peers, for at most 90
+   * seconds. If it has lost its storage and no peer answers, it starts a second chain. {@link
+   * #EXISTING} prevents that.
    */
   JOINING,
   /**
@@ -26,5 +31,11 @@ public enum StartMode {
    * members that still have their records, so starting all members this way halts the network
    * permanently.
    */
-  REJOINING
+  REJOINING,
+  /**
+   * For every start in a network that exists; safe to leave in a configuration. Like {@link
+   * #JOINING}, but a member with empty storage never bootstraps a network or helps others to do so,
+   * however long its peers are unreachable.
+   */
+  EXISTING
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.transport;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -67,6 +68,17 @@ public interface Transport extends AutoCloseable {
    * A transport that wraps another must pass this call on.
    */
   default void onMembersNamed(Set<PeerId> members) {}
+
+  /**
+   * Returns how long after {@link #start} a running peer may still need to become reachable. A node
+   * that could bootstrap a network by itself waits that long for peers that know an existing one,
+   * but at most 90 seconds. The answer may change: it should be longer than that while a known peer
+   * has not been reached. The default is 10 seconds. Any thread may call this. A transport that
+   * wraps another should pass this call on.
+   */
+  default Duration discoveryTime() {
+    return Duration.ofSeconds(10);
+  }
 
   /** Stops delivery and all threads of this transport, and waits for running callbacks. */
   @Override

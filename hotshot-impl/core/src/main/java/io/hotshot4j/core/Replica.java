@@ -2,6 +2,7 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
@@ -102,8 +103,7 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
-   * Processes the verified end of this epoch, like {@link #step}. May precede {@link
-   * Input.Started}.
+   * Processes the verified end of this epoch, like {@link #step}, even before the start.
    *
    * @param latest the committee of the latest known epoch, which is asked for missing blocks too
    * @param present the peers that are reachable now
@@ -160,7 +160,12 @@ public final class Replica implements Input.Visitor {
 
   /** Returns whether the replica has the block of its highest quorum certificate. */
   public boolean knowsCertifiedBlock() {
-    return state.tree.block(state.record.highQc().leaf()).isPresent();
+    return knows(state.record.highQc().leaf());
+  }
+
+  /** Returns whether the replica has this block as its last decided one or above that. */
+  public boolean knows(Hash leaf) {
+    return state.tree.block(leaf).isPresent();
   }
 
   /** Returns the current sizes of the replica's collections. */
@@ -444,9 +449,7 @@ public final class Replica implements Input.Visitor {
       }
       case REPORTS -> safetyRecovery.ask();
       case CATCH_UP -> catchUp.onTimer();
-      case PROPOSE, FETCH -> {
-        // Both are looked at after every input.
-      }
+      case PROPOSE, FETCH -> {} // Both are looked at after every input.
     }
   }
 
@@ -487,7 +490,6 @@ public final class Replica implements Input.Visitor {
 
   @Override
   public void onPeerChanged(Input.PeerChanged input) {
-
     state.member(input.peer()).ifPresent(member -> schedule.onPresence(member, input.present()));
     catchUp.onPeer(input.peer(), input.present());
     if (input.present()) {

@@ -31,7 +31,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Nodes in this JVM whose members change. The first four keys found the network. */
+/**
+ * Nodes in this JVM whose members change. By default, the first four keys bootstrap the network.
+ */
 final class ChangingNetwork implements AutoCloseable {
   /** The index of a key that is not valid. */
   static final int INVALID = 12;
@@ -45,11 +47,16 @@ final class ChangingNetwork implements AutoCloseable {
   final Set<String> submitted = new TreeSet<>();
   NodeOptions options = TestNetwork.OPTIONS;
   EpochSettings settings = EpochSettings.defaults();
+  boolean forcesRejoin;
   private final MemoryNetwork network = MemoryNetwork.create();
   private volatile Hash wanted = Hash.ZERO;
 
   ChangingNetwork(Availability availability) {
-    genesis = Genesis.of(committee(0, 1, 2, 3)).withAvailability(availability);
+    this(availability, 0, 1, 2, 3);
+  }
+
+  ChangingNetwork(Availability availability, int... founders) {
+    genesis = Genesis.of(committee(founders)).withAvailability(availability);
   }
 
   PublicKey key(int index) {
@@ -79,6 +86,7 @@ final class ChangingNetwork implements AutoCloseable {
                               : new Roster(all, () -> wanted)),
                   options)
               .withVoting(new Voting(keys.size(), true))
+              .withForcedRejoin(forcesRejoin)
               .withEpochSettings(settings);
       starting.put(
           index,

@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.Role;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
@@ -122,6 +124,31 @@ class ForcedRejoinTest {
       network.stop(1);
       force(network, 1, MemoryStorage.create());
       assertContinues(network, chain(network));
+    }
+  }
+
+  @Test
+  void aBackupFromBeforeAChangeOfMembersIsNotForced() throws Exception {
+    try (var network = new ChangingNetwork(Availability.ALL, 0)) {
+      network.start(0, 1, 2, 3);
+      for (int i = 0; i < 4; i++) {
+        network.awaitProgress();
+      }
+      MemoryStorage backup = decidedOnly(Objects.requireNonNull(network.storages.get(0)), 3);
+      network.changeTo(0, 1, 2, 3);
+      network.wipe(0);
+      network.storages.put(0, backup);
+      network.options = network.options.withStartMode(StartMode.REJOINING);
+      network.forcesRejoin = true;
+      network.start(0);
+      network.await(
+          "all sign",
+          node ->
+              node.status().role() == Role.MEMBER
+                  && node.epochStatus().membership().epoch().value() == 2);
+      network.awaitProgress();
+      assertEquals(network.roster(1).blocks.get(4L), network.roster(0).blocks.get(4L));
+      assertTrue(network.node(0).status().view().value() < 1_000_000);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
@@ -224,9 +225,14 @@ class StateStartTest {
   }
 
   private StateBuilder<Long> builder(Path home) {
+    boolean isFirstStart = count == 0;
     // snippet:builder
+    StartMode mode = isFirstStart ? StartMode.FOUNDING : StartMode.EXISTING;
     StateBuilder<Long> builder =
-        ReplicatedState.builder(machine, Backend.memory()).home(home).genesis(genesisFile);
+        ReplicatedState.builder(machine, Backend.memory())
+            .home(home)
+            .genesis(genesisFile)
+            .options(options -> options.withStartMode(mode));
     // end:builder
     return builder;
   }

@@ -2,6 +2,7 @@ package io.hotshot4j.spring.internal;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.LocalNode;
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.state.Home;
 import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.transport.tcp.MeshOptions;
@@ -23,6 +24,7 @@ record HotShotProperties(
     @Nullable String home,
     char @Nullable [] password,
     @Nullable String genesis,
+    @Nullable StartMode startMode,
     @Nullable Long snapshotEvery,
     @Nullable Long retainedBlocks,
     @Nullable Duration requestLifetime,
@@ -61,6 +63,7 @@ record HotShotProperties(
     if (requestLifetime != null) {
       builder.requestLifetime(requestLifetime);
     }
+    builder.options(it -> startMode == null ? it : it.withStartMode(startMode));
     builder.options(it -> snapshotEvery == null ? it : it.withSnapshotEvery(snapshotEvery));
     builder.options(it -> retainedBlocks == null ? it : it.withRetainedBlocks(retainedBlocks));
   }

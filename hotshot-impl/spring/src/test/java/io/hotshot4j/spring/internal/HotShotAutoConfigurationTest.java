@@ -99,6 +99,23 @@ class HotShotAutoConfigurationTest {
     }
   }
 
+  @Test
+  @Tag("slow")
+  void theOnlyMemberOfAnExistingNetworkDoesNotBootstrapIt() {
+    PublicKey key = Home.of(directory).publicKey();
+    NodeCustomizer customizer =
+        builder ->
+            builder
+                .genesis(Genesis.of(Committee.ofEqualStake(List.of(key))))
+                .transport(node -> MemoryNetwork.create().endpoint(node.id()));
+    Map<String, Object> properties =
+        Map.of("hotshot.home", directory.toString(), "hotshot.start-mode", "existing");
+    try (var context = start(properties, COUNTER, Backend.memory(), customizer)) {
+      String detail = context.getBean(NodeHealth.class).node().readiness().detail();
+      assertTrue(detail.contains("no peer has shown a chain"), detail);
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({"hotshot.home, Set hotshot.home", "hotshot.mesh.prot, hotshot.mesh.prot"})
   void namesAMissingOrUnknownProperty(String property, String expected) {

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Passwords;
 import io.hotshot4j.examples.common.cli.Programs;
@@ -116,7 +117,7 @@ public abstract class NodeProgram implements Callable<Integer> {
             arguments.keyPasswordFile, SequencerArguments.PASSWORD_VARIABLE, environment),
         arguments.storageDirectory(),
         Optional.ofNullable(arguments.genesis),
-        arguments.rejoin || arguments.forceRejoin,
+        startMode(),
         arguments.forceRejoin,
         arguments.retrieval,
         arguments.spinWait,
@@ -129,6 +130,20 @@ public abstract class NodeProgram implements Callable<Integer> {
             Optional.ofNullable(arguments.commitVotes),
             arguments.changePatience,
             Optional.ofNullable(arguments.checkpoint)));
+  }
+
+  private StartMode startMode() {
+    boolean rejoins = arguments.rejoin || arguments.forceRejoin;
+    if (rejoins && arguments.firstStart) {
+      throw new ParameterException(
+          program(),
+          "--first-start is for a key that has never signed, and --rejoin or --force-rejoin for one"
+              + " that has; use only one of them");
+    }
+    if (rejoins || arguments.firstStart) {
+      return rejoins ? StartMode.REJOINING : StartMode.FOUNDING;
+    }
+    return arguments.existingNetwork ? StartMode.EXISTING : StartMode.JOINING;
   }
 
   private DatabaseAddress queryServer(String url) {

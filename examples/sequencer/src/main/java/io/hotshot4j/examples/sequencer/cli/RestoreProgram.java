@@ -52,7 +52,8 @@ final class RestoreProgram extends StateProgram {
     say(
         "make sure that no other process uses that key, then start the sequencer "
             + (restored[0].needsForce()
-                ? "once with --force-rejoin, because the other members are not a quorum. Blocks"
+                ? "as usual if the members have changed since the backup. Otherwise start it"
+                    + " once with --force-rejoin, because the other members are not a quorum. Blocks"
                     + " decided after the backup are lost unless another member has them"
                 : "as usual"));
     if (restored[0].smallNetwork() && !restored[0].needsForce()) {

@@ -59,6 +59,8 @@ final class SequencerArguments {
               Map.entry("--key-password-file", "ESPRESSO_SEQUENCER_KEY_PASSWORD_FILE"),
               Map.entry("--storage", "ESPRESSO_SEQUENCER_STORAGE"),
               Map.entry("--genesis", "ESPRESSO_SEQUENCER_GENESIS"),
+              Map.entry("--existing-network", "ESPRESSO_SEQUENCER_EXISTING_NETWORK"),
+              Map.entry("--first-start", "ESPRESSO_SEQUENCER_FIRST_START"),
               Map.entry("--rejoin", "ESPRESSO_SEQUENCER_REJOIN"),
               Map.entry("--force-rejoin", "ESPRESSO_SEQUENCER_FORCE_REJOIN"),
               Map.entry("--retrieval", "ESPRESSO_SEQUENCER_RETRIEVAL"),
@@ -153,6 +155,31 @@ final class SequencerArguments {
               + " storage directory and rejects any other genesis from then on. A new node needs it unless"
               + " it has a CDN server.")
   @Nullable Path genesis;
+
+  @Option(
+      names = "--existing-network",
+      arity = "0..1",
+      fallbackValue = "true",
+      paramLabel = "BOOLEAN",
+      converter = Converters.YesNo.class,
+      description =
+          "Never bootstrap a new network: on an empty state directory, wait for the peers however"
+              + " long they are unreachable. Leave it in every member's configuration, so that a"
+              + " lost disk cannot start a second chain.")
+  boolean existingNetwork;
+
+  @Option(
+      names = "--first-start",
+      arity = "0..1",
+      fallbackValue = "true",
+      paramLabel = "BOOLEAN",
+      converter = Converters.YesNo.class,
+      description =
+          "Declare that this key has never signed in this network, so that it signs at once, even"
+              + " with --existing-network. Use it to bootstrap a network, or for a new member that"
+              + " arrives while the others have no quorum. Use it for one start only: after a loss"
+              + " of the disk it would make the member Byzantine.")
+  boolean firstStart;
 
   @Option(
       names = "--rejoin",

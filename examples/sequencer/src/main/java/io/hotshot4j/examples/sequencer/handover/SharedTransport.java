@@ -8,6 +8,7 @@ import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -85,6 +86,11 @@ final class SharedTransport implements ReportingTransport, Collector.Peers {
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
     return transport.broadcast(topic, frame);
+  }
+
+  @Override
+  public Duration discoveryTime() {
+    return transport.discoveryTime();
   }
 
   @Override

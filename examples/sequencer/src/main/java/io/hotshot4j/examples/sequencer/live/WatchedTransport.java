@@ -8,6 +8,7 @@ import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -77,6 +78,11 @@ public final class WatchedTransport implements ReportingTransport {
   @Override
   public void onEpochEnd(ByteBuffer end) {
     transport.onEpochEnd(end);
+  }
+
+  @Override
+  public Duration discoveryTime() {
+    return transport.discoveryTime();
   }
 
   @Override

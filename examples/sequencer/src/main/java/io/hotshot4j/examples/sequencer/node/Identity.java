@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
@@ -26,8 +27,10 @@ import org.slf4j.LoggerFactory;
  * @param genesis the network, if known before the start
  * @param hasRun whether the node has taken part in that network before
  * @param hasStorage whether the node will remember that network at its next start
+ * @param isNewKey whether this process has generated the key
  */
-record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean hasStorage) {
+record Identity(
+    KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean hasStorage, boolean isNewKey) {
   private static final Logger LOG = LoggerFactory.getLogger(Identity.class);
 
   /** Finds the identity of a node, which {@code executes} if it has an {@link Execution}. */
@@ -77,9 +80,23 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
                   stored.isPresent() ? "the state directory " + state.get().path() : "the genesis",
                   genesis.get().chainId()));
     }
+    if (hasRun && settings.startMode() == StartMode.FOUNDING) {
+      LOG.warn(
+          "--first-start is set, but this node has run before: remove the option once the node"
+              + " votes, or it may sign conflicting messages after a loss of its disk");
+    }
+    boolean isNewKey =
+        settings.key().isEmpty() && state.map(it -> Files.notExists(it.key())).orElse(true);
     KeyPair key = key(settings, state, genesis.isPresent());
     state.ifPresent(directory -> warnIfRestoredForAnother(directory, key.publicKey()));
-    return new Identity(key, genesis, hasRun, state.isPresent());
+    return new Identity(key, genesis, hasRun, state.isPresent(), isNewKey);
+  }
+
+  /** The only member need not ask its peers whether a key that it has just generated has signed. */
+  StartMode startMode(StartMode configured, Genesis network) {
+    boolean isAlone =
+        network.committee().size() == 1 && network.committee().indexOf(key.publicKey()).isPresent();
+    return configured == StartMode.JOINING && isNewKey && isAlone ? StartMode.FOUNDING : configured;
   }
 
   CdnClientOptions clientOptions(CdnAddress server, SequencerSettings settings) {
@@ -133,7 +150,7 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean 
       why = "the directory holds the state of node " + owner.get();
     } else if (Files.exists(state.accepted()) || !StateDirectory.isUnused(state.query())) {
       why = "a node has already run in the directory";
-    } else if (settings.rejoin()) {
+    } else if (settings.startMode() == StartMode.REJOINING) {
       why = "--rejoin is for a member";
     } else {
       return;

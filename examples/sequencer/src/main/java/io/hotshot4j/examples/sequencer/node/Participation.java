@@ -3,7 +3,6 @@ package io.hotshot4j.examples.sequencer.node;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeState;
-import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
@@ -166,6 +165,9 @@ final class Participation implements AutoCloseable {
         execution.map(it -> parts.add(it.begin(genesis, gateway::roster)));
     Timing timing = run.map(it -> it.timing(network.timing())).orElseGet(network::timing);
     BlockArchive archive = backlog.isPresent() ? backlog.get() : embedded;
+    if (settings.forceRejoin() || !identity.hasRun()) {
+      gateway.state().waitingFor("starting: asking the peers for the network's state; see the log");
+    }
     HotShotNode node =
         parts.add(
             settings
@@ -175,7 +177,7 @@ final class Participation implements AutoCloseable {
                 .transport(new WatchedTransport(handovers.transport(), gateway.activity()::onPeer))
                 .storage(storage)
                 .application(application(genesis, storage, archive, run))
-                .options(options(timing))
+                .options(options(genesis, timing))
                 .spinWait(settings.spinWait())
                 .voteBroadcastLimit(settings.voteBroadcastLimit())
                 .forceRejoin(settings.forceRejoin())
@@ -266,11 +268,11 @@ final class Participation implements AutoCloseable {
     }
   }
 
-  private NodeOptions options(Timing timing) {
+  private NodeOptions options(Genesis genesis, Timing timing) {
     NodeOptions options =
         NodeOptions.defaults()
             .withTiming(timing)
-            .withStartMode(settings.rejoin() ? StartMode.REJOINING : StartMode.JOINING)
+            .withStartMode(identity.startMode(settings.startMode(), genesis))
             .withRetrieval(settings.retrieval());
     // What the engine needs no more is kept as long as the database has it.
     return settings.retention().isAll()

@@ -289,7 +289,7 @@ public final class Sequencer implements AutoCloseable {
   private void enterAgain(boolean keyInUse) {
     try {
       // A record that is to be discarded must not count because the disk was full too early.
-      SequencerSettings now = hasRun ? settings.withoutRejoin() : settings;
+      SequencerSettings now = hasRun ? settings.forRestart() : settings;
       Participation next =
           new Participation(
               now,

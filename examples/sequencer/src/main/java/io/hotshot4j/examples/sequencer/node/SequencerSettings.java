@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.api.StartMode;
 import io.hotshot4j.examples.common.http.Access;
 import io.hotshot4j.examples.common.http.ApiSettings;
 import io.hotshot4j.examples.common.http.PageOrigins;
@@ -27,8 +28,8 @@ import java.util.OptionalLong;
  * @param keyPassword the password of the key file
  * @param storage the state directory; empty to keep state in memory
  * @param genesis the genesis file; empty to get the genesis from the CDN server
- * @param rejoin whether to discard the safety record
- * @param forceRejoin whether to discard it and sign again without reports from other members
+ * @param startMode what to do without a safety record, or whether to discard it
+ * @param forceRejoin whether to sign again without reports from other members
  * @param retrieval whether to fetch payloads that this node does not already store
  * @param spinWait how long the replica busy-waits for the next message
  * @param voteBroadcastLimit the largest committee in which this member broadcasts its votes
@@ -49,7 +50,7 @@ public record SequencerSettings(
     Optional<char[]> keyPassword,
     Optional<Path> storage,
     Optional<Path> genesis,
-    boolean rejoin,
+    StartMode startMode,
     boolean forceRejoin,
     boolean retrieval,
     Duration spinWait,
@@ -86,7 +87,7 @@ public record SequencerSettings(
         keyPassword,
         storage,
         genesis,
-        rejoin,
+        rejoin ? StartMode.REJOINING : StartMode.JOINING,
         false,
         retrieval,
         Duration.ZERO,
@@ -98,7 +99,7 @@ public record SequencerSettings(
   }
 
   /** The same for a later start of the node in the same process. */
-  SequencerSettings withoutRejoin() {
+  SequencerSettings forRestart() {
     return new SequencerSettings(
         chainId,
         host,
@@ -111,7 +112,7 @@ public record SequencerSettings(
         keyPassword,
         storage,
         genesis,
-        false,
+        startMode == StartMode.JOINING ? startMode : StartMode.EXISTING,
         false,
         retrieval,
         spinWait,

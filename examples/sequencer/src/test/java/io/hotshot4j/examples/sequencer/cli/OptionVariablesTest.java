@@ -79,6 +79,8 @@ class OptionVariablesTest {
           Map.entry(
               "--query-db",
               List.of("jdbc:postgresql://a/b?user=c", "jdbc:postgresql://d/e?user=f")),
+          Map.entry("--existing-network", List.of("true", "false")),
+          Map.entry("--first-start", List.of("true", "false")),
           Map.entry("--force-rejoin", List.of("true", "false")),
           Map.entry("--rejoin", List.of("true", "false")),
           Map.entry("--retain", List.of("1000", "30d")),

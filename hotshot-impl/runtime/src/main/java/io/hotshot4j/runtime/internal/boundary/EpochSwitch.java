@@ -13,14 +13,17 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.core.Input;
+import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.start.Founder;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.runtime.internal.verify.EpochSink;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
@@ -48,6 +51,7 @@ public final class EpochSwitch implements EpochSink {
   private final ReplicaLoop loop;
   private final SafetyGuard guard;
   private final DueChange change;
+  private final Founder founder;
   private final Consumer<EpochParts> parts;
 
   /** The members that have sent a message about epochs. Any thread. */
@@ -72,6 +76,7 @@ public final class EpochSwitch implements EpochSink {
     this.loop = loop;
     this.guard = guard;
     this.change = change;
+    this.founder = new Founder(node, guard, loop.timers());
     this.parts = parts;
     epochs.onEnd(end -> onEndAdded());
   }
@@ -107,6 +112,7 @@ public final class EpochSwitch implements EpochSink {
       reportVoting(current.membership());
       passOnEnd();
     }
+    founder.onEpoch(current.membership());
     // First, so that no peer gets a message of this epoch before it can know of the epoch.
     repeatEnd(current.membership(), FIRST_REPEAT_NANOS);
     loop.step(new Input.Started());
@@ -213,7 +219,11 @@ public final class EpochSwitch implements EpochSink {
         .end(epochs.current().epoch())
         .ifPresent(
             end ->
-                loop.call((replica, now) -> replica.onEnd(now, end, latest, node.peers.present())));
+                loop.call(
+                    (replica, now) -> {
+                      founder.check(end, replica::knows);
+                      return replica.onEnd(now, end, latest, node.peers.present());
+                    }));
   }
 
   @Override
@@ -227,12 +237,21 @@ public final class EpochSwitch implements EpochSink {
       supporters.add(from);
     }
     if (message instanceof EpochMessage.Ends ends) {
+      founder.check(from, ends);
       node.ends.onEnds(from, ends);
     } else if (message instanceof EpochMessage.EndsRequest request) {
-      node.ends.onRequest(from, request);
+      node.ends.onRequest(from, request, () -> showStart(from));
     } else if (message instanceof EpochMessage.Ready ready) {
       node.ends.onEpochSeen(from, new Epoch(Math.max(0, ready.next().value() - 1)));
       change.onReady(from, ready);
+    }
+  }
+
+  /** A founder that has lost its storage learns from this certificate that the network exists. */
+  private void showStart(PeerId to) {
+    if (epochs.latest().equals(Epoch.FIRST) && hasCertified()) {
+      QuorumCertificate highQc = loop.status().record().highQc();
+      node.outbound.send(Recipients.only(to), new Certificates(highQc, Optional.empty()));
     }
   }
 
@@ -244,6 +263,7 @@ public final class EpochSwitch implements EpochSink {
   /** The transport has reported a peer. */
   public void onPeer(PeerId peer, boolean present) {
     change.onPeer(peer, present);
+    founder.onPeer(peer, present);
     if (present && !hasCertified()) {
       node.probe(peer); // Otherwise the replica has greeted it with a certificate.
     }

@@ -72,11 +72,19 @@ public final class ReadinessTracker {
 
   public synchronized NodeReadiness readiness(NodeStatus status) {
     NodeReadiness answer = NodeReadiness.ignoringLag(status);
-    if (answer.reason() == Reason.REJOINING && needsForce()) {
+    if (answer.reason() == Reason.REJOINING && (waitsForChain() || needsForce())) {
+      String start =
+          "; no peer has shown a chain yet, so start the members that have it or, if the network is"
+              + " new, restart once with a declared first start";
+      String force =
+          "; if the members have not changed since this node's epoch, the other members are not a"
+              + " quorum, so restart once with a forced rejoin";
       return NodeReadiness.of(
           Reason.REJOINING,
-          "joining: %s; the other members are not a quorum, so restart once with a forced rejoin"
-              .formatted(status.rejoining().orElseThrow()));
+          "joining: "
+              + status.rejoining().orElseThrow()
+              + (waitsForChain() ? start : "")
+              + (needsForce() ? force : ""));
     }
     if (!answer.isReady()) {
       return answer;
@@ -108,7 +116,19 @@ public final class ReadinessTracker {
     return doubt.get().map(why -> NodeReadiness.of(Reason.STATE_UNCONFIRMED, why)).orElse(answer);
   }
 
-  /** A member that is known to have lost its record has a floor, and founds no network. */
+  /** A member that must not bootstrap a network has a floor before it has any report. */
+  private boolean waitsForChain() {
+    ReplicaStatus status = replica;
+    return status != null
+        && status.record().floor().isAfter(View.GENESIS)
+        && status.record().highQc().view().equals(View.GENESIS)
+        && status.decided().height().equals(BlockHeight.GENESIS)
+        && status
+            .homecoming()
+            .filter(way -> way.floor().isEmpty() && way.reported().isEmpty())
+            .isPresent();
+  }
+
   private boolean needsForce() {
     ReplicaStatus status = replica;
     return status != null

@@ -91,8 +91,9 @@ public final class Reports {
     if (hasBegun && progress.reachable() < progress.quorum()) {
       LOG.warn(
           "{} cannot rejoin without its safety record: the other members have a total"
-              + " stake of {}, but reports from a stake of {} are needed. Restart it once with a"
-              + " forced rejoin",
+              + " stake of {}, but reports from a stake of {} are needed. If the members have"
+              + " changed since, start one of them. If the network is new, declare a first start."
+              + " Otherwise restart it once with a forced rejoin",
           node,
           progress.reachable(),
           progress.quorum());

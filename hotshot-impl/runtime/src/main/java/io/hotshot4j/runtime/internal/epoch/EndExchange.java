@@ -76,6 +76,11 @@ public final class EndExchange {
     }
   }
 
+  /** Asks a peer for its ends from the first epoch on, although this node has them. */
+  public void askFromFirst(PeerId peer) {
+    outbound.accept(Recipients.only(peer), new EndsRequest(Epoch.FIRST, BlockHeight.GENESIS));
+  }
+
   /** Broadcasts the end of an epoch. */
   public void broadcast(Epoch ended) {
     outbound.accept(Recipients.EVERYONE, ends(new EndsRequest(ended, BlockHeight.GENESIS)));
@@ -83,11 +88,17 @@ public final class EndExchange {
 
   /** Answers a request. */
   public void onRequest(PeerId from, EndsRequest request) {
+    onRequest(from, request, () -> {});
+  }
+
+  /** Answers a request, unless the peer asks too often, and runs {@code first} before that. */
+  public void onRequest(PeerId from, EndsRequest request, Runnable first) {
     long now = nanoTime.getAsLong();
     Answered last = answered.get(from);
     if (last == null
         || now - last.nanos() >= PAUSE_NANOS
         || last.next().equals(Optional.of(request))) {
+      first.run();
       Ends ends = ends(request);
       remember(answered, from, new Answered(now, continuation(ends)));
       outbound.accept(Recipients.only(from), ends);

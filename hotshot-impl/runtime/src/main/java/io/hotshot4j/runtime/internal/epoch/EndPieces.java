@@ -1,6 +1,5 @@
 package io.hotshot4j.runtime.internal.epoch;
 
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.EpochEnd;
@@ -65,14 +64,14 @@ final class EndPieces {
     boolean isTop =
         !leaves.isEmpty() && leaves.get(0).commitment().equals(piece.certificate().leaf());
     if (isTop && piece.block().isPresent()) {
-      return end(piece.block().get(), leaves, piece.certificate());
+      return piece.whole();
     }
     if (known != null && descends(lowest(descending).parent(), leaves)) {
       descending.addAll(leaves);
       return piece
           .block()
           .filter(block -> block.commitment().equals(lowest(descending).parent()))
-          .flatMap(block -> end(block, descending, known));
+          .flatMap(block -> new Piece(known, descending, piece.block()).whole());
     }
     if (isTop
         && leaves.size() > 1
@@ -99,11 +98,5 @@ final class EndPieces {
 
   private static Leaf lowest(List<Leaf> leaves) {
     return leaves.get(leaves.size() - 1);
-  }
-
-  private static Optional<EpochEnd> end(Block block, List<Leaf> leaves, QuorumCertificate qc) {
-    List<Leaf> closing = new ArrayList<>(leaves);
-    Collections.reverse(closing);
-    return block.header().end().map(next -> new EpochEnd(block, closing, qc));
   }
 }

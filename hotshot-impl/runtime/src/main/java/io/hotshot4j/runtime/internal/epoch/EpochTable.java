@@ -140,6 +140,11 @@ public final class EpochTable implements KnownEpochs {
     listeners.forEach(listener -> listener.accept(end));
   }
 
+  /** Returns whether an end of a known epoch is valid, whether or not this node has another. */
+  public boolean proves(Membership ended, EpochEnd end) {
+    return epochs.objectionTo(ended, end).isEmpty();
+  }
+
   /** Returns whether a quorum of a known epoch has signed a certificate. */
   public boolean isCertified(QuorumCertificate certificate) {
     return epochs.isCertified(certificate);

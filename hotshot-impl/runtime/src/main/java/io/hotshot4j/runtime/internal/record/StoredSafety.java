@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param genesis hash of the network's genesis
  * @param key the key this storage belongs to
  * @param record absent in the storage of a node that has never been allowed to sign
- * @param lost whether it is absent because it was discarded: this member founds no network
+ * @param lost whether the member is known to have had a record, so that it bootstraps no network
  */
 public record StoredSafety(
     Hash genesis, PublicKey key, Optional<SafetyRecord> record, boolean lost) {

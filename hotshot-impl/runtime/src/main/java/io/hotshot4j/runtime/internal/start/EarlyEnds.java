@@ -4,6 +4,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.core.internal.MessageEpoch;
+import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.Message;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Turn;
@@ -20,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches the ends of past epochs while a starting node looks for a snapshot, which it can verify
- * only with them. This runs before the replica exists, on a loop of its own.
+ * Exchanges the ends of past epochs before the replica exists, on a loop of its own. A starting
+ * node needs them for an {@link Inquiry}, and to verify a snapshot.
  */
 final class EarlyEnds {
   /** How long the node waits for an end that a peer has hinted at. */
@@ -35,13 +37,15 @@ final class EarlyEnds {
   private final Set<PeerId> probed = new HashSet<>();
   private volatile @Nullable CompletableFuture<Void> settled;
   private volatile @Nullable Throwable failure;
+  private @Nullable Inquiry inquiry;
   private Epoch claimed = Epoch.FIRST;
   private OptionalLong untilNanos = OptionalLong.empty();
 
   private record Received(PeerId from, Bytes frame) {}
 
-  EarlyEnds(NodeContext node) {
+  EarlyEnds(NodeContext node, @Nullable Inquiry inquiry) {
     this.node = node;
+    this.inquiry = inquiry;
     this.loop = node.scheduling.loop("ends", this::turn, this::fail);
   }
 
@@ -53,11 +57,12 @@ final class EarlyEnds {
     loop.close();
   }
 
-  /** Takes ends, and snapshot offers, which show the epoch of their sender. Any thread. */
+  /** Takes ends, and the frames that show the epoch of their sender. Any thread. */
   void onFrame(PeerId from, Bytes frame) {
-    boolean isOffer =
-        WireCodec.isSnapshotResponse(frame) && frame.length() <= node.codec.limits().controlBytes();
-    if ((isOffer || EpochFrames.holdsOne(frame)) && frames.offer(new Received(from, frame))) {
+    boolean showsEpoch =
+        (WireCodec.isSnapshotResponse(frame) || WireCodec.isCertificates(frame))
+            && frame.length() <= node.codec.limits().controlBytes();
+    if ((showsEpoch || EpochFrames.holdsOne(frame)) && frames.offer(new Received(from, frame))) {
       loop.wake();
     }
   }
@@ -67,7 +72,10 @@ final class EarlyEnds {
     loop.wake();
   }
 
-  /** Waits until no further end is expected, and returns the latest known epoch. */
+  /**
+   * Waits until the inquiry is over and no further end is expected, and returns the latest known
+   * epoch.
+   */
   Epoch settle() {
     CompletableFuture<Void> done = new CompletableFuture<>();
     settled = done;
@@ -96,6 +104,10 @@ final class EarlyEnds {
     for (Received next = frames.poll(); next != null; next = frames.poll()) {
       take(next.from(), next.frame());
     }
+    if (inquiry != null && inquiry.goesOn()) {
+      return Inquiry.TICK_NANOS;
+    }
+    inquiry = null;
     long now = node.scheduling.nanoTime();
     boolean isBehind = claimed.compareTo(node.epochs.latest()) > 0;
     if (isBehind && (untilNanos.isEmpty() || !before.equals(node.epochs.latest()))) {
@@ -113,13 +125,24 @@ final class EarlyEnds {
     try {
       Epoch epoch = Epoch.FIRST;
       if (!EpochFrames.holdsOne(frame)) {
-        epoch = MessageEpoch.of(node.codec.decode(frame), epoch);
+        Message message = node.codec.decode(frame);
+        epoch = MessageEpoch.of(message, epoch);
         if (epoch.compareTo(node.epochs.latest()) > 0) {
           node.ends.ask(from);
+        } else if (inquiry != null && message instanceof Certificates shown) {
+          inquiry.onCertificate(shown.highQc());
         }
-      } else if (EpochFrames.decode(frame) instanceof EpochMessage.Ends ends) {
-        epoch = ends.latest();
-        node.ends.onEnds(from, ends);
+      } else {
+        EpochMessage message = EpochFrames.decode(frame);
+        if (message instanceof EpochMessage.EndsRequest request) {
+          node.ends.onRequest(from, request);
+        } else if (message instanceof EpochMessage.Ends ends) {
+          epoch = ends.latest();
+          node.ends.onEnds(from, ends);
+          if (inquiry != null) {
+            inquiry.onAnswer(from, epoch);
+          }
+        }
       }
       claimed = epoch.compareTo(claimed) > 0 ? epoch : claimed;
     } catch (DecodeException e) {

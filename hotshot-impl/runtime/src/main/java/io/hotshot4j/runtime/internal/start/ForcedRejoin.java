@@ -74,7 +74,7 @@ final class ForcedRejoin {
     }
     View floor = floor(record.highQc().view(), wallMillis);
     boolean atBoundary = proof.isEmpty() && !membership.epoch().equals(Epoch.FIRST);
-    if (decidesAlone(components, membership)
+    if (Founder.decidesAlone(components, membership)
         && !proof.map(last -> hasChild(undecided, last)).orElse(atBoundary)) {
       record =
           SafetyRecord.initial(
@@ -100,15 +100,9 @@ final class ForcedRejoin {
    */
   static boolean abandonsChild(
       NodeComponents components, Membership membership, SafetyRecord record, CommitProof proof) {
-    return decidesAlone(components, membership)
+    return Founder.decidesAlone(components, membership)
         && record.floor().isAfter(proof.childQc().view())
         && proof.isAbout(record.highQc().leaf());
-  }
-
-  private static boolean decidesAlone(NodeComponents components, Membership membership) {
-    Committee committee = membership.committee();
-    return committee.indexOf(components.self()).stream()
-        .anyMatch(self -> committee.member(self).stake() >= committee.quorum());
   }
 
   private static boolean hasChild(List<Recovered.Undecided> undecided, CommitProof proof) {

@@ -81,6 +81,11 @@ public final class Recovery {
               ? Optional.of(new ForcedRejoin(components, node.epochs.current().membership()))
               : Optional.empty();
       StoredSafety safety = safety(state);
+      if (forced.isPresent()) {
+        forced = forced.filter(any -> isStillInStoredEpoch());
+      } else if (couldBootstrapAlone(safety) && startup.inquire()) {
+        safety = store(Optional.empty(), true);
+      }
       return resume(begun(state, safety), safety, forced);
     } catch (IOException e) {
       throw new HotShotException("The storage cannot be used: " + e.getMessage(), e);
@@ -90,9 +95,30 @@ public final class Recovery {
     }
   }
 
+  /** Forcing a rejoin in an epoch that has ended would continue that epoch as a second chain. */
+  private boolean isStillInStoredEpoch() {
+    startup.inquire();
+    Epoch stored = node.epochs.current().epoch();
+    if (!node.epochs.latest().equals(stored)) {
+      node.reports.warn(
+          ("does not force a rejoin: its stored chain is in epoch %s, but the network has reached"
+                  + " epoch %s. It catches up and rejoins through the reports of the members")
+              .formatted(stored, node.epochs.latest()));
+    }
+    return node.epochs.latest().equals(stored);
+  }
+
+  /** With {@code EXISTING} it would not, but it needs the members' keys to ask for a snapshot. */
+  private boolean couldBootstrapAlone(StoredSafety safety) {
+    return safety.record().isEmpty()
+        && !safety.lost()
+        && node.epochs.latest().equals(Epoch.FIRST)
+        && Founder.decidesAlone(components, node.epochs.current().membership());
+  }
+
   /**
-   * Who has no blocks and has never signed may begin with a snapshot in place of genesis, and who
-   * has ended on the way to one goes on to it.
+   * A node that has no blocks and has never signed may start from a snapshot instead of the
+   * genesis. A node that stopped while it installed a snapshot completes that.
    */
   private RecoveredState begun(RecoveredState state, StoredSafety safety) {
     boolean isNew = safety.record().isEmpty() && state.lastDecided().isEmpty();
@@ -198,7 +224,8 @@ public final class Recovery {
    */
   private SafetyGuard guard(StoredSafety safety) {
     QuorumCertificate first = genesis.quorumCertificate();
-    if (safety.lost()) {
+    boolean exists = components.options().startMode() == StartMode.EXISTING;
+    if (safety.lost() || exists && safety.record().isEmpty()) {
       return SafetyGuard.withoutRecord(SafetyRecord.lost(first));
     }
     boolean neverSigned = !isFounder() && components.options().startMode() == StartMode.FOUNDING;
@@ -253,6 +280,8 @@ public final class Recovery {
 
   private StoredSafety safety(RecoveredState state) throws DecodeException {
     boolean discards = discardsRecord();
+    boolean founds = isFounder() && components.options().startMode() == StartMode.FOUNDING;
+    Optional<SafetyRecord> initial = Optional.of(SafetyRecord.initial(genesis.quorumCertificate()));
     if (state.safetyRecord().isPresent()) {
       StoredSafety stored;
       try {
@@ -267,6 +296,9 @@ public final class Recovery {
       if (discards && !stored.lost()) {
         return begin(Optional.empty());
       }
+      if (founds && stored.record().isEmpty() && !stored.lost()) {
+        return begin(initial);
+      }
       if (stored.record().isEmpty() && node.isMember()) {
         comesBack("has no safety record");
       }
@@ -280,9 +312,7 @@ public final class Recovery {
               + " keeps the blocks and resumes signing once a quorum of the other members has"
               + " reported their latest views. Rejoin only one member at a time");
     }
-    boolean founds = isFounder() && components.options().startMode() == StartMode.FOUNDING;
-    return begin(
-        founds ? Optional.of(SafetyRecord.initial(genesis.quorumCertificate())) : Optional.empty());
+    return begin(founds ? initial : Optional.empty());
   }
 
   private void check(StoredSafety stored) {
@@ -309,7 +339,10 @@ public final class Recovery {
     if (record.isEmpty() && node.isMember() && !components.forcesRejoin()) {
       comesBack(discardsRecord() ? "is discarding its safety record" : "has empty storage");
     }
-    boolean lost = record.isEmpty() && discardsRecord();
+    return store(record, record.isEmpty() && discardsRecord());
+  }
+
+  private StoredSafety store(Optional<SafetyRecord> record, boolean lost) {
     StoredSafety first = new StoredSafety(genesis.hash(), components.self(), record, lost);
     WriteBatch batch = WriteBatch.ofSafetyRecord(first.encoded());
     node.await(storage.append(batch, Durability.SYNCED), "Cannot write to the storage");

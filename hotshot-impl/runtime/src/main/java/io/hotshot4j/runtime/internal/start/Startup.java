@@ -113,11 +113,7 @@ public final class Startup {
         || components.custody().isDispersed()) {
       return Optional.empty();
     }
-    EarlyEnds ends = new EarlyEnds(node);
-    node.closers.add(ends::close);
-    learning = ends;
-    listenEarly();
-    ends.start();
+    EarlyEnds ends = exchangeEnds(null);
     Optional<BlockHeight> begun;
     Epoch known;
     do { // The members of a later epoch may have a snapshot where those asked have none.
@@ -127,6 +123,30 @@ public final class Startup {
     learning = null;
     ends.close();
     return begun;
+  }
+
+  /**
+   * Asks the peers whether the current epoch has ended, and stores the ends that they prove.
+   *
+   * @return whether a peer has shown a certificate instead
+   */
+  boolean inquire() {
+    listenEarly();
+    Inquiry inquiry = new Inquiry(node);
+    EarlyEnds ends = exchangeEnds(inquiry);
+    ends.settle();
+    learning = null;
+    ends.close();
+    return inquiry.sawCertificate();
+  }
+
+  private EarlyEnds exchangeEnds(@Nullable Inquiry inquiry) {
+    EarlyEnds ends = new EarlyEnds(node, inquiry);
+    node.closers.add(ends::close);
+    learning = ends;
+    listenEarly();
+    ends.start();
+    return ends;
   }
 
   private Optional<BlockHeight> join(

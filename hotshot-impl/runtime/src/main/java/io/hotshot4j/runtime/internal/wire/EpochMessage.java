@@ -3,11 +3,14 @@ package io.hotshot4j.runtime.internal.wire;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Signature;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,6 +78,15 @@ public sealed interface EpochMessage {
     /** Copies the list. */
     public Piece {
       descending = List.copyOf(descending);
+    }
+
+    /** Returns the unverified end, if this piece claims to be all of it. */
+    public Optional<EpochEnd> whole() {
+      List<Leaf> closing = new ArrayList<>(descending);
+      Collections.reverse(closing);
+      return block
+          .filter(last -> last.header().end().isPresent() && !closing.isEmpty())
+          .map(last -> new EpochEnd(last, closing, certificate));
     }
   }
 }

@@ -53,6 +53,11 @@ public final class WireCodec {
     return frame.length() > 1 && frame.get(1) == FrameKind.SNAPSHOT_RESPONSE.code;
   }
 
+  /** The same for a peer's highest certificates. */
+  public static boolean isCertificates(Bytes frame) {
+    return frame.length() > 1 && frame.get(1) == FrameKind.CERTIFICATES.code;
+  }
+
   /** The same for a range of blocks. */
   public static boolean isRangeResponse(Bytes frame) {
     return frame.length() > 1 && frame.get(1) == FrameKind.RANGE_RESPONSE.code;

@@ -20,6 +20,7 @@ public final class SimNet {
   private final Dice dice;
   private final List<PeerId> peers;
   private final @Nullable SimTransport[] attached;
+  private final BitSet started = new BitSet();
   private final BitSet side = new BitSet();
   private final long mostLatencyNanos;
   private long overloaded;
@@ -91,12 +92,18 @@ public final class SimNet {
   /** A process listens from now on, and hears of the others, and they of it. */
   void attach(int index, SimTransport transport) {
     attached[index] = transport;
+    started.set(index);
     for (int other = 0; other < peers.size(); other++) {
       if (other != index && attached[other] != null) {
         tell(index, other, true);
         tell(other, index, true);
       }
     }
+  }
+
+  /** Returns the peers whose addresses a node knows, which are all that have ever been started. */
+  List<PeerId> startedPeers(int index) {
+    return started.stream().mapToObj(peers::get).filter(each -> !each.equals(peer(index))).toList();
   }
 
   /** A process is gone. */

@@ -10,6 +10,8 @@ import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +28,7 @@ public final class SimTransport implements Transport {
   private final Outgoing outgoing;
   private @Nullable InboundHandler handler;
   private Set<Topic> topics = Set.of();
+  private final Set<PeerId> present = new HashSet<>();
   private boolean closed;
   private boolean dead;
 
@@ -132,6 +135,11 @@ public final class SimTransport implements Transport {
   }
 
   @Override
+  public Duration discoveryTime() {
+    return present.containsAll(net.startedPeers(index)) ? Duration.ZERO : Duration.ofDays(1);
+  }
+
+  @Override
   public int maxFrameLength() {
     return MAX_FRAME_BYTES;
   }
@@ -152,11 +160,16 @@ public final class SimTransport implements Transport {
     }
   }
 
-  void notice(PeerId peer, boolean present) {
+  void notice(PeerId peer, boolean isPresent) {
     InboundHandler to = handler;
     if (!dead && !closed && to != null) {
+      if (isPresent) {
+        present.add(peer);
+      } else {
+        present.remove(peer);
+      }
       try {
-        to.onPeer(peer, present);
+        to.onPeer(peer, isPresent);
       } catch (RuntimeException | Error e) {
         // Failure policy: as above.
         universe.found("total", "the presence listener threw " + e, e);

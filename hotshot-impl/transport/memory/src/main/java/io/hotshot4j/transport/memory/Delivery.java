@@ -31,6 +31,7 @@ final class Delivery {
   private final Map<PeerId, Boolean> notices = new LinkedHashMap<>();
   private final Set<PeerId> muted = new HashSet<>();
   private long queuedBytes;
+  private boolean hasReportedPeers;
   private boolean idle;
   private boolean closed;
 
@@ -114,7 +115,13 @@ final class Delivery {
     }
   }
 
+  /** Returns whether the handler has heard of the peers that were running at the start. */
+  synchronized boolean hasReportedPeers() {
+    return hasReportedPeers;
+  }
+
   private synchronized @Nullable Runnable next() {
+    hasReportedPeers |= notices.isEmpty();
     while (!closed && notices.isEmpty() && frames.isEmpty()) {
       idle = true;
       try {

@@ -7,6 +7,7 @@ import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.TransportException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -114,6 +115,14 @@ final class MemoryEndpoint implements Transport {
     if (target != null) {
       target.notePeer(peer, present);
     }
+  }
+
+  @Override
+  public Duration discoveryTime() {
+    Delivery started = delivery;
+    return started != null && started.hasReportedPeers()
+        ? Duration.ZERO
+        : Transport.super.discoveryTime();
   }
 
   @Override

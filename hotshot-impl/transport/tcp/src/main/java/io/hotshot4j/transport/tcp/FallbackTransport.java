@@ -13,7 +13,10 @@ import io.hotshot4j.transport.tcp.internal.Directory;
 import io.hotshot4j.transport.tcp.internal.Problem;
 import io.hotshot4j.transport.tcp.internal.fallback.Router;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -142,6 +145,11 @@ public final class FallbackTransport implements ReportingTransport {
   @Override
   public int maxFrameLength() {
     return first.maxFrameLength();
+  }
+
+  @Override
+  public Duration discoveryTime() {
+    return Collections.max(List.of(first.discoveryTime(), second.discoveryTime()));
   }
 
   @Override

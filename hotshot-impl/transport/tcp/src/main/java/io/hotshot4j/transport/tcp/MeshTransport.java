@@ -15,6 +15,7 @@ import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.transport.tcp.internal.mesh.Counters;
 import io.hotshot4j.transport.tcp.internal.mesh.Mesh;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -95,6 +96,11 @@ public final class MeshTransport implements ReportingTransport {
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
     return mesh.broadcast(topic, frame);
+  }
+
+  @Override
+  public Duration discoveryTime() {
+    return mesh.discoveryTime();
   }
 
   @Override

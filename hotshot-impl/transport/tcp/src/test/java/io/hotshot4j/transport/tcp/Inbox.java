@@ -64,6 +64,10 @@ final class Inbox implements InboundHandler {
     await(() -> frames.contains(Map.entry(Networks.peer(from), frame)));
   }
 
+  synchronized int frameCount() {
+    return frames.size();
+  }
+
   void awaitProblem(String part) throws InterruptedException {
     await(() -> problem.contains(part));
   }

@@ -2,6 +2,7 @@ package io.hotshot4j.transport.tcp;
 
 import static io.hotshot4j.transport.tcp.Networks.peer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
@@ -16,6 +17,7 @@ import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.tcp.internal.wire.Hello;
 import io.hotshot4j.transport.tcp.internal.wire.Lane;
 import io.hotshot4j.transport.tcp.internal.wire.Wire;
@@ -131,6 +133,60 @@ class MeshAdmissionTest {
     mesh.onEpochEnd(endNaming(0, 7));
     inbox.awaitPeers();
     assertEquals("only members may connect", refusal(mesh, hello(1)));
+  }
+
+  /** Frames 20 and 21 of the engine: a request for ends from epoch 1 on, and an answer. */
+  private static final ByteBuffer ENDS_REQUEST =
+      Bytes.ofHex("0114" + "0000000000000001" + "0000000000000000").toFrame();
+
+  private static final ByteBuffer ENDS =
+      Bytes.ofHex("0115" + "0000000000000002" + "00000000").toFrame();
+
+  @Test
+  void aNodeThatIsBehindAsksAnUnknownKeyForTheEndsAndThenAdmitsIt() throws Exception {
+    MeshTransport behind = network.open(network.options(0));
+    Inbox behindsInbox = Inbox.of(behind);
+    MeshTransport member = network.open(network.options(6).withPeers(List.of(behind.address())));
+    member.onEpochEnd(endNaming(0, 6));
+    Inbox.of(member).awaitFrame(0, ENDS_REQUEST);
+    assertEquals(SendResult.UNREACHABLE, member.send(peer(0), ByteBuffer.allocate(3)));
+    assertEquals(SendResult.SENT, member.send(peer(0), ENDS.duplicate()));
+    behindsInbox.awaitFrame(6, ENDS);
+    assertEquals(Set.of(), behind.status().connected());
+    behind.onEpochEnd(endNaming(0, 6));
+    behindsInbox.awaitPeers(6);
+  }
+
+  @Test
+  void aVisitorCanSendNothingButEndsAndIsRefusedAfterwards() throws Exception {
+    MeshTransport mesh = network.open(network.options(0));
+    mesh.onEpochEnd(endNaming(0, 6));
+    Inbox inbox = Inbox.of(mesh);
+    assertEquals("only members may connect", refusal(mesh, hello(5).withEpoch(2)));
+    Hello forged =
+        new Hello(genesis.hash(), peer(5), hello(4).signature(), Lane.CONTROL, Optional.empty(), 1);
+    assertEquals("invalid signature", refusal(mesh, forged));
+    try (RawPeer visitor = RawPeer.connect(mesh.address(), RawPeer.TLS)) {
+      visitor.send(Wire.HELLO, hello(5).withEpoch(1).encoded());
+      assertEquals(2, Hello.decode(visitor.next(Wire.HELLO)).epoch());
+      visitor.send(Wire.DATA, Bytes.ofHex("0101"));
+      visitor.send(Wire.DATA, Bytes.wrap(ENDS_REQUEST.duplicate()));
+      inbox.awaitFrame(5, ENDS_REQUEST);
+      assertEquals(1, inbox.frameCount());
+      assertEquals("only members may connect", visitor.next(Wire.CLOSE).utf8());
+    }
+  }
+
+  @Test
+  void discoveryTakesAsLongAsAKnownAddressHasNotAnswered() throws Exception {
+    MeshTransport other = network.open(network.options(1));
+    MeshTransport mesh = network.open(network.options(0).withPeers(List.of(other.address())));
+    Inbox inbox = Inbox.of(mesh);
+    Inbox.of(network.open(network.options(2).withPeers(List.of(mesh.address()))));
+    inbox.awaitPeers(2);
+    assertTrue(mesh.discoveryTime().toDays() > 0);
+    Inbox.of(other);
+    inbox.await(() -> mesh.discoveryTime().isZero());
   }
 
   /** The mesh relies on the engine to have verified an end. */

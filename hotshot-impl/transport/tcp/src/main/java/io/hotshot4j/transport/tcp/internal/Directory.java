@@ -2,6 +2,8 @@ package io.hotshot4j.transport.tcp.internal;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.SendResult;
+import java.nio.ByteBuffer;
 
 /** A transport that needs another one to learn where its peers are. Any thread. */
 public interface Directory {
@@ -13,6 +15,11 @@ public interface Directory {
 
   /** Returns a number that changes when announcements that were ignored so far may be of use. */
   long generation();
+
+  /** Sends a frame about the ends of epochs to a peer that is connected only to exchange them. */
+  default SendResult sendToVisitor(PeerId to, ByteBuffer frame) {
+    return SendResult.UNREACHABLE;
+  }
 
   /** Returns the directory of a transport that finds its peers by itself. */
   static Directory none() {

@@ -30,6 +30,7 @@ public final class Router {
 
   private final Transport first;
   private final Transport second;
+  private final Directory directory;
   private final InboundHandler handler;
   private final LongSupplier nanoTime;
   private final Greetings greetings;
@@ -56,6 +57,7 @@ public final class Router {
       LongSupplier nanoTime) {
     this.first = first;
     this.second = second;
+    this.directory = directory;
     this.handler = handler;
     this.nanoTime = nanoTime;
     this.greetings = new Greetings(directory, second, nanoTime.getAsLong());
@@ -217,7 +219,7 @@ public final class Router {
     ByteBuffer escaped = Envelope.escape(frame);
     Route route = direct.get(to);
     if (route == null) {
-      return send(second, to, escaped);
+      return better(send(second, to, escaped), directory.sendToVisitor(to, frame));
     }
     route.roundTrips.onUsed();
     if (!route.needsSecond()) {

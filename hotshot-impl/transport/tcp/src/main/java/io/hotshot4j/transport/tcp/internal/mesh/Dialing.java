@@ -12,6 +12,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 final class Dialing {
   /** The higher key waits, so that two members rarely dial each other at once. */
   private static final long YIELD_NANOS = 300_000_000L;
+
+  /** The longest time between two attempts to connect to an address. */
+  static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
   private final Link.Shared shared;
   private final EventLoop loop;
@@ -49,7 +54,7 @@ final class Dialing {
     final Backoff backoff = Backoff.ofConnections();
 
     /** A refusal has cost both ends a handshake, and its reason rarely goes away at once. */
-    final Backoff afterRefusal = new Backoff(500, 10_000);
+    final Backoff afterRefusal = new Backoff(500, LONGEST_PAUSE.toMillis());
 
     List<Endpoint> endpoints = List.of();
 
@@ -218,6 +223,17 @@ final class Dialing {
       Backoff wait = link.isRefused() ? target.afterRefusal : target.backoff;
       failed(target, link.purpose.orElseThrow(), link.closeReason(), wait);
     }
+  }
+
+  /** Returns whether every address leads to this node itself or to a peer that is present. */
+  boolean hasReachedAll() {
+    return Stream.concat(configured.stream(), members.values().stream())
+        .allMatch(target -> target.key != null && isReached(target.key));
+  }
+
+  private boolean isReached(PeerId key) {
+    Peer peer = peers.get(key);
+    return key.equals(shared.identity().self) || peer != null && peer.isPresent;
   }
 
   /** Returns whether this key was the last to answer at a configured address. */

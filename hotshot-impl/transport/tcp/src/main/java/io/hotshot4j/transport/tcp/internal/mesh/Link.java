@@ -78,7 +78,13 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
     /** The same once it is verified. */
     Optional<String> conflictWith(Link link, PeerId key);
 
+    /** Returns the number of the latest epoch that this node knows. */
+    long epoch();
+
     void onIdentified(Link link);
+
+    /** The link serves only to exchange the ends of epochs with a peer that claims this one. */
+    void onVisit(Link link, long epoch, String whyRefused);
 
     void onFrame(Link link, int type, ByteBuffer body) throws DecodeException;
 
@@ -191,12 +197,13 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof TlsReader.Established established) {
       fingerprint = established.fingerprint();
-      purpose.ifPresent(own -> sayHello(own.lane(), own.expected()));
+      purpose.ifPresent(own -> sayHello(own.lane(), own.expected(), shared.owner().epoch()));
     }
   }
 
-  private void sayHello(Lane lane, Optional<PeerId> expected) {
-    write(Wire.HELLO, shared.identity().hello(shared.credentials(), lane, expected).encoded());
+  private void sayHello(Lane lane, Optional<PeerId> expected, long epoch) {
+    Hello hello = shared.identity().hello(shared.credentials(), lane, expected);
+    write(Wire.HELLO, hello.withEpoch(epoch).encoded());
   }
 
   @Override
@@ -231,14 +238,32 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
     } else if (isIdentified()) {
       shared.owner().onFrame(this, type, body);
     } else if (type == Wire.HELLO) {
-      Hello hello = Hello.decode(Bytes.wrap(body));
-      objectionTo(hello).ifPresentOrElse(this::refuse, () -> accept(hello));
+      onHello(Hello.decode(Bytes.wrap(body)));
     } else {
       throw new DecodeException("the first frame must be a hello, not of type " + type);
     }
   }
 
-  private Optional<String> objectionTo(Hello hello) {
+  private void onHello(Hello hello) {
+    Owner owner = shared.owner();
+    Optional<String> objection = mismatch(hello).or(() -> owner.objectionTo(this, hello.key()));
+    boolean isVisit =
+        hello.epoch() > 0
+            && mismatch(hello).isEmpty()
+            && (purpose.isPresent() || objection.isPresent() && hello.epoch() != owner.epoch());
+    if (objection.isPresent() && !isVisit) {
+      refuse(objection.get());
+    } else if (!shared.identity().isSigned(hello, process())) {
+      refuse("invalid signature");
+    } else if (isVisit) {
+      accept(hello, Lane.BULK, owner.epoch());
+      owner.onVisit(this, hello.epoch(), objection.orElse("it does not admit this node"));
+    } else {
+      owner.conflictWith(this, hello.key()).ifPresentOrElse(this::refuse, () -> admit(hello));
+    }
+  }
+
+  private Optional<String> mismatch(Hello hello) {
     Identity identity = shared.identity();
     if (!identity.isOfThisNetwork(hello)) {
       return Optional.of("the two nodes have different genesis files");
@@ -247,18 +272,15 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
         || purpose.flatMap(Purpose::expected).filter(key -> !key.equals(hello.key())).isPresent()) {
       return Optional.of("another node than the expected one listens at this address");
     }
-    return shared
-        .owner()
-        .objectionTo(this, hello.key())
-        .or(
-            () ->
-                Optional.of("invalid signature")
-                    .filter(any -> !identity.isSigned(hello, process())))
-        .or(() -> shared.owner().conflictWith(this, hello.key()));
+    return Optional.empty();
   }
 
-  private void accept(Hello hello) {
-    Lane lane = purpose.map(Purpose::lane).orElse(hello.lane());
+  private void admit(Hello hello) {
+    accept(hello, purpose.map(Purpose::lane).orElse(hello.lane()), 0);
+    shared.owner().onIdentified(this);
+  }
+
+  private void accept(Hello hello, Lane lane, long statedEpoch) {
     boolean isControl = lane == Lane.CONTROL;
     int longest = isControl ? Wire.CONTROL_BYTES : shared.longestFrame();
     int queued = isControl ? CONTROL_QUEUE_BYTES : BULK_QUEUE_FRAMES * longest;
@@ -270,13 +292,12 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
             new SendQueue(socket, queued, -1, System::nanoTime));
     decoder.trust(() -> longest + Wire.PREFIX_BYTES);
     if (purpose.isEmpty()) {
-      sayHello(lane, Optional.of(hello.key()));
+      sayHello(lane, Optional.of(hello.key()), statedEpoch);
     }
     if (isControl) {
       socket.openShortcut(Wire.HEADER_BYTES + Wire.PREFIX_BYTES + SHORTCUT_BYTES);
     }
     socket.pipeline().addFirst(heartbeat);
-    shared.owner().onIdentified(this);
   }
 
   void readInto(FrameRoom room) {
@@ -350,6 +371,11 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
           .addListener(ChannelFutureListener.CLOSE);
       var unused = later(GOODBYE_MILLIS, socket::close);
     }
+  }
+
+  void refuseAfter(long millis, String why) {
+    Future<?> limit = later(millis, () -> refuse(why));
+    socket.closeFuture().addListener(closed -> limit.cancel(false));
   }
 
   void close(String why) {

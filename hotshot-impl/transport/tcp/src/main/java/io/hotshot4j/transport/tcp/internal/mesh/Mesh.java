@@ -26,6 +26,8 @@ import io.hotshot4j.transport.tcp.internal.wire.Wire;
 import io.netty.channel.EventLoop;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,7 @@ public final class Mesh implements Directory {
       Addresses addresses,
       Map<PeerId, Peer> peers,
       Outbox outbox,
+      Visits visits,
       Members members,
       Coder coder,
       Splitter splitter,
@@ -131,6 +134,7 @@ public final class Mesh implements Directory {
         new Addresses(settings, identity, listener, remembered, this::onLoop, work),
         peers,
         new Outbox(peers, counters, System::nanoTime),
+        new Visits(),
         members,
         coder,
         new Splitter(identity.self, members, coder, settings.piecesFrom()),
@@ -246,7 +250,26 @@ public final class Mesh implements Directory {
 
   public SendResult send(PeerId to, ByteBuffer frame) {
     Frames.check(frame, parts.longestFrame());
-    return isRunning() ? parts.outbox().send(to, Outgoing.data(frame)) : SendResult.CLOSED;
+    if (!isRunning()) {
+      return SendResult.CLOSED;
+    }
+    SendResult result = parts.outbox().send(to, Outgoing.data(frame));
+    return result == SendResult.UNREACHABLE ? sendToVisitor(to, frame) : result;
+  }
+
+  @Override
+  public SendResult sendToVisitor(PeerId to, ByteBuffer frame) {
+    return parts.visits().send(to, frame);
+  }
+
+  /** Peers can dial this node before it dials them only if its port or address is fixed. */
+  public Duration discoveryTime() {
+    Switchboard running = switchboard;
+    if (running == null || !running.hasReachedAll) {
+      return ChronoUnit.FOREVER.getDuration();
+    }
+    boolean isKnown = parts.settings().port() != 0 || !parts.settings().advertised().isEmpty();
+    return isKnown ? Dialing.LONGEST_PAUSE : Duration.ZERO;
   }
 
   public SendResult broadcast(Topic topic, ByteBuffer frame) {

@@ -1,6 +1,7 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.transport.PeerId;
 import java.util.Set;
@@ -10,22 +11,24 @@ import java.util.stream.Collectors;
 /**
  * Who belongs to the mesh.
  *
+ * @param epoch the number of the latest epoch
  * @param committee that of the latest epoch
  * @param current its members
  * @param named the members of a change that is due
  * @param previous the members of the epoch before, which may still have things to hand over
  */
-record Roster(Committee committee, Set<PeerId> current, Set<PeerId> named, Set<PeerId> previous) {
+record Roster(
+    long epoch, Committee committee, Set<PeerId> current, Set<PeerId> named, Set<PeerId> previous) {
   static Roster of(Committee committee) {
-    return new Roster(committee, peers(committee), Set.of(), Set.of());
+    return new Roster(Epoch.FIRST.value(), committee, peers(committee), Set.of(), Set.of());
   }
 
   Roster followedBy(Committee next) {
-    return new Roster(next, peers(next), Set.of(), current);
+    return new Roster(epoch + 1, next, peers(next), Set.of(), current);
   }
 
   Roster naming(Set<PeerId> next) {
-    return new Roster(committee, current, next, previous);
+    return new Roster(epoch, committee, current, next, previous);
   }
 
   boolean isMember(PeerId peer) {

@@ -60,6 +60,9 @@ final class Switchboard implements Link.Owner {
   private Set<Topic> topics;
   private long dialedRevision = -1;
 
+  /** Whether every address that this node knows has answered. Any thread may read it. */
+  volatile boolean hasReachedAll;
+
   /** Failures alternate between addresses, so only the first one since a change is reported. */
   private boolean hasReportedFailure;
 
@@ -118,6 +121,7 @@ final class Switchboard implements Link.Owner {
       dialing.setMembers(addresses.toDial(roster));
     }
     dialing.run();
+    hasReachedAll = dialing.hasReachedAll();
     peers.values().forEach(peer -> addresses.tell(peer, now));
     addresses.storeIfDue(now);
     assembler.tick(now);
@@ -169,6 +173,7 @@ final class Switchboard implements Link.Owner {
     parts.addresses().forgetAllBut(roster);
     peers.values().forEach(this::assignRole);
     dropExcessObservers("it is no longer a member");
+    parts.visits().onEpoch(roster.epoch());
     parts.outbox().update();
     report(TOO_FEW);
     writeToAll(Wire.ADDRESS_REQUEST, Bytes.EMPTY);
@@ -237,6 +242,18 @@ final class Switchboard implements Link.Owner {
   }
 
   @Override
+  public long epoch() {
+    return roster.epoch();
+  }
+
+  /** A visitor goes on counting as a handshake, which limits the number of visits. */
+  @Override
+  public void onVisit(Link link, long epoch, String whyRefused) {
+    link.readInto(observerRoom);
+    parts.visits().begin(link, epoch, roster.epoch(), whyRefused);
+  }
+
+  @Override
   public void onIdentified(Link link) {
     parts.listener().admissions.registered(link);
     if (link.isLoopedBack()) {
@@ -264,7 +281,7 @@ final class Switchboard implements Link.Owner {
   @Override
   public void onClosed(Link link) {
     dialing.onClosed(link);
-    if (!link.isIdentified()) {
+    if (parts.visits().onClosed(link) || !link.isIdentified()) {
       if (link.purpose.isEmpty()) {
         parts.counters().refusedConnections.increment();
       }
@@ -333,8 +350,12 @@ final class Switchboard implements Link.Owner {
 
   @Override
   public void onFrame(Link link, int type, ByteBuffer body) throws DecodeException {
+    if (parts.isClosed().getAsBoolean()) {
+      return;
+    }
     Peer peer = peerOf(link);
-    if (peer == null || parts.isClosed().getAsBoolean()) {
+    if (peer == null) {
+      parts.visits().onFrame(link, type, body, handler);
       return;
     }
     parts.counters().receivedBytes.add(body.remaining());

@@ -14,9 +14,26 @@ import java.util.Optional;
  *
  * @param signature of the sender's key over the {@linkplain #subject subject} of its TLS key
  * @param expected whom the sender wants to reach, if it knows
+ * @param epoch the latest that the sender knows, or 0. The dialing end always states it, unless it
+ *     is of an earlier release. The other end states it only if the connection is a visit.
  */
 public record Hello(
-    Hash genesis, PeerId key, Signature signature, Lane lane, Optional<PeerId> expected) {
+    Hash genesis,
+    PeerId key,
+    Signature signature,
+    Lane lane,
+    Optional<PeerId> expected,
+    long epoch) {
+
+  /** Creates a hello that states no epoch. */
+  public Hello(
+      Hash genesis, PeerId key, Signature signature, Lane lane, Optional<PeerId> expected) {
+    this(genesis, key, signature, lane, expected, 0);
+  }
+
+  public Hello withEpoch(long latest) {
+    return new Hello(genesis, key, signature, lane, expected, latest);
+  }
 
   /** Returns what a node signs to declare a TLS key its own. */
   public static Hash subject(Hash fingerprint) {
@@ -33,7 +50,7 @@ public record Hello(
             .u8(lane == Lane.BULK ? 1 : 0)
             .u8(expected.isPresent() ? 1 : 0);
     expected.ifPresent(peer -> writer.bytes(Wire.bytesOf(peer)));
-    return writer.toBytes();
+    return (epoch == 0 ? writer : writer.i64(epoch)).toBytes();
   }
 
   /** Later versions may append fields. Both ends speak the lower of their versions. */
@@ -48,6 +65,7 @@ public record Hello(
         Wire.readPeer(reader),
         Wire.readSignature(reader),
         reader.u8() == 0 ? Lane.CONTROL : Lane.BULK,
-        reader.u8() == 0 ? Optional.empty() : Optional.of(Wire.readPeer(reader)));
+        reader.u8() == 0 ? Optional.empty() : Optional.of(Wire.readPeer(reader)),
+        reader.remaining() < Long.BYTES ? 0 : Math.max(0, reader.i64()));
   }
 }

@@ -1,0 +1,72 @@
+package io.hotshot4j.examples.sequencer.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.storage.GenesisFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members that are configured for an existing network, as the operator's guide describes. */
+@Tag("slow")
+class FirstStartTest {
+  private static void start(ProcessNetwork network, Path directory, int node, boolean first) {
+    network.startSequencer(
+        node,
+        "--genesis=" + directory.resolve("genesis.json"),
+        "--key=" + directory.resolve(node + ".pem"),
+        "--existing-network",
+        "--first-start=" + first);
+  }
+
+  private static void awaitUnready(ProcessNetwork network, int node, String why) {
+    Eventually.until(
+        "node " + node + " reports '" + why + "'",
+        () ->
+            network
+                .node(node)
+                .get("/readyz")
+                .filter(answer -> answer.status() == 503 && answer.body().toString().contains(why))
+                .isPresent());
+  }
+
+  @Test
+  void aMemberThatArrivesAfterACrashRestoresTheQuorumWithAFirstStart(@TempDir Path directory)
+      throws Exception {
+    List<KeyPair> keys = IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
+    for (int node = 1; node <= 4; node++) {
+      KeyFiles.write(directory.resolve(node + ".pem"), keys.get(node - 1), Optional.empty());
+    }
+    Path genesis = directory.resolve("genesis.json");
+    GenesisFile.write(
+        genesis,
+        Genesis.of(Committee.ofEqualStake(keys.stream().map(KeyPair::publicKey).toList())));
+    try (var network = new ProcessNetwork(directory, "--start-delay=0s", "--genesis=" + genesis)) {
+      network.startCdn(4);
+      for (int node = 1; node <= 3; node++) {
+        start(network, directory, node, true);
+      }
+      network.awaitReady(1);
+      network.awaitTransaction(2, network.node(1).submit(1, "before"));
+      network.kill(ProcessNetwork.name(3));
+
+      start(network, directory, 4, false);
+      awaitUnready(network, 4, "joining: 2 of 3 reports");
+      assertEquals(143, network.stop(ProcessNetwork.name(4)));
+      start(network, directory, 4, true);
+      network.awaitReady(4);
+      network.awaitTransaction(1, network.node(4).submit(1, "after"));
+      assertTrue(network.log(ProcessNetwork.name(4)).contains("--first-start is set"));
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package io.hotshot4j.runtime.internal.start;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.loop.Timers;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Piece;
+import io.hotshot4j.transport.PeerId;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Guards a member that is a quorum of the genesis by itself. If it loses its storage, it can
+ * bootstrap the network a second time. Only its own key can sign an end of the first epoch, so an
+ * end that is not in its chain proves that this has happened. On any other node this class does
+ * nothing, so the founder's key cannot stop them. On the replica thread.
+ */
+public final class Founder {
+  static final String DECLARE_FIRST_START =
+      "declare a first start (StartMode.FOUNDING, or --first-start)";
+  private static final String DECLARE_EXISTING =
+      "declare an existing network (StartMode.EXISTING, or --existing-network)";
+
+  private static final int ATTEMPTS = 5;
+  private static final long REPEAT_NANOS = 1_000_000_000L;
+
+  private final NodeContext node;
+  private final Timers timers;
+  private final SafetyGuard guard;
+  private final Membership first;
+  private final boolean isAlone;
+
+  /** Each of these peers can cause one verification. */
+  private final Set<PeerId> asked = new HashSet<>();
+
+  private boolean warned;
+
+  public Founder(NodeContext node, SafetyGuard guard, Timers timers) {
+    this.node = node;
+    this.timers = timers;
+    this.guard = guard;
+    this.first = Membership.of(node.components.genesis());
+    this.isAlone = decidesAlone(node.components, first);
+  }
+
+  /** Returns whether this node is a quorum of an epoch by itself. */
+  static boolean decidesAlone(NodeComponents components, Membership membership) {
+    Committee committee = membership.committee();
+    return committee.indexOf(components.self()).stream()
+        .anyMatch(self -> committee.member(self).stake() >= committee.quorum());
+  }
+
+  /** Warns once if the network has other members, and this node could bootstrap it again. */
+  public void onEpoch(Membership membership) {
+    StartMode mode = node.components.options().startMode();
+    boolean mayBootstrap = mode == StartMode.JOINING || mode == StartMode.FOUNDING;
+    boolean hasOthers =
+        membership.committee().members().stream()
+            .anyMatch(member -> !member.key().equals(node.components.self()));
+    if (isAlone && mayBootstrap && hasOthers && !warned) {
+      warned = true;
+      node.reports.warn(
+          "this node is a quorum of the genesis by itself, and the network has other members."
+              + " If it loses its storage, it could start a second chain. In its configuration, "
+              + DECLARE_EXISTING);
+    }
+  }
+
+  /**
+   * Checks the end of the replica's epoch before the replica learns it. A founder has stored every
+   * certified block of the first epoch, because it has voted for it.
+   *
+   * @param isKnown whether the replica has the block with a commitment
+   * @throws HotShotException if this node is on a second chain
+   */
+  public void check(EpochEnd end, Predicate<Hash> isKnown) {
+    if (isAlone && guard.maySignIn(Epoch.FIRST) && !isKnown.test(end.block().commitment())) {
+      throw secondChain(end);
+    }
+  }
+
+  /** Asks a peer for its end of the first epoch. Two chains may have reached the same epoch. */
+  public void onPeer(PeerId peer, boolean present) {
+    if (!present) {
+      asked.remove(peer);
+    } else if (ownEnd().isPresent() && node.peers.isPresent(peer)) {
+      asked.add(peer);
+      ask(peer, ATTEMPTS);
+    }
+  }
+
+  private void ask(PeerId peer, int attempts) {
+    if (attempts > 0 && asked.contains(peer)) {
+      node.ends.askFromFirst(peer);
+      timers.set(node.scheduling.nanoTime() + REPEAT_NANOS, () -> ask(peer, attempts - 1));
+    }
+  }
+
+  /**
+   * Compares a peer's end of the first epoch with this node's, if it has one.
+   *
+   * @throws HotShotException if this node is on a second chain
+   */
+  public void check(PeerId from, EpochMessage.Ends ends) {
+    Optional<EpochEnd> other =
+        ends.pieces().stream()
+            .findFirst()
+            .flatMap(Piece::whole)
+            .filter(end -> end.epoch().equals(Epoch.FIRST) && asked.remove(from))
+            .filter(end -> ownEnd().filter(own -> !own.block().equals(end.block())).isPresent())
+            .filter(end -> node.epochs.proves(first, end));
+    if (other.isPresent()) {
+      throw secondChain(other.get());
+    }
+  }
+
+  /** Returns the end that this storage made. After a rejoin, the floor is above view 1. */
+  private Optional<EpochEnd> ownEnd() {
+    return isAlone && guard.hasRecord() && !guard.record().floor().isAfter(View.GENESIS.next())
+        ? node.epochs.history().end(Epoch.FIRST)
+        : Optional.empty();
+  }
+
+  private static HotShotException secondChain(EpochEnd end) {
+    return new HotShotException(
+        "This node is on a second chain. Its key has ended the first epoch with "
+            + end.block()
+            + ", which is not in this storage. The node was probably started on empty or restored"
+            + " storage while its peers were unreachable. No other member is at fault. Move its"
+            + " storage and application state away, keep its key, "
+            + DECLARE_EXISTING
+            + ", and start it again. Transactions that it has confirmed since that start are not in"
+            + " the network's chain, so submit them again");
+  }
+}

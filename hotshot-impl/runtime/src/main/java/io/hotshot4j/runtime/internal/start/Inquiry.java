@@ -1,0 +1,93 @@
+package io.hotshot4j.runtime.internal.start;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.transport.PeerId;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Asks every peer for the end of the current epoch before this node signs without reports. No other
+ * member has to agree to that, so nothing else would tell the node that the network has gone on
+ * without it. On the loop of {@link EarlyEnds}.
+ */
+final class Inquiry {
+  static final Duration LONGEST = Duration.ofSeconds(90);
+  static final long TICK_NANOS = 100_000_000L;
+
+  private static final Duration FIRST_LOG = Duration.ofSeconds(1);
+  private static final Duration LOG_EVERY = Duration.ofSeconds(15);
+
+  private final NodeContext node;
+  private final Epoch epoch;
+  private final boolean isForced;
+  private final long beganNanos;
+  private final Set<PeerId> answered = new HashSet<>();
+  private Duration nextLog = FIRST_LOG;
+  private volatile boolean sawCertificate;
+
+  Inquiry(NodeContext node) {
+    this.node = node;
+    this.epoch = node.epochs.current().epoch();
+    this.isForced = node.components.forcesRejoin();
+    this.beganNanos = node.scheduling.nanoTime();
+  }
+
+  /** A peer has named the latest epoch that it knows. A claim of a later one is no answer. */
+  void onAnswer(PeerId peer, Epoch latest) {
+    if (latest.compareTo(epoch) <= 0 && node.peers.isPresent(peer)) {
+      answered.add(peer);
+    }
+  }
+
+  void onCertificate(QuorumCertificate certificate) {
+    if (!isForced && certificate.signers().size() > 0 && node.epochs.isCertified(certificate)) {
+      sawCertificate = true;
+    }
+  }
+
+  /** Returns whether a peer has proved that the network is not new. Any thread. */
+  boolean sawCertificate() {
+    return sawCertificate;
+  }
+
+  /** Asks the peers that have not answered, and returns whether to go on waiting. */
+  boolean goesOn() {
+    if (sawCertificate || !node.epochs.latest().equals(epoch)) {
+      return false;
+    }
+    // In this order, so that a peer that arrives in between is not missed.
+    Duration discovery = node.components.transport().discoveryTime();
+    Set<PeerId> present = node.peers.present();
+    answered.retainAll(present);
+    present.stream().filter(peer -> !answered.contains(peer)).forEach(node.ends::ask);
+    Duration waited = Duration.ofNanos(node.scheduling.nanoTime() - beganNanos);
+    if (answered.size() == present.size() && waited.compareTo(discovery) >= 0) {
+      return false;
+    }
+    String progress =
+        "%d of %d connected peers have answered".formatted(answered.size(), present.size());
+    if (waited.compareTo(LONGEST) >= 0) {
+      node.reports.warn(
+          "no longer waiting for the peers that are silent or unreachable; " + progress);
+      return false;
+    }
+    if (waited.compareTo(nextLog) >= 0) {
+      nextLog = waited.plus(LOG_EVERY);
+      node.reports.info(
+          "%s, so it asks its peers whether the network has continued without it, for at most %d s more; %s%s"
+              .formatted(
+                  isForced
+                      ? "this member is being forced to rejoin"
+                      : "this member has no safety record and is a quorum by itself",
+                  LONGEST.minus(waited).toSeconds(),
+                  progress,
+                  isForced
+                      ? ""
+                      : ". To skip this in a new network, " + Founder.DECLARE_FIRST_START));
+    }
+    return true;
+  }
+}

@@ -1,0 +1,85 @@
+package io.hotshot4j.transport.tcp.internal.mesh;
+
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
+import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Connections that are about to be refused, between nodes that know different epochs. Either node
+ * may be out of date, so the engines first exchange the ends of epochs, which prove themselves. No
+ * other frame passes, and the engine never sees the peer as present. Event loop only, except for
+ * {@link #send}.
+ */
+final class Visits {
+  private static final long LONGEST_MILLIS = 3_000;
+
+  // The engine's frames about ends keep this format in every version (doc/spec/epochs.md).
+  private static final int FRAME_VERSION = 1;
+  private static final int ENDS_REQUEST = 20;
+  private static final int ENDS = 21;
+
+  private record Visit(Link link, long epoch, boolean isAhead) {}
+
+  private final Map<PeerId, Visit> visits = new ConcurrentHashMap<>();
+
+  /** Begins a visit, and asks the peer for its ends if it claims to know more of them. */
+  void begin(Link link, long peersEpoch, long ownEpoch, String whyRefused) {
+    Visit earlier = visits.put(link.peer(), new Visit(link, peersEpoch, peersEpoch > ownEpoch));
+    if (earlier != null) {
+      earlier.link().close("a newer connection has replaced it");
+    }
+    // The end that refuses closes first, so that the other learns the reason.
+    long millis = link.purpose.isEmpty() ? LONGEST_MILLIS : 2 * LONGEST_MILLIS;
+    link.refuseAfter(millis, whyRefused);
+    if (peersEpoch > ownEpoch) {
+      CanonicalWriter request = new CanonicalWriter(32).u8(FRAME_VERSION).u8(ENDS_REQUEST);
+      link.write(Wire.DATA, request.i64(ownEpoch).i64(0).toBytes());
+    }
+  }
+
+  /** Ends the visits that have brought all they could. The next attempt may be admitted. */
+  void onEpoch(long ownEpoch) {
+    for (Visit visit : visits.values()) {
+      if (visit.isAhead() && visit.epoch() <= ownEpoch) {
+        visit.link().refuse("the ends of epochs have been exchanged");
+      }
+    }
+  }
+
+  /** Passes a visitor's frame to the engine if it is about ends. */
+  void onFrame(Link link, int type, ByteBuffer body, InboundHandler engine) {
+    if (isVisit(link) && type == Wire.DATA && isAboutEnds(body)) {
+      var unused = engine.onFrame(link.peer(), body);
+    }
+  }
+
+  /** Forgets a link, and returns whether it was a visit. */
+  boolean onClosed(Link link) {
+    return link.isIdentified() && isVisit(link) && visits.remove(link.peer()) != null;
+  }
+
+  private boolean isVisit(Link link) {
+    Visit visit = visits.get(link.peer());
+    return visit != null && visit.link().equals(link);
+  }
+
+  SendResult send(PeerId to, ByteBuffer frame) {
+    Visit visit = visits.get(to);
+    if (visit == null || !isAboutEnds(frame)) {
+      return SendResult.UNREACHABLE;
+    }
+    visit.link().send(Outgoing.data(frame));
+    return SendResult.SENT;
+  }
+
+  private static boolean isAboutEnds(ByteBuffer frame) {
+    int kind = frame.remaining() > 1 ? frame.get(frame.position() + 1) : 0;
+    return (kind == ENDS_REQUEST || kind == ENDS) && frame.get(frame.position()) == FRAME_VERSION;
+  }
+}
