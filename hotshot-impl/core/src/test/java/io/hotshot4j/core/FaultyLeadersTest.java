@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;
@@ -70,6 +71,27 @@ class FaultyLeadersTest {
   @CsvSource({"1, 5000", "2, 10000"})
   void silentMembersAreNotWaitedForTwiceAmongAHundred(int apart, long laterMillis) {
     silentMembersAreNotWaitedForTwice(100, 33, apart, 10_000, laterMillis);
+  }
+
+  /** Honest builds take 99 ms. The faulty leader sends heartbeats to some members, or to all. */
+  @ParameterizedTest
+  @ValueSource(ints = {0b001, 0b110, 0b111})
+  void falseHeartbeatsDelayATransactionByAtMostThreeSeconds(int recipients) {
+    Cluster cluster = withSilent(4, Set.of(3));
+    cluster.buildMillis = payload -> 99;
+    sendHeartbeats(cluster, recipients);
+    long slowest = new Client(cluster).decide(12);
+    assertTrue(slowest <= 3_000, "a transaction took " + slowest + " ms");
+  }
+
+  private static void sendHeartbeats(Cluster cluster, int recipients) {
+    for (Cluster.Node node : cluster.nodes) {
+      if ((recipients >> node.index & 1) == 1) {
+        var highQc = node.replica.status().record().highQc();
+        cluster.node(3).forge(node, new Certificates(highQc, Optional.empty()));
+      }
+    }
+    cluster.agenda.after(50 * Cluster.MILLI, () -> sendHeartbeats(cluster, recipients));
   }
 
   /** Who leads the view after next collects the votes of a view if its own collector is dead. */

@@ -52,7 +52,7 @@ record Bounds(
     // The latency is what 4 messages and uneven validation take, less what a voter may wait anyway.
     long latency = Math.min(4 * delay + plan.application.mostValidationNanos(), 900 * MILLI);
     long base = minimum + 8 * latency;
-    long timeout = quick ? base : Math.max(4 * base, 4 * needed);
+    long timeout = quick ? base : Math.max(minimum, 4 * needed);
     long extension = (members - 1) / 3 * 50 * MILLI;
     long propose = plan.timing.minProposeTime().toNanos();
     long faulty =
@@ -96,7 +96,7 @@ record Bounds(
       return undisturbed
           + (plan.application.areEqual() ? 0 : plan.application.mostValidationNanos());
     }
-    // A member may have to fetch and validate the parent first. The typical duration can include
+    // A member may have to fetch and validate the parent first. The measured latency can include
     // that.
     long request = Math.min(Math.max(2 * undisturbed, 100 * MILLI), 500 * MILLI) + 2 * delay;
     long typical = undisturbed + plan.application.mostValidationNanos();

@@ -27,10 +27,11 @@ class FairnessTest {
 
   /**
    * Cheap seeds. The first two starve an honest leader under the timeout rule of release c486f2dc.
+   * The last one raises the timeout under the rule of release 1a0ed743.
    */
   @Test
   void fixedSeedsDecideHonestBlocksAndTransactionsInTime() {
-    for (long seed : new long[] {57, 116, 344, 1731, 3177}) {
+    for (long seed : new long[] {57, 116, 344, 1731, 3177, 29}) {
       assertTrue(runAndCheck(seed).usage().containsKey(FairnessChecker.SHARE));
     }
   }
