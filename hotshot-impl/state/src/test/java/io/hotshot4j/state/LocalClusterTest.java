@@ -2,11 +2,16 @@ package io.hotshot4j.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LocalClusterTest {
@@ -24,6 +29,28 @@ class LocalClusterTest {
     }
     for (ReplicatedState<Long> node : cluster.nodes()) {
       assertEquals(NodeReadiness.Reason.NOT_RUNNING, node.readiness().reason());
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void closesAlthoughTheStateMachineNeverReturns() {
+    CompletableFuture<Void> entered = new CompletableFuture<>();
+    CompletableFuture<Outcome<Long>> released = new CompletableFuture<>();
+    StateMachine<Long> blocking =
+        (state, tx, block) -> {
+          entered.complete(null);
+          return released.join();
+        };
+    LocalCluster<Long> cluster = LocalCluster.start(2, blocking);
+    try {
+      var call = cluster.node(0).execute(TICK);
+      entered.join();
+
+      assertTimeoutPreemptively(Duration.ofSeconds(30), cluster::close);
+      assertThrows(CompletionException.class, call::join);
+    } finally {
+      released.complete(Outcome.done(0L));
     }
   }
 

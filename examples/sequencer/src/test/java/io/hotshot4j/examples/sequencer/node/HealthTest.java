@@ -193,6 +193,8 @@ class HealthTest {
     ready();
     node.readiness = Optional.of(NodeReadiness.of(Reason.PROGRESS_UNKNOWN, "just started"));
     waitsFor("just started");
+    node.readiness = Optional.of(NodeReadiness.of(Reason.STALLED, "stalled: onDecide is overdue"));
+    waitsFor("onDecide is overdue");
   }
 
   @Test

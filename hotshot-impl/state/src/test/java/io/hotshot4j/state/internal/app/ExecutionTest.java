@@ -67,6 +67,15 @@ class ExecutionTest {
   }
 
   @Test
+  void aCallbackThatOutlivesTheNodeWritesNothing() {
+    DecidedBlock block = node.accept(node.build(node.tip, node.request("add a 1")));
+    node.application.close();
+
+    assertTrue(node.application.onDecide(block).toCompletableFuture().isCompletedExceptionally());
+    assertEquals(0, node.application.decided().height().value());
+  }
+
+  @Test
   void aRequestRunsOnce() {
     Transaction request = node.request("add a 1");
     Transaction twice = node.request("add b 1");
