@@ -20,10 +20,16 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.storage.MemoryStorage;
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.Transport;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -149,6 +155,35 @@ class ForcedRejoinTest {
       network.awaitProgress();
       assertEquals(network.roster(1).blocks.get(4L), network.roster(0).blocks.get(4L));
       assertTrue(network.node(0).status().view().value() < 1_000_000);
+    }
+  }
+
+  @Test
+  void aStartFailsIfItsTransportIsClosedWhileItAsksItsPeers() {
+    try (TestNetwork network = TestNetwork.of(1)) {
+      Transport own = network.network.endpoint(network.keys.get(0).publicKey().toPeerId());
+      InboundHandler closesInsteadOfAnswering =
+          new InboundHandler() {
+            @Override
+            public Admission onFrame(PeerId from, ByteBuffer frame) {
+              own.close();
+              return Admission.ACCEPTED;
+            }
+
+            @Override
+            public void onPeer(PeerId peer, boolean present) {}
+          };
+      try (Transport peer = network.network.endpoint(PeerId.of(new byte[] {1}))) {
+        peer.start(Set.of(), closesInsteadOfAnswering);
+        NodeBuilder builder =
+            network
+                .builder(0)
+                .transport(own)
+                .application(new Ledger())
+                .storage(MemoryStorage.create());
+        String message = assertThrows(HotShotException.class, builder::start).toString();
+        assertTrue(message.contains("transport was closed"), message);
+      }
     }
   }
 

@@ -1,5 +1,7 @@
 package io.hotshot4j.runtime.internal.net;
 
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.ReportRequest;
@@ -123,6 +125,12 @@ public final class Outbound {
   /** Sends a payload to those who keep payloads whole. */
   public SendResult sendToKeepers(Message message) {
     return closed ? SendResult.CLOSED : transport.broadcast(KEEPERS, codec.frame(message));
+  }
+
+  /** Returns whether the host has closed the transport. A frame for this node goes nowhere. */
+  public boolean isTransportClosed() {
+    var probe = new EpochMessage.EndsRequest(Epoch.FIRST, BlockHeight.GENESIS);
+    return transport.send(self, EpochFrames.encode(probe).toFrame()) == SendResult.CLOSED;
   }
 
   /** Nothing leaves this node any more. */

@@ -30,6 +30,7 @@ final class EarlyEnds {
   private static final long PATIENCE_NANOS = 3_000_000_000L;
 
   private static final int MOST_FRAMES = 32;
+  private static final int MOST_OF_ONE_PEER = 4;
 
   private final NodeContext node;
   private final Loop loop;
@@ -62,7 +63,9 @@ final class EarlyEnds {
     boolean showsEpoch =
         (WireCodec.isSnapshotResponse(frame) || WireCodec.isCertificates(frame))
             && frame.length() <= node.codec.limits().controlBytes();
-    if ((showsEpoch || EpochFrames.holdsOne(frame)) && frames.offer(new Received(from, frame))) {
+    if ((showsEpoch || EpochFrames.holdsOne(frame))
+        && frames.stream().filter(each -> each.from().equals(from)).count() < MOST_OF_ONE_PEER
+        && frames.offer(new Received(from, frame))) {
       loop.wake();
     }
   }
@@ -101,7 +104,8 @@ final class EarlyEnds {
     probed.retainAll(present);
     present.stream().filter(probed::add).forEach(node::probe);
     Epoch before = node.epochs.latest();
-    for (Received next = frames.poll(); next != null; next = frames.poll()) {
+    for (int queued = frames.size(); queued > 0; queued--) {
+      Received next = frames.remove();
       take(next.from(), next.frame());
     }
     if (inquiry != null && inquiry.goesOn()) {

@@ -32,6 +32,7 @@ public final class Founder {
   private static final String DECLARE_EXISTING =
       "declare an existing network (StartMode.EXISTING, or --existing-network)";
 
+  private static final int MOST_ASKED = 64;
   private static final int ATTEMPTS = 5;
   private static final long REPEAT_NANOS = 1_000_000_000L;
 
@@ -94,14 +95,21 @@ public final class Founder {
   public void onPeer(PeerId peer, boolean present) {
     if (!present) {
       asked.remove(peer);
-    } else if (ownEnd().isPresent() && node.peers.isPresent(peer)) {
-      asked.add(peer);
+    } else {
+      ask(peer);
+    }
+  }
+
+  private void ask(PeerId peer) {
+    if (ownEnd().isPresent() && asked.size() < MOST_ASKED && asked.add(peer)) {
       ask(peer, ATTEMPTS);
     }
   }
 
   private void ask(PeerId peer, int attempts) {
-    if (attempts > 0 && asked.contains(peer)) {
+    if (attempts == 0) {
+      asked.remove(peer);
+    } else if (asked.contains(peer)) {
       node.ends.askFromFirst(peer);
       timers.set(node.scheduling.nanoTime() + REPEAT_NANOS, () -> ask(peer, attempts - 1));
     }
@@ -122,6 +130,9 @@ public final class Founder {
             .filter(end -> node.epochs.proves(first, end));
     if (other.isPresent()) {
       throw secondChain(other.get());
+    }
+    if (ends.latest().compareTo(node.epochs.latest()) > 0 && !node.peers.isPresent(from)) {
+      ask(from); // It is connected only to exchange ends, and its own may not follow these.
     }
   }
 

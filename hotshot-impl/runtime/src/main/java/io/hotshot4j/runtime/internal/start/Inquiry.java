@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.start;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -57,6 +58,10 @@ final class Inquiry {
   boolean goesOn() {
     if (sawCertificate || !node.epochs.latest().equals(epoch)) {
       return false;
+    }
+    if (node.outbound.isTransportClosed()) {
+      // Silence on a closed transport must not count as the peers' answer.
+      throw new HotShotException("The transport was closed while the node was asking its peers");
     }
     // In this order, so that a peer that arrives in between is not missed.
     Duration discovery = node.components.transport().discoveryTime();

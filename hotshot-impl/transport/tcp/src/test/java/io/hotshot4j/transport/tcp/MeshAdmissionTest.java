@@ -187,6 +187,8 @@ class MeshAdmissionTest {
     assertTrue(mesh.discoveryTime().toDays() > 0);
     Inbox.of(other);
     inbox.await(() -> mesh.discoveryTime().isZero());
+    assertEquals("only members may connect", refusal(mesh, hello(5)));
+    assertTrue(mesh.discoveryTime().toDays() > 0, "a node of release 3 may be ahead");
   }
 
   /** The mesh relies on the engine to have verified an end. */

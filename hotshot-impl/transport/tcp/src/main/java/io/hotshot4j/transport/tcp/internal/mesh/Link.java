@@ -81,6 +81,9 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
     /** Returns the number of the latest epoch that this node knows. */
     long epoch();
 
+    /** A key that is not admitted claims this epoch, or 0 if its release states none. */
+    void onUnadmitted(long epoch);
+
     void onIdentified(Link link);
 
     /** The link serves only to exchange the ends of epochs with a peer that claims this one. */
@@ -238,7 +241,8 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
     } else if (isIdentified()) {
       shared.owner().onFrame(this, type, body);
     } else if (type == Wire.HELLO) {
-      onHello(Hello.decode(Bytes.wrap(body)));
+      Hello hello = Hello.decode(Bytes.wrap(body));
+      mismatch(hello).ifPresentOrElse(this::refuse, () -> onHello(hello));
     } else {
       throw new DecodeException("the first frame must be a hello, not of type " + type);
     }
@@ -246,10 +250,10 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
 
   private void onHello(Hello hello) {
     Owner owner = shared.owner();
-    Optional<String> objection = mismatch(hello).or(() -> owner.objectionTo(this, hello.key()));
+    Optional<String> objection = owner.objectionTo(this, hello.key());
+    objection.ifPresent(any -> owner.onUnadmitted(hello.epoch()));
     boolean isVisit =
         hello.epoch() > 0
-            && mismatch(hello).isEmpty()
             && (purpose.isPresent() || objection.isPresent() && hello.epoch() != owner.epoch());
     if (objection.isPresent() && !isVisit) {
       refuse(objection.get());

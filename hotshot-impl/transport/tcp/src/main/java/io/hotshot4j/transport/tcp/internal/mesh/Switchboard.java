@@ -60,7 +60,9 @@ final class Switchboard implements Link.Owner {
   private Set<Topic> topics;
   private long dialedRevision = -1;
 
-  /** Whether every address that this node knows has answered. Any thread may read it. */
+  private long claimedEpoch;
+
+  /** Whether all known addresses have answered, and no refused peer may be ahead. Any thread. */
   volatile boolean hasReachedAll;
 
   /** Failures alternate between addresses, so only the first one since a change is reported. */
@@ -121,7 +123,7 @@ final class Switchboard implements Link.Owner {
       dialing.setMembers(addresses.toDial(roster));
     }
     dialing.run();
-    hasReachedAll = dialing.hasReachedAll();
+    hasReachedAll = dialing.hasReachedAll() && claimedEpoch <= roster.epoch();
     peers.values().forEach(peer -> addresses.tell(peer, now));
     addresses.storeIfDue(now);
     assembler.tick(now);
@@ -244,6 +246,13 @@ final class Switchboard implements Link.Owner {
   @Override
   public long epoch() {
     return roster.epoch();
+  }
+
+  /** A node of release 3 cannot show what it knows, so it may be ahead too. */
+  @Override
+  public void onUnadmitted(long epoch) {
+    claimedEpoch = Math.max(claimedEpoch, epoch == 0 ? roster.epoch() + 1 : epoch);
+    hasReachedAll &= claimedEpoch <= roster.epoch();
   }
 
   /** A visitor goes on counting as a handshake, which limits the number of visits. */

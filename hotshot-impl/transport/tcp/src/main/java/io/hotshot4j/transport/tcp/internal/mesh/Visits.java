@@ -1,6 +1,7 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
@@ -54,8 +55,11 @@ final class Visits {
 
   /** Passes a visitor's frame to the engine if it is about ends. */
   void onFrame(Link link, int type, ByteBuffer body, InboundHandler engine) {
-    if (isVisit(link) && type == Wire.DATA && isAboutEnds(body)) {
-      var unused = engine.onFrame(link.peer(), body);
+    if (isVisit(link)
+        && type == Wire.DATA
+        && isAboutEnds(body)
+        && engine.onFrame(link.peer(), body) != Admission.ACCEPTED) {
+      link.refuse("it has sent more than the engine accepts");
     }
   }
 
