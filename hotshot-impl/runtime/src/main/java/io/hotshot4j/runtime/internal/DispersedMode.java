@@ -11,7 +11,6 @@ import io.hotshot4j.runtime.internal.apply.Execution;
 import io.hotshot4j.runtime.internal.apply.HeadersFirst;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.custody.Wanted;
 import io.hotshot4j.runtime.internal.disperse.Retrieval;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
@@ -63,11 +62,7 @@ final class DispersedMode {
           EpochParts current = node.epochs.current();
           lane.execute(() -> send(current, view, payload));
         };
-    if (!node.components.options().retrieval()) {
-      Execution headers =
-          new HeadersFirst(application, none -> {}, late::onRetrieved, applicationLane);
-      return new AvailabilityMode(headers, sender, Wanted.NOTHING, () -> {});
-    }
+    boolean retrieves = node.components.options().retrieval();
     Retrieval retrieval =
         new Retrieval(
             node.epochs,
@@ -77,7 +72,7 @@ final class DispersedMode {
             custody -> CommitmentCheck.of(application, node.components.genesis(), custody),
             node.scheduling,
             this::onRestored,
-            this::askForMissing,
+            retrieves ? this::askForMissing : unused -> {},
             node.onFailure);
     node.closers.add(retrieval::close);
     BiConsumer<Block, Payload> applied =
@@ -85,7 +80,8 @@ final class DispersedMode {
           late.onRetrieved(block, payload);
           retrieval.delivered(block.height());
         };
-    Execution execution = new HeadersFirst(application, retrieval::want, applied, applicationLane);
+    Execution execution =
+        new HeadersFirst(application, retrieval::want, retrieves, applied, applicationLane);
     return new AvailabilityMode(execution, sender, retrieval, retrieval::start);
   }
 

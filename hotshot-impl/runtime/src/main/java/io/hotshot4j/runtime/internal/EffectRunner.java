@@ -188,6 +188,10 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
     decisions.store(effect);
     if (effect.block().header().transactionCount() == 0) {
       forwarder.onEmptyBlock(effect.block().view());
+    } else if (memory.custody().isDispersed()) {
+      memory
+          .find(effect.block().header())
+          .ifPresent(payload -> application.onPayload(effect.block(), payload));
     }
   }
 

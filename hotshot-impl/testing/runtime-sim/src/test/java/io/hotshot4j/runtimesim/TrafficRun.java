@@ -36,8 +36,8 @@ final class TrafficRun {
   private final Map<String, Accepted> accepted = new LinkedHashMap<>();
   private int submitted;
 
-  /** A transaction that a node accepted while {@code ahead} others were undecided. */
-  private record Accepted(int node, long view, long millis, int ahead) {}
+  /** A transaction that a node accepted when so many others were decided. */
+  private record Accepted(int node, long view, long millis, int decided) {}
 
   /** The number of transactions and of repetitions, and the longest waits. */
   record Result(int transactions, int duplicates, long views, long millis) {}
@@ -72,7 +72,8 @@ final class TrafficRun {
       network.machine(node).start();
     }
     network.require(
-        "the start", () -> IntStream.range(0, nodes).allMatch(i -> network.machine(i).node != null));
+        "the start",
+        () -> IntStream.range(0, nodes).allMatch(i -> network.machine(i).node != null));
     network.decide(plan.witness());
     network.run(Duration.ofSeconds(3));
     for (int member : plan.faulty()) {
@@ -101,8 +102,8 @@ final class TrafficRun {
     long view = network.node(plan.witness()).status().view().value();
     var result = network.node(node).submit(Transaction.ofUtf8(text)).toCompletableFuture().join();
     if (result == SubmitResult.ACCEPTED) {
-      int ahead = accepted.size() + 1 - ledger.transactions.size();
-      accepted.put(text, new Accepted(node, view, network.millis(), ahead));
+      int decided = ledger.transactions.size() - 1; // One was decided during the start.
+      accepted.put(text, new Accepted(node, view, network.millis(), decided));
     }
     return result == SubmitResult.ACCEPTED;
   }
@@ -165,12 +166,22 @@ final class TrafficRun {
     return plan.faulty().contains(network.leader(view));
   }
 
-  /** Each full block of older transactions may cost another round. */
+  /**
+   * Counts the transactions that may be ahead of one in a leader's pool, which it reaches within a
+   * round. An observer that floods exceeds the limits on forwards, so that all others may go first.
+   */
+  private long ahead(Accepted since) {
+    boolean exceedsLimits = plan.flood() && since.node() >= plan.members();
+    long lastView = exceedsLimits ? Long.MAX_VALUE : since.view() + plan.members();
+    return accepted.values().stream().filter(each -> each.view() <= lastView).count()
+        - since.decided();
+  }
+
+  /** Each full block of transactions that are ahead may cost another round. */
   private void checkWait(Accepted since, long view, long millis) {
-    long rounds = ROUNDS + since.ahead() / network.genesis.maxTransactions();
+    long rounds = ROUNDS + ahead(since) / network.genesis.maxTransactions();
     require(
-        view - since.view() <= rounds * plan.members(),
-        since + " is decided only in view " + view);
+        view - since.view() <= rounds * plan.members(), since + " is decided only in view " + view);
     long faultyViewMillis = plan.members() <= 16 ? 3_000 : 2_000;
     long allowed =
         LongStream.rangeClosed(since.view(), view + 1)

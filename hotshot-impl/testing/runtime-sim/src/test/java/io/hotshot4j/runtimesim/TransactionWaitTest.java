@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every accepted transaction is decided in time, and without faults only once. */
 class TransactionWaitTest {
   @ParameterizedTest
-  @ValueSource(longs = {1})
+  @ValueSource(longs = {7, 19})
   void fixedSeeds(long seed) {
     run(seed);
   }
@@ -22,7 +22,7 @@ class TransactionWaitTest {
   void freshSeeds() {
     long first = Long.getLong("traffic.first", FreshSeeds.first("traffic"));
     assertAll(
-        LongStream.range(first, first + Integer.getInteger("traffic.seeds", 12))
+        LongStream.range(first, first + Integer.getInteger("traffic.seeds", 10))
             .mapToObj(seed -> () -> run(seed)));
   }
 

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Calls the application, one call at a time, and turns its answers into inputs. */
 public final class ApplicationLane {
@@ -38,6 +39,8 @@ public final class ApplicationLane {
   private final EpochRules epochs;
   private volatile NetworkTime time;
   private final PoolRecheck recheck;
+  private final PayloadMemory memory;
+  private final boolean dispersed;
 
   // On the lane only.
   private final States states;
@@ -59,6 +62,8 @@ public final class ApplicationLane {
       Consumer<Input> replica) {
     Genesis genesis = membership.genesis();
     this.epochs = epochs;
+    this.memory = memory;
+    this.dispersed = genesis.availability().isDispersed();
     this.context = context;
     this.lane = context.lane();
     this.scheduling = scheduling;
@@ -192,13 +197,28 @@ public final class ApplicationLane {
                 .formatted(block.header().stateCommitment(), accepted.state().commitment()));
         return false;
       }
-      pool.onAccepted(block, effective.apply(payload));
+      Payload held = dispersed ? held(block, payload) : payload;
+      pool.onAccepted(block, held == null ? null : effective.apply(held));
       replica.accept(new Input.Validated(block.commitment(), true));
       states.accepted(block, accepted.state()); // Last: it runs the calls that wait for the state.
       return true;
     }
     reject(block, ((Verdict.Rejected) verdict).reason());
     return false;
+  }
+
+  /** Returns the payload of a dispersed block, which may have arrived during the validation. */
+  private @Nullable Payload held(Block block, Payload validated) {
+    return validated.encoded().isEmpty() ? memory.find(block.header()).orElse(null) : validated;
+  }
+
+  /** The payload of an undecided block has arrived, perhaps after its validation. Any thread. */
+  public void onPayload(Block block, Payload payload) {
+    lane.execute(
+        () -> {
+          pool.onPayload(block, effective.apply(payload));
+          context.poolChanged().run();
+        });
   }
 
   private void reject(Block block, String reason) {
@@ -260,6 +280,9 @@ public final class ApplicationLane {
         () -> {
           for (FinalBlock each : blocks) {
             states.decided(each.block());
+            if (dispersed) {
+              pool.unseen().onDecided(each.height(), each.payload().isPresent());
+            }
             settle(each.block(), each.payload().map(effective).orElse(Payload.EMPTY));
           }
           context.poolChanged().run();
@@ -277,6 +300,7 @@ public final class ApplicationLane {
   /** The application has the payload of a block that it had applied without. On the lane. */
   public void onRetrieved(Block block, Payload payload) {
     settle(block, effective.apply(payload));
+    pool.unseen().onRetrieved(block.height());
     context.receipts().onApplied(block.height());
     context.poolChanged().run();
   }
@@ -301,5 +325,8 @@ public final class ApplicationLane {
     states.applied(height);
     context.receipts().onApplied(height);
     recheck.ask();
+    if (dispersed) {
+      pool.neededPayloads(height).forEach(execution::retrieve);
+    }
   }
 }

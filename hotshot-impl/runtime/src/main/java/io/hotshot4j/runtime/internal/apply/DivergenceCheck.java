@@ -122,6 +122,11 @@ public final class DivergenceCheck implements Execution {
     return execution.complete(block, payload);
   }
 
+  @Override
+  public void retrieve(BlockHeight height) {
+    execution.retrieve(height);
+  }
+
   /** The log has the parent after a start or a snapshot, unless it is pruned or unreadable. */
   private Optional<States.State> parentOf(Block block) {
     return last != null && last.block().commitment().equals(block.leaf().parent())

@@ -25,6 +25,9 @@ public interface Execution {
    */
   CompletionStage<Void> apply(FinalBlock block, BlockHeight decided);
 
+  /** Requests the payload of a block that was applied without, even if retrieval is off. */
+  default void retrieve(BlockHeight height) {}
+
   /** Hands over the payload of a block that was applied without. */
   CompletionStage<Void> complete(Block block, Payload payload);
 }

@@ -16,23 +16,27 @@ import java.util.function.Consumer;
 /** Payloads are dispersed: the application gets headers, and payloads as they come. */
 public final class HeadersFirst implements Execution {
   private final DispersedApplication application;
-  private final Consumer<BlockHeight> missing;
+  private final Consumer<BlockHeight> retrieval;
+  private final boolean retrievesAll;
   private final BiConsumer<Block, Payload> onCompleted;
   private final Lane lane;
 
   /**
    * With the lane that it is called on.
    *
-   * @param missing told which blocks were applied without their payload
+   * @param retrieval fetches the payload of a block that was applied without
+   * @param retrievesAll whether every missing payload is fetched, or only those that the pool needs
    * @param onCompleted told of each payload that came later
    */
   public HeadersFirst(
       DispersedApplication application,
-      Consumer<BlockHeight> missing,
+      Consumer<BlockHeight> retrieval,
+      boolean retrievesAll,
       BiConsumer<Block, Payload> onCompleted,
       Lane lane) {
     this.application = application;
-    this.missing = missing;
+    this.retrieval = retrieval;
+    this.retrievesAll = retrievesAll;
     this.onCompleted = onCompleted;
     this.lane = lane;
   }
@@ -51,7 +55,9 @@ public final class HeadersFirst implements Execution {
           if (block.payload().isPresent()) {
             return give(block.height(), block.payload().get());
           }
-          missing.accept(block.height());
+          if (retrievesAll) {
+            retrieve(block.height());
+          }
           return CompletableFuture.completedStage(null);
         });
   }
@@ -65,6 +71,11 @@ public final class HeadersFirst implements Execution {
           onCompleted.accept(block, payload);
           return CompletableFuture.completedStage(null);
         });
+  }
+
+  @Override
+  public void retrieve(BlockHeight height) {
+    retrieval.accept(height);
   }
 
   private CompletionStage<Void> give(BlockHeight height, Payload payload) {

@@ -69,6 +69,9 @@ public final class Forwarder {
     this.nanoTime = nanoTime;
     this.repeated = repeated;
     this.proposer = self;
+    pool.setLeads(
+        membership.committee().members().stream()
+            .anyMatch(each -> each.key().toPeerId().equals(self)));
   }
 
   /** On the replica thread. */
@@ -89,6 +92,7 @@ public final class Forwarder {
   public void onEpoch(EpochParts next) {
     copies.onEpoch(next.membership());
     pool.onEpoch(next.membership(), next.custody().storesPayloads());
+    pool.setLeads(next.custody().self() >= 0);
     announced = 0;
     proposer = self;
   }

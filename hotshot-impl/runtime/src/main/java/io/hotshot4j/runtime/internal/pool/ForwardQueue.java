@@ -1,5 +1,7 @@
 package io.hotshot4j.runtime.internal.pool;
 
+import io.hotshot4j.api.PoolLimits;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
@@ -23,16 +25,33 @@ final class ForwardQueue {
   private static final int MOST_MISSES = 2;
 
   /**
-   * A network with nothing to do stops so many views above its last block of transactions. One that
-   * goes on soon comes back to the leader who was given it, and both might propose it.
+   * A node that does not get payloads with their blocks learns late what is in them. For this many
+   * views it forwards a transaction again only to the DA committee.
    */
-  private static final int VIEWS_UNTIL_IDLE = 2;
+  private static final int VIEWS_ON_THE_WAY_UNSEEN = 8;
 
-  /** After so many forwards, a member proposes a transaction even if that may duplicate it. */
-  private static final int MOST_TRUSTED_FORWARDS = 4;
+  /** A transaction is overdue after this many forwards beyond one for each member. */
+  private static final int SPARE_FORWARDS = 16;
 
+  /** The most bytes that a member outside the DA committee has with other leaders at a time. */
+  private static final int MOST_SHARED_BYTES = 4 * BUDGET_BYTES;
+
+  private final PoolLimits limits;
+  private Membership membership;
   private int viewsOnTheWay;
-  private @Nullable Proposers proposers;
+
+  /** Whether the next proposer stores payloads, and so knows what the latest blocks contain. */
+  private boolean toKeeper;
+
+  /** The number of own transactions that other nodes have too. */
+  private int shared;
+
+  private long sharedBytes;
+
+  /** Whether this node leads views without seeing payloads. */
+  private boolean leadsBlind;
+
+  private boolean overdue;
 
   /** All own transactions. */
   private final Order order = new Order();
@@ -56,52 +75,39 @@ final class ForwardQueue {
 
   private volatile boolean isWaiting;
 
-  /**
-   * Another view, perhaps with another proposer.
-   *
-   * @return transactions that count as decided from now on
-   */
-  List<Pending> onNextProposer(View next, boolean forward) {
+  ForwardQueue(PoolLimits limits, Membership membership, boolean seesPayloads) {
+    this.limits = limits;
+    this.membership = membership;
+    onEpoch(membership, seesPayloads);
+  }
+
+  /** Another view, perhaps with another proposer. */
+  void onNextProposer(View next, boolean forward) {
     if (next.equals(view) && forward == forwarding) {
-      return List.of();
+      return;
     }
     view = next;
     forwarding = forward;
+    toKeeper =
+        !membership.genesis().availability().isDispersed()
+            || membership.daCommittee().contains(membership.leader(next).index());
     begin();
-    List<Pending> decided = new ArrayList<>();
     for (Pending each = order.first(); forward && each != null && budget > 0; each = each.after) {
-      if (each.inBlocks > 0 || isOnItsWay(each, view)) {
-        continue;
-      }
-      if (proposers != null && each.forwarded && each.givenFor > lastFailed) {
-        proposers.count(each);
-        if (proposers.isEnough(each)) {
-          decided.add(each);
-          continue;
-        }
-      }
-      if (proposers == null || !proposers.include(view, each)) {
+      if (each.inBlocks == 0 && !isOnItsWay(each)) {
         add(each);
       }
     }
-    return decided;
   }
 
-  /**
-   * An epoch begins. It reuses the views above its root, whose blocks are abandoned.
-   *
-   * @param views for how many views a forwarded transaction may be in a block unseen
-   * @param counting counts the proposers of a transaction, if the node never learns what is decided
-   */
-  void onEpoch(View rootView, int views, @Nullable Proposers counting) {
-    long root = rootView.value();
-    viewsOnTheWay = views;
-    proposers = counting;
+  /** An epoch begins. It reuses the views above its root, whose blocks are abandoned. */
+  void onEpoch(Membership next, boolean seesPayloads) {
+    long root = next.root().view().value();
+    membership = next;
+    viewsOnTheWay = seesPayloads ? 1 : VIEWS_ON_THE_WAY_UNSEEN;
     view = View.GENESIS;
     lastFailed = Math.min(lastFailed, root);
     lastEmpty = Math.min(lastEmpty, root);
     for (Pending each = order.first(); each != null; each = each.after) {
-      each.proposers = 0;
       each.copiedUpTo = 0;
       each.givenFor = each.givenFor > root ? 0 : each.givenFor;
     }
@@ -123,22 +129,17 @@ final class ForwardQueue {
    * is then most likely in a block that this node has not validated or received yet, or soon will
    * be. It is forwarded again later if it is still waiting.
    */
-  boolean isOnItsWay(Pending pending, View next) {
-    int views = pending.forwarded ? viewsOnTheWay : 1;
+  private boolean isOnItsWay(Pending pending) {
+    int views = 1;
+    if (pending.forwarded && !toKeeper) {
+      views = viewsOnTheWay;
+    } else if (pending.forwarded && !pending.givenToKeeper) {
+      views = 0; // That leader may have had to leave it out.
+    }
     // A view that failed may take the blocks before with it.
     return pending.givenFor > lastFailed
         && pending.givenFor != pending.missed
-        && (pending.givenFor >= next.value() - views || pending.copiedUpTo >= next.value());
-  }
-
-  /**
-   * Whether a member that does not see payloads leaves a transaction out of its own block, because
-   * an earlier leader has probably included it. Leaders that drop it must not delay it for ever.
-   */
-  boolean isLeftToOthers(Pending pending, View own) {
-    return pending.forwarded
-        && isOnItsWay(pending, own)
-        && (proposers != null || pending.forwards < MOST_TRUSTED_FORWARDS);
+        && (pending.givenFor >= view.value() - views || pending.copiedUpTo >= view.value());
   }
 
   /**
@@ -179,25 +180,24 @@ final class ForwardQueue {
 
   /**
    * The block of a view lacks whatever was forwarded for it and is still here. That goes on at
-   * once, for the network may be idle now. Not where proposers are counted: each of them needs its
-   * time, or a transaction could be late for all.
+   * once, for the network may be idle now.
    */
   void onMissed(View made) {
-    if (proposers != null
-        || made.value() > lastForwarded
-        || view.value() - made.value() > Math.min(viewsOnTheWay, VIEWS_UNTIL_IDLE)) {
+    if (made.value() > lastForwarded || view.value() - made.value() > viewsOnTheWay) {
       return;
     }
     for (Pending each = order.first(); each != null; each = each.after) {
-      if (each.givenFor == made.value() && mayMiss(each, made) && isOnItsWay(each, view)) {
+      if (each.givenFor == made.value() && mayMiss(each, made) && isOnItsWay(each)) {
         each.missed = each.givenFor;
-        each.misses++;
+        if (each.givenToKeeper || !each.forwarded) {
+          each.misses++; // Other leaders leave out valid transactions too.
+        }
         if (forwarding && view.isAfter(made)) {
           add(each);
         }
       } else if (each.givenFor < made.value() && made.value() <= each.copiedUpTo) {
         each.copiedUpTo = 0; // This leader did not keep its copy, so the next may not have either.
-        if (forwarding && each.inBlocks == 0 && !isOnItsWay(each, view)) {
+        if (forwarding && each.inBlocks == 0 && !isOnItsWay(each)) {
           add(each);
         }
       }
@@ -231,6 +231,9 @@ final class ForwardQueue {
   /** A transaction is this node's to get decided from now on. */
   void onOwned(Pending added) {
     order.addLast(added);
+    if (added.forwards > 0) {
+      countShared(added, 1);
+    }
     if (forwarding && budget > 0 && added.inBlocks == 0) {
       add(added);
     }
@@ -239,11 +242,46 @@ final class ForwardQueue {
   /** One of those has left the pool. */
   void onRemoved(Pending removed) {
     order.remove(removed);
+    if (removed.forwards > 0) {
+      countShared(removed, -1);
+    }
+  }
+
+  private void countShared(Pending pending, int sign) {
+    shared += sign;
+    sharedBytes += sign * pending.length();
+  }
+
+  void setLeadsBlind(boolean blind) {
+    leadsBlind = blind;
+  }
+
+  /**
+   * A member that lacks payloads cannot propose what it has forwarded. So it forwards no more than
+   * a leader keeps, and proposes the rest of a backlog itself.
+   */
+  private boolean mayForward(Pending pending) {
+    return !leadsBlind
+        || pending.forwards > 0
+        || sharedBytes < MOST_SHARED_BYTES
+            && shared < ForwardQuotas.count(limits, membership.committee().size());
+  }
+
+  /** Returns whether another leader may propose one of this node's transactions. */
+  boolean hasShared() {
+    return shared > 0;
+  }
+
+  /** Returns whether a transaction has become overdue since the last call. */
+  boolean takeOverdue() {
+    boolean was = overdue;
+    overdue = false;
+    return was;
   }
 
   private void add(Pending pending) {
     int length = Payload.encodedLength(pending.transaction);
-    if (!pending.queued && (length <= budget || budget == BUDGET_BYTES)) {
+    if (!pending.queued && (length <= budget || budget == BUDGET_BYTES) && mayForward(pending)) {
       pending.queued = true;
       waiting.add(pending);
       budget -= length;
@@ -262,15 +300,19 @@ final class ForwardQueue {
    * @param inVain told what a proposer has had before
    */
   List<Transaction> take(Consumer<Pending> inVain) {
+    int enough = membership.committee().size() + SPARE_FORWARDS;
     List<Transaction> taken = new ArrayList<>(waiting.size());
     for (Pending each : waiting) {
-      if (!each.removed && each.inBlocks == 0) {
+      if (!each.removed && each.inBlocks == 0 && mayForward(each)) {
         if (each.givenFor > 0) {
           inVain.accept(each);
         }
-        if (each.givenFor != view.value() && each.forwards < MOST_TRUSTED_FORWARDS) {
-          each.forwards++;
+        if (each.forwards == 0) {
+          countShared(each, 1);
         }
+        each.forwards = Math.min(each.forwards + 1, enough);
+        overdue |= each.forwards == enough;
+        each.givenToKeeper = toKeeper;
         each.givenFor = view.value();
         each.forwarded = true;
         lastForwarded = Math.max(lastForwarded, each.givenFor);

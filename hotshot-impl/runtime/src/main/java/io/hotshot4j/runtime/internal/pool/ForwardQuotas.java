@@ -33,8 +33,13 @@ final class ForwardQuotas {
   }
 
   private Quota part(int memberCount) {
-    int count = Math.max(LEAST_COUNT, limits.transactions() / 4 / (memberCount + 1));
-    return new Quota(count, Math.max(LEAST_BYTES, limits.bytes() / 4 / (memberCount + 1)), true);
+    long bytes = Math.max(LEAST_BYTES, limits.bytes() / 4 / (memberCount + 1));
+    return new Quota(count(limits, memberCount), bytes, true);
+  }
+
+  /** Returns the number of transactions in one part. */
+  static int count(PoolLimits limits, int memberCount) {
+    return Math.max(LEAST_COUNT, limits.transactions() / 4 / (memberCount + 1));
   }
 
   Quota of(PeerId peer) {

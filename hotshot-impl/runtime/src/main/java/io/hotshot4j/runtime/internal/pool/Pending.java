@@ -31,11 +31,11 @@ final class Pending {
   /** How many such views there were. */
   byte misses;
 
-  /** For how many different views it was forwarded, up to a limit. */
-  byte forwards;
+  /** Whether it was last forwarded to a member that stores payloads. */
+  boolean givenToKeeper;
 
-  /** Who has had it to propose, as far as that matters: see {@link Proposers}. */
-  long proposers;
+  /** How often it was forwarded by this node or to it. If never, no other leader has it. */
+  int forwards;
 
   /** Neighbours in the order of forwarding: see {@link Order}. */
   @Nullable Pending before;

@@ -4,6 +4,7 @@ import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.TransactionRefusedException;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
@@ -17,11 +18,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,18 +38,12 @@ public final class TransactionPool {
   /** Most transactions in one forwarding message. */
   public static final int MAX_FORWARDED = ForwardQueue.BUDGET_BYTES / 4;
 
-  /**
-   * A node that does not get payloads with their blocks learns late what is in them: views for
-   * which it trusts that what it forwarded is.
-   */
-  private static final int VIEWS_ON_THE_WAY_UNSEEN = 8;
-
   private static final int RECENT_PER_TRANSACTION = 2;
 
   private final int maxLength;
   private final ToLongFunction<Transaction> senders;
   private final Function<Transaction, Optional<String>> objections;
-  private final boolean learnsPayloads;
+  private final UnseenPayloads unseen;
 
   // All guarded by this.
   private final LinkedHashMap<Hash, Pending> pending = new LinkedHashMap<>();
@@ -73,7 +68,7 @@ public final class TransactionPool {
    * @param senders whose transaction one of this node's clients is, 0 for nobody in particular
    * @param objections why the application does not want a transaction, if so
    * @param seesPayloads whether this node has the payloads of undecided blocks
-   * @param learnsPayloads whether this node gets the payloads of decided blocks, late perhaps
+   * @param learnsPayloads whether this node retrieves the payloads of all decided blocks
    */
   public TransactionPool(
       PoolLimits limits,
@@ -85,12 +80,12 @@ public final class TransactionPool {
       boolean learnsPayloads) {
     this.objections = objections;
     this.senders = senders;
-    this.learnsPayloads = learnsPayloads;
+    unseen = new UnseenPayloads(learnsPayloads);
     maxLength = Math.min(limits.transactionBytes(), genesis.maxBlockBytes() - 8);
     recent = new RecentHashes(RECENT_PER_TRANSACTION * Math.max(limits.transactions(), 10_000));
     own = new Quota(limits.transactions(), limits.bytes(), false);
-    forwards = new ForwardQueue();
-    onEpoch(Membership.of(genesis), seesPayloads);
+    forwards = new ForwardQueue(limits, Membership.of(genesis), seesPayloads);
+    this.seesPayloads = seesPayloads;
     forwarding = new ForwardQuotas(limits, memberPeers);
   }
 
@@ -102,10 +97,12 @@ public final class TransactionPool {
   /** Forwards to the leaders of an epoch, in which this node does or does not receive payloads. */
   public synchronized void onEpoch(Membership membership, boolean sees) {
     seesPayloads = sees;
-    forwards.onEpoch(
-        membership.root().view(),
-        sees ? 1 : VIEWS_ON_THE_WAY_UNSEEN,
-        sees || learnsPayloads ? null : new Proposers(membership));
+    forwards.onEpoch(membership, sees);
+  }
+
+  /** Records whether this node leads views of the current epoch. */
+  public synchronized void setLeads(boolean leads) {
+    forwards.setLeadsBlind(leads && !seesPayloads);
   }
 
   /**
@@ -208,7 +205,8 @@ public final class TransactionPool {
             remove(oldest);
           }
         }
-        add(transaction.detached(), quota, sender); // Its frame may be far longer than it.
+        // Detached, because its frame may be far longer than it.
+        add(transaction.detached(), quota, sender).forwards = 1;
       }
     }
   }
@@ -241,12 +239,16 @@ public final class TransactionPool {
   }
 
   /**
-   * For a block of a view on top of a leaf: the oldest that fit and are not in the undecided chain
-   * below, as far as this node knows.
+   * For a block of a view on top of a leaf: the oldest that fit and are not in the chain below. A
+   * leader that lacks a payload of that chain selects only those that no other leader can have had.
    */
   public synchronized List<Transaction> select(
       View view, Hash parent, int maxCount, int maxPayloadBytes) {
     List<UndecidedChain.Node> ancestors = undecided.ancestors(parent);
+    boolean takesShared = unseen.allowsShared(UndecidedChain.areSeen(ancestors), seesPayloads);
+    if (!takesShared && !seesPayloads && !unseen.isRetrieving()) {
+      dropForwarded(); // This node would never find out whether they are decided.
+    }
     List<Transaction> selected = new ArrayList<>(Math.min(maxCount, proposable));
     int room = maxPayloadBytes - 4;
     for (Pending each : pending.values()) {
@@ -255,7 +257,7 @@ public final class TransactionPool {
       }
       int length = Payload.encodedLength(each.transaction);
       if (length <= room
-          && (seesPayloads || !forwards.isLeftToOthers(each, view))
+          && (takesShared || each.forwards == 0)
           && !UndecidedChain.isIn(ancestors, each)) {
         forwards.onSelected(each, view);
         selected.add(each.transaction);
@@ -275,7 +277,7 @@ public final class TransactionPool {
       Set<Hash> used = new HashSet<>();
       built.transactions().forEach(transaction -> used.add(transaction.hash()));
       doubt(selected, used);
-      passOver(skipped(selected, used), used.isEmpty());
+      passOver(Drafts.skipped(selected, used), used.isEmpty());
     }
   }
 
@@ -318,21 +320,6 @@ public final class TransactionPool {
     return true;
   }
 
-  /** What comes after the last one taken was not passed over, but found no room. */
-  private static List<Hash> skipped(List<Transaction> selected, Set<Hash> used) {
-    List<Hash> sinceLast = new ArrayList<>();
-    List<Hash> skipped = new ArrayList<>();
-    for (Transaction each : selected) {
-      if (used.contains(each.hash())) {
-        skipped.addAll(sinceLast);
-        sinceLast.clear();
-      } else {
-        sinceLast.add(each.hash());
-      }
-    }
-    return sinceLast.size() == selected.size() ? sinceLast : skipped;
-  }
-
   private synchronized void passOver(List<Hash> transactions, boolean inVain) {
     for (Hash each : transactions) {
       Pending known = pending.remove(each);
@@ -354,11 +341,19 @@ public final class TransactionPool {
     }
   }
 
-  /** An undecided block is known that may be extended. */
-  public synchronized void onAccepted(Block block, Payload payload) {
-    UndecidedChain.Node node = undecided.add(block, payload.transactions());
-    if (node != null) {
-      for (Transaction transaction : payload.transactions()) {
+  /** An undecided block is known that may be extended; its payload is null if it is not held. */
+  public synchronized void onAccepted(Block block, @Nullable Payload payload) {
+    count(undecided.add(block, payload == null ? null : payload.transactions()));
+  }
+
+  /** The payload of an undecided block has arrived, perhaps after the block was accepted. */
+  public synchronized void onPayload(Block block, Payload payload) {
+    count(undecided.complete(block, payload.transactions()));
+  }
+
+  private void count(UndecidedChain.@Nullable Node node) {
+    if (node != null && node.counted) {
+      for (Transaction transaction : node.transactions) {
         Pending known = pending.get(transaction.hash());
         if (known != null) {
           node.pooled.add(known);
@@ -378,7 +373,7 @@ public final class TransactionPool {
       passedOver.values().forEach(this::forgive);
     }
     recent.addAll(decided.transactions());
-    for (Pending known : pooled(decided.transactions(), over)) {
+    for (Pending known : UndecidedChain.pooled(decided.transactions(), over, pending)) {
       if (!known.removed) {
         remove(known);
       }
@@ -390,15 +385,15 @@ public final class TransactionPool {
     publishCount();
   }
 
-  /** Those of a payload that are here. The block it was accepted with knows them already. */
-  @SuppressWarnings("ReferenceEquality")
-  private List<Pending> pooled(List<Transaction> payload, List<UndecidedChain.Node> blocks) {
-    for (UndecidedChain.Node block : blocks) {
-      if (block.counted && block.transactions == payload) {
-        return block.pooled;
-      }
-    }
-    return payload.stream().map(each -> pending.get(each.hash())).filter(Objects::nonNull).toList();
+  /** Returns what the pool knows of the payloads of decided blocks. */
+  public UnseenPayloads unseen() {
+    return unseen;
+  }
+
+  /** Returns the applied blocks whose payloads this pool needs although retrieval is off. */
+  public synchronized List<BlockHeight> neededPayloads(BlockHeight applied) {
+    boolean needsAll = seesPayloads && !pending.isEmpty();
+    return unseen.request(applied, forwards.hasShared(), needsAll, forwards.takeOverdue());
   }
 
   /** Drops forwarded transactions, which blocks that this node has skipped may contain. */
@@ -466,7 +461,7 @@ public final class TransactionPool {
 
   /** From now on new submissions go to another proposer, or to none. */
   public synchronized void onNextProposer(View view, boolean forward) {
-    forwards.onNextProposer(view, forward).forEach(this::remove);
+    forwards.onNextProposer(view, forward);
   }
 
   /** The block of a view has no transactions. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Which transactions are in which undecided block. Not thread-safe. */
@@ -31,9 +32,13 @@ final class UndecidedChain {
     /** Whether its transactions are taken for dealt with. */
     boolean counted = true;
 
-    Node(Block block, List<Transaction> transactions) {
+    /** Whether its transactions are known. If not, the list is empty. */
+    final boolean seen;
+
+    Node(Block block, @Nullable List<Transaction> transactions) {
       this.block = block;
-      this.transactions = transactions;
+      this.seen = transactions != null;
+      this.transactions = transactions == null ? List.of() : transactions;
     }
 
     /** Copies of one that is evicted and forwarded again and again must not pile up. */
@@ -57,8 +62,8 @@ final class UndecidedChain {
     }
   }
 
-  /** Adds a block; null if it is known or there is no room. */
-  @Nullable Node add(Block block, List<Transaction> transactions) {
+  /** Adds a block, whose transactions may be unknown; null if it is known or there is no room. */
+  @Nullable Node add(Block block, @Nullable List<Transaction> transactions) {
     if (nodes.size() >= MAX_BLOCKS) {
       return null;
     }
@@ -66,15 +71,37 @@ final class UndecidedChain {
     return nodes.putIfAbsent(block.commitment(), node) == null ? node : null;
   }
 
-  /** The blocks with transactions from a leaf downwards. */
+  /** Records the transactions of a block that was added without; null if there is no such block. */
+  @Nullable Node complete(Block block, List<Transaction> transactions) {
+    Node unseen = nodes.get(block.commitment());
+    if (unseen == null || unseen.seen) {
+      return null;
+    }
+    Node node = new Node(block, transactions);
+    node.counted = unseen.counted;
+    nodes.put(block.commitment(), node);
+    return node;
+  }
+
+  /** The blocks with transactions, known or not, from a leaf downwards. */
   List<Node> ancestors(Hash leaf) {
     List<Node> path = new ArrayList<>();
     for (Node node = nodes.get(leaf); node != null; node = nodes.get(node.block.leaf().parent())) {
-      if (!node.transactions.isEmpty()) {
+      if (!node.transactions.isEmpty() || !node.seen) {
         path.add(node);
       }
     }
     return path;
+  }
+
+  /** Returns whether the transactions of all these blocks are known. */
+  static boolean areSeen(List<Node> blocks) {
+    for (Node block : blocks) {
+      if (!block.seen) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whether one of these blocks contains a transaction. */
@@ -97,6 +124,18 @@ final class UndecidedChain {
       }
     }
     return count;
+  }
+
+  /** Returns the pooled transactions of a payload. A block that had it knows them already. */
+  @SuppressWarnings("ReferenceEquality")
+  static List<Pending> pooled(
+      List<Transaction> payload, List<Node> blocks, Map<Hash, Pending> pool) {
+    for (Node block : blocks) {
+      if (block.counted && block.transactions == payload) {
+        return block.pooled;
+      }
+    }
+    return payload.stream().map(each -> pool.get(each.hash())).filter(Objects::nonNull).toList();
   }
 
   /** The blocks of a view. */

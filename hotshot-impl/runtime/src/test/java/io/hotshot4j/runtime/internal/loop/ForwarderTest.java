@@ -22,8 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ForwarderTest {
   private static final PeerId SELF = PeerId.of(new byte[] {0});
@@ -32,7 +30,7 @@ class ForwarderTest {
   private static final Genesis GENESIS =
       Genesis.of(Committee.ofEqualStake(List.of(new PublicKey(Bytes.ofUtf8("only")))));
 
-  private final TransactionPool pool = pool(true);
+  private final TransactionPool pool = pool();
   private final Timers timers = new Timers();
   private final List<String> sent = new ArrayList<>();
   private final List<Input> told = new ArrayList<>();
@@ -49,14 +47,14 @@ class ForwarderTest {
           () -> now,
           () -> repeats++);
 
-  private static TransactionPool pool(boolean seesPayloads) {
+  private static TransactionPool pool() {
     return new TransactionPool(
         new PoolLimits(1_000, 1_000_000, 1_000),
         GENESIS,
         List.of(NEXT, OTHER),
         transaction -> 0,
         any -> Optional.empty(),
-        seesPayloads,
+        true,
         true);
   }
 
@@ -224,21 +222,5 @@ class ForwarderTest {
       forwarder.onEmptyBlock(new View(view));
     }
     assertEquals(List.of(forward(NEXT, 1), forward(OTHER, 1), forward(NEXT, 1)), sent);
-  }
-
-  /** The leader that was given it may lead view 5 without having seen the payload of view 4. */
-  @ParameterizedTest
-  @CsvSource({"3, true", "4, false"})
-  void whoGetsPayloadsLateForwardsWhatTheyLack(int open, boolean atOnce) {
-    TransactionPool late = pool(false);
-    late.onNextProposer(new View(1), true);
-    late.submit(tx(1));
-    late.submit(tx(2));
-    assertEquals(List.of(tx(1), tx(2)), late.takeForwards());
-    late.onNextProposer(new View(open), true);
-    late.onDecided(new View(1), Payload.EMPTY);
-    assertEquals(List.of(), late.takeForwards(), "the payload has not come");
-    late.onDecided(new View(1), Payload.of(List.of(tx(1))));
-    assertEquals(atOnce ? List.of(tx(2)) : List.of(), late.takeForwards());
   }
 }

@@ -19,8 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** An observer's only way to get a transaction decided is to give it to a proposer. */
 class ForwardingTurnsTest {
-  private static final int VIEWS_BETWEEN = 9;
-
   private static Genesis genesis(int members) {
     return Genesis.of(
         Committee.ofEqualStake(
@@ -29,15 +27,15 @@ class ForwardingTurnsTest {
                 .toList()));
   }
 
-  private static TransactionPool observer(int members, boolean seesPayloads) {
+  private static TransactionPool observer() {
     return new TransactionPool(
         PoolLimits.defaults(),
-        genesis(members),
+        genesis(4),
         List.of(),
         each -> 0,
         each -> Optional.empty(),
-        seesPayloads,
-        seesPayloads);
+        true,
+        true);
   }
 
   /** Longer than what is forwarded in a view. */
@@ -53,7 +51,7 @@ class ForwardingTurnsTest {
   /** The members may have decided them so long ago that only they remember. */
   @Test
   void whatNoProposerTakesKeepsNothingElseFromItsTurn() {
-    TransactionPool pool = observer(4, true);
+    TransactionPool pool = observer();
     IntStream.range(0, 5).forEach(i -> pool.submit(large(i)));
     for (int view = 1; view <= 20; view++) {
       forwarded(pool, view);
@@ -70,7 +68,7 @@ class ForwardingTurnsTest {
 
   @Test
   void whatIsNewDoesNotKeepWhatWasLostFromItsTurn() {
-    TransactionPool pool = observer(4, true);
+    TransactionPool pool = observer();
     pool.submit(large(0));
     assertEquals(List.of(large(0)), forwarded(pool, 1));
     int view = 2;
@@ -86,7 +84,7 @@ class ForwardingTurnsTest {
 
   @Test
   void whatIsRepeatedAndMissedGoesOnceAndTakesItsRoomOnce() {
-    TransactionPool pool = observer(4, true);
+    TransactionPool pool = observer();
     Transaction first = Transaction.ofUtf8("1".repeat(ForwardQueue.BUDGET_BYTES / 3));
     Transaction second = Transaction.ofUtf8("2".repeat(ForwardQueue.BUDGET_BYTES / 2));
     pool.submit(first);
@@ -100,7 +98,7 @@ class ForwardingTurnsTest {
 
   @Test
   void anOwnEmptyBlockPassesATransactionOnAtOnceButOnlyThreeTimes() {
-    TransactionPool pool = observer(4, true);
+    TransactionPool pool = observer();
     List<Transaction> one = List.of(Transaction.ofUtf8("one"));
     pool.submit(one.get(0));
     for (int turn = 1; turn <= 4; turn++) {
@@ -114,50 +112,10 @@ class ForwardingTurnsTest {
 
   @Test
   void whatWasNotSentInItsViewWaitsInTheNext() {
-    TransactionPool pool = observer(4, true);
+    TransactionPool pool = observer();
     Transaction one = Transaction.ofUtf8("one");
     pool.submit(one);
     pool.onNextProposer(new View(1), true);
     assertEquals(List.of(one), forwarded(pool, 2));
-  }
-
-  /** More than a third of the members had it, each while its view did not fail. */
-  @Test
-  void whoNeverLearnsWhatIsInBlocksLetsGoOnceAnHonestProposerHadIt() {
-    TransactionPool pool = observer(7, false);
-    pool.submit(Transaction.ofUtf8("one"));
-    int view = 1;
-    for (int proposers = 0; proposers < 3; proposers++) {
-      assertEquals(1, forwarded(pool, view).size(), "view " + view);
-      view += VIEWS_BETWEEN;
-    }
-    assertEquals(List.of(), forwarded(pool, view));
-    assertEquals(0, pool.size());
-  }
-
-  @Test
-  void aProposerWhoseViewFailsDoesNotCount() {
-    TransactionPool pool = observer(7, false);
-    pool.submit(Transaction.ofUtf8("one"));
-    for (int view = 1; view < 20; view++) {
-      assertEquals(1, forwarded(pool, view).size(), "view " + view);
-      pool.onViewFailed(new View(view));
-    }
-    assertEquals(1, pool.size());
-  }
-
-  /** Nine views later the same one of nine leads again: another one has to get it. */
-  @Test
-  void theSameProposerDoesNotCountTwice() {
-    TransactionPool pool = observer(VIEWS_BETWEEN, false);
-    pool.submit(Transaction.ofUtf8("one"));
-    List<Integer> leaders = new ArrayList<>();
-    for (int view = 1; pool.size() > 0; view++) {
-      if (!forwarded(pool, view).isEmpty()) {
-        leaders.add(view % VIEWS_BETWEEN);
-      }
-    }
-    assertEquals(4, leaders.stream().distinct().count());
-    assertEquals(4, leaders.size());
   }
 }

@@ -363,52 +363,6 @@ class TransactionPoolTest {
     assertFalse(pool.hasForwards());
   }
 
-  private static TransactionPool blindAfterForwarding(Transaction transaction) {
-    TransactionPool blind =
-        new TransactionPool(
-            PoolLimits.defaults(),
-            GENESIS,
-            List.of(PEER),
-            each -> 0,
-            any -> Optional.empty(),
-            false,
-            true);
-    blind.submit(transaction);
-    blind.onNextProposer(new View(1), true);
-    assertEquals(List.of(transaction), blind.takeForwards());
-    return blind;
-  }
-
-  /** Where payloads are dispersed: else one transaction would be in the block of every leader. */
-  @Test
-  void whoDoesNotSeePayloadsTrustsForAWhileThatTheProposerUsedWhatItWasGiven() {
-    TransactionPool blind = blindAfterForwarding(tx(1));
-    for (int view = 2; view < 10; view++) {
-      blind.onNextProposer(new View(view), true);
-      assertFalse(blind.hasForwards(), "view " + view);
-      assertEquals(List.of(), blind.select(new View(view), ROOT, 10, 100_000), "view " + view);
-    }
-    blind.onNextProposer(new View(10), true);
-    assertEquals(List.of(tx(1)), blind.takeForwards());
-    assertEquals(List.of(), blind.select(new View(11), ROOT, 10, 100_000));
-    blind.onViewFailed(new View(11));
-    assertEquals(List.of(tx(1)), blind.select(new View(12), ROOT, 10, 100_000));
-    assertEquals(
-        List.of(tx(1)),
-        blind.select(new View(13), ROOT, 10, 100_000),
-        "what is in an own block is in the chain or not in it");
-  }
-
-  /** An idle view may be led by this node: then there is nobody to forward it to again. */
-  @Test
-  void whoDoesNotSeePayloadsTrustsForASecondAtMost() {
-    TransactionPool blind = blindAfterForwarding(tx(1));
-    blind.onNextProposer(new View(2), false);
-    assertEquals(List.of(), blind.select(new View(2), ROOT, 10, 100_000));
-    blind.repeatForwards();
-    assertEquals(List.of(tx(1)), blind.select(new View(2), ROOT, 10, 100_000));
-  }
-
   /** R-01, T-12: a million transactions, of which as many are kept as are allowed. */
   @Test
   void aBacklogOfAMillionStaysWithinItsBounds() {

@@ -1,0 +1,27 @@
+package io.hotshot4j.runtime.internal.pool;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Compares the transactions that an application was offered with those that it used. */
+final class Drafts {
+  private Drafts() {}
+
+  /** Returns those that it skipped. Those after the last one that it used just did not fit. */
+  static List<Hash> skipped(List<Transaction> selected, Set<Hash> used) {
+    List<Hash> sinceLast = new ArrayList<>();
+    List<Hash> skipped = new ArrayList<>();
+    for (Transaction each : selected) {
+      if (used.contains(each.hash())) {
+        skipped.addAll(sinceLast);
+        sinceLast.clear();
+      } else {
+        sinceLast.add(each.hash());
+      }
+    }
+    return sinceLast.size() == selected.size() ? sinceLast : skipped;
+  }
+}
