@@ -37,6 +37,8 @@ public final class Versions {
   /** Whether an unfinished restore may have left records above those of the state. */
   private boolean mayHaveLeftovers = true;
 
+  private boolean restoring;
+
   /** Keeps a version readable until it is closed. Any thread. */
   public final class Pin implements AutoCloseable {
     private final Head pinned = head;
@@ -145,6 +147,7 @@ public final class Versions {
   /** Writes a snapshot beside the current state, and switches to it once it is complete. */
   public void restore(Block at, SnapshotChunks chunks) throws IOException, DecodeException {
     Staging staging = new Staging(at.header().stateCommitment(), head.nextId());
+    restoring = true;
     try {
       while (!staging.fill(chunks)) {
         Head same = head.next(current(), head.nextId(), head.firstStale(), head.nextStale());
@@ -153,6 +156,7 @@ public final class Versions {
       Version restored = Version.after(at, new Trie(nodes, staging.root()));
       publish(restored, staging.nextId(), staging.take(), everything());
     } finally {
+      restoring = false;
       mayHaveLeftovers = true;
     }
   }
@@ -197,11 +201,24 @@ public final class Versions {
           new StateBackend.Update(
               stored, encoded, version.height(), version.trie().commitment(), removed, added));
     } catch (IOException e) {
-      throw new BackendException("cannot write to " + backend + ": " + e.getMessage(), e);
+      // The node keeps running after a failed restore, so it must know what the backend holds.
+      if (!restoring || !isStored(encoded, e)) {
+        throw new BackendException("cannot write to " + backend + ": " + e.getMessage(), e);
+      }
     }
     mayHaveLeftovers = false;
     stored = Optional.of(encoded);
     head = next;
+  }
+
+  /** Returns whether a write that reported a failure took effect nevertheless. */
+  private boolean isStored(Bytes encoded, IOException failure) {
+    try {
+      return backend.head().equals(Optional.of(encoded));
+    } catch (IOException e) {
+      failure.addSuppressed(new IOException("cannot read the head either", e));
+      return false;
+    }
   }
 
   /**
