@@ -17,7 +17,7 @@ import java.time.Duration;
  * @param maxSnapshotBytes the size limit for snapshots taken or restored from a peer; the heap must
  *     be able to hold a few snapshots of this size. It does not apply to streamed snapshots
  * @param retrieval whether to fetch missing payloads of decided blocks from peers, if payloads are
- *     dispersed
+ *     dispersed. If not, the node fetches only those that may contain its pending transactions
  */
 public record NodeOptions(
     StartMode startMode,

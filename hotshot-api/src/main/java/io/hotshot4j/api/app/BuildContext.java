@@ -14,7 +14,8 @@ import java.util.List;
  * @param parent the block to extend
  * @param parentState the state after the parent
  * @param pending pending transactions that fit in one block, oldest first
- * @param maxTransactions the maximum number of transactions in a block
+ * @param maxTransactions the maximum number of transactions in this block; 0 if it must be empty
+ *     because the data availability committee may have no quorum
  * @param maxPayloadBytes the maximum size of the encoded payload
  * @param timeLeft the time available for building, measured from the call
  */
