@@ -134,9 +134,9 @@ class StalledTest {
     App app = apps.get(0);
     app.hanging = "build";
     network.require("a build", () -> !app.held.isEmpty());
-    app.hanging = "";
     await(0, Reason.STALLED, "build", MINUTE);
 
+    app.hanging = "";
     IntStream.range(0, 8).forEach(any -> decide(1));
     await(0, Reason.READY, "", MINUTE);
   }
