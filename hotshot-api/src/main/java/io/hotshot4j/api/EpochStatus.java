@@ -18,10 +18,17 @@ public interface EpochStatus {
 
   /**
    * Returns whether the network no longer needs this node: it is neither a member nor about to
-   * become one, and the current committee has certified a block. Until then, a former member must
-   * keep running, because the new members may need it to learn that their epoch has begun.
+   * become one, it has reached a quorum of the current committee, and that committee has certified
+   * a block. If payloads are dispersed, the current members must also have taken over the payloads
+   * that this node stored as a member, whole or as shares. Until then, a former member must keep
+   * running.
    */
   boolean mayLeave();
+
+  /** Returns why {@link #mayLeave} is false, as a clause for operators, or empty if it is true. */
+  default Optional<String> neededFor() {
+    return mayLeave() ? Optional.empty() : Optional.of("the network still needs it");
+  }
 
   /**
    * Returns whether this release implements the epoch's protocol version. If not, the node only

@@ -174,8 +174,10 @@ public final class NodeBuilder {
   }
 
   /**
-   * Sets how long a change waits for all members of the next committee to be ready. After that, a
-   * quorum of them is enough. Use the same value on all members. A restart starts the wait again.
+   * Sets how long a change waits for each member of the next committee to be ready, from when it is
+   * named. After that, a quorum of them is enough. If more and more members are named, the change
+   * waits twice as long at most. Use the same value on all members. A restart starts the wait
+   * again.
    *
    * @param patience from zero to one year
    */

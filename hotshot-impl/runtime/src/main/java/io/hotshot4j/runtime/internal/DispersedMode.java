@@ -11,6 +11,7 @@ import io.hotshot4j.runtime.internal.apply.Execution;
 import io.hotshot4j.runtime.internal.apply.HeadersFirst;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.disperse.Inventory;
 import io.hotshot4j.runtime.internal.disperse.Retrieval;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
@@ -24,7 +25,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** A committee keeps payloads and the others keep shares: sends both, retrieves what is missing. */
-final class DispersedMode {
+final class DispersedMode implements Retrieval.Destination {
   /** Where a payload goes that comes after its block was decided, in this order. */
   interface LatePayloads {
     /** Into the log. Any thread. */
@@ -71,10 +72,11 @@ final class DispersedMode {
             node.peers::isPresent,
             custody -> CommitmentCheck.of(application, node.components.genesis(), custody),
             node.scheduling,
-            this::onRestored,
+            this,
             retrieves ? this::askForMissing : unused -> {},
             node.onFailure);
     node.closers.add(retrieval::close);
+    node.inventory = Optional.of(new Inventory(log, retrieval));
     BiConsumer<Block, Payload> applied =
         (block, payload) -> {
           late.onRetrieved(block, payload);
@@ -96,15 +98,19 @@ final class DispersedMode {
     custody.sent(payload);
   }
 
-  /** Stores a payload first and applies it then: an application that has it never asks again. */
-  private void onRestored(Block block, Payload payload) {
-    Runnable apply = () -> applicationLane.execute(() -> late.apply(block, payload));
+  @Override
+  public void store(Block block, Payload payload, Runnable then) {
     Optional<BlockRecord> without = stored(block).filter(stored -> !stored.hasPayload());
     if (without.isPresent() && !payload.encoded().isEmpty()) {
-      late.store(new BlockRecord(block, without.get().justify(), payload.encoded()), apply);
+      late.store(new BlockRecord(block, without.get().justify(), payload.encoded()), then);
     } else {
-      apply.run();
+      then.run();
     }
+  }
+
+  @Override
+  public void apply(Block block, Payload payload) {
+    applicationLane.execute(() -> late.apply(block, payload));
   }
 
   /** A block that cannot be read is left as it is, and its payload is applied all the same. */

@@ -4,7 +4,9 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.runtimesim.kit.Universe;
 import io.hotshot4j.runtimesim.node.Host;
 import io.hotshot4j.runtimesim.node.Incarnation;
@@ -19,7 +21,7 @@ import java.util.List;
 /**
  * Takes a network through its {@link Succession}: names each step, starts new members, upgrades
  * nodes, and stops former members once they may leave. While faults last, it may start nodes late
- * and replace a change that is still due.
+ * and replace a change that is still due. {@link Succession} lists the cases that are left out.
  */
 final class Operator {
   private static final long MILLI = VirtualTime.MILLI;
@@ -73,10 +75,10 @@ final class Operator {
   boolean isComplete() {
     Step step = succession.step(succession.wanted());
     Membership latest = world.watch().boundary().history().latest();
-    return Succession.namedBy(world.watch().last().header().stateCommitment())
-            == succession.wanted()
-        && latest.committee().equals(step.committee())
-        && latest.protocolVersion() == step.version();
+    Hash state = world.watch().last().header().stateCommitment();
+    return Succession.namedBy(state) == succession.wanted()
+        && latest.protocolVersion() == step.version()
+        && latest.committee().equals(succession.committeeOf(state));
   }
 
   private void tick() {
@@ -92,6 +94,8 @@ final class Operator {
         done = complete;
       }
     }
+    hosts.forEach(this::releaseFounder);
+    hosts.forEach(this::killKeeper);
     hosts.forEach(this::dismiss);
     universe.time.after(TICK_NANOS, this::tick);
   }
@@ -100,7 +104,18 @@ final class Operator {
     if (!complete) {
       universe.note("changes replaced while due");
     }
-    Step step = succession.advance();
+    succession.advance();
+    removeDead();
+    onWanted();
+  }
+
+  /** Names a committee without the dead node if the wanted DA committee needs it. */
+  private boolean removeDead() {
+    return !gone.isEmpty() && succession.removeFaultyIfNeeded();
+  }
+
+  private void onWanted() {
+    Step step = succession.step(succession.wanted());
     universe.log(() -> "the operator wants step " + succession.wanted() + ": " + step);
     complete = false;
     nextNanos =
@@ -132,35 +147,72 @@ final class Operator {
     }
   }
 
-  private void dismiss(Host host) {
+  /** A founder that the genesis depends on may fail once the network no longer does. */
+  private void releaseFounder(Host host) {
+    if (succession.isNeededFounder(host.index())
+        && !world.watch().last().leaf().epoch().equals(Epoch.FIRST)
+        && (!succession.availability().isDispersed() || mayLeave(host))) {
+      succession.releaseFounder();
+      if (!universe.faults.isHealed() && dice.chance(0.5)) {
+        universe.note("founders wiped that the genesis depended on");
+        universe.faults.count(Fault.WIPE);
+        host.wipe();
+      }
+    }
+  }
+
+  /** The faulty node may die for good while the DA committee needs it. */
+  private void killKeeper(Host host) {
+    if (succession.isFaulty(host.index())
+        && gone.isEmpty()
+        && !universe.faults.isHealed()
+        && world.watch().height() > 0
+        && succession.daCommitteeNeedsFaulty(
+            world.watch().boundary().history().latest().committee())
+        && dice.chance(0.1)) {
+      universe.note("members that died while the DA committee needed them");
+      gone.set(host.index());
+      host.bury();
+      if (removeDead()) {
+        onWanted();
+      }
+    }
+  }
+
+  private static boolean mayLeave(Host host) {
     Incarnation node = host.node();
+    return node != null && node.node().epochStatus().mayLeave();
+  }
+
+  private void dismiss(Host host) {
     Committee latest = world.watch().boundary().history().latest().committee();
     if (isIn(latest, host) && host.isDead()) {
       // It was ready for a change that has been replaced but took place all the same.
       universe.time.after(dice.between(0, 3_000 * MILLI), () -> prepare(host));
-    } else if (node != null
-        && !host.isDead()
+    } else if (!host.isDead()
         && leaving.get(host.index())
         && !isIn(succession.step(succession.wanted()).committee(), host)
-        && node.node().epochStatus().mayLeave()) {
+        && mayLeave(host)) {
       universe.note("former members stopped");
+      universe.guard(
+          () ->
+              host.requirePayloadsOn(
+                  hosts.stream().filter(other -> other.index() != host.index()).toList()));
       host.retire();
     }
   }
 
-  /** Faults have ended. The faulty node may stay dead, and all others that are needed run. */
+  /**
+   * Faults have ended. The faulty node may stay dead, and is removed if the DA committee needs it.
+   */
   void heal() {
     noteEpochs();
-    if (succession.availability().isDispersed()) {
-      leaving.clear(); // Former members serve the payloads and shares of their epochs.
-    }
     for (Host host : hosts) {
       int index = host.index();
       if (world.watch().isTampered(index) || succession.isFaulty(index) && dice.chance(0.4)) {
         gone.set(index);
         host.bury();
-      } else if (succession.availability().isDispersed() && host.starts() > 0) {
-        host.wake();
+        removeDead();
       }
       prepare(host);
       if (dice.chance(0.15)) {
@@ -192,7 +244,7 @@ final class Operator {
     }
   }
 
-  /** Returns whether every running node has its payloads, and every running member signs. */
+  /** Returns whether every running node has its payloads, and either signs or may leave. */
   boolean isSettled() {
     Membership latest = world.watch().boundary().history().latest();
     return hosts.stream()
@@ -200,8 +252,9 @@ final class Operator {
         .allMatch(
             host ->
                 host.hasAllPayloads()
-                    && (!isIn(latest.committee(), host)
-                        || world.watch().boundary().signsIn(host.index(), latest.epoch())));
+                    && (isIn(latest.committee(), host)
+                        ? world.watch().boundary().signsIn(host.index(), latest.epoch())
+                        : mayLeave(host)));
   }
 
   private boolean isIn(Committee committee, Host host) {

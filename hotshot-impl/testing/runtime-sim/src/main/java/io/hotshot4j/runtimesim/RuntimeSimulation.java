@@ -161,7 +161,9 @@ public final class RuntimeSimulation {
     List<PublicKey> all = suite.signers().stream().map(Signer::publicKey).toList();
     Optional<Succession> succession =
         changes
-            ? Optional.of(new Succession(all, config.version(), keys.split()))
+            ? Optional.of(
+                new Succession(
+                    all, config.version(), keys.split(), Dice.of(~Math.abs(config.seed()))))
             : Optional.empty();
     Committee committee =
         succession.map(steps -> steps.step(0).committee()).orElse(Committee.ofEqualStake(all));

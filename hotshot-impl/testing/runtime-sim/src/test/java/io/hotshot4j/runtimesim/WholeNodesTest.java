@@ -67,6 +67,20 @@ class WholeNodesTest {
           // One read error made the only member give up a certified payload for good.
           106687L);
 
+  /** Seeds that change members and have found a fault, in the version that each selects. */
+  private static final List<Long> CHANGING_IN_EITHER_VERSION =
+      List.of(
+          // Stakes that moved in every block prevented the change.
+          1004L,
+          // Nothing was decided after the death of a member that the DA committee needed.
+          2069L,
+          // The only founder lost its disk and bootstrapped again.
+          2082L,
+          // Former members stopped with the only copies of payloads.
+          2617L,
+          // A member whose own shares were enough waited forever for other shares.
+          7_200_165L);
+
   @Test
   @Tag("slow")
   void seedsOfAllFaultsViolateNothing() throws InterruptedException {
@@ -113,6 +127,12 @@ class WholeNodesTest {
     List<ChangingRun> runs = change(CHANGING, ChangingRun::of);
     runs.forEach(run -> assertTrue(run.epochs() > 0, run::summary));
     assertEquals(runs.get(0), ChangingRun.of(CHANGING.get(0)));
+  }
+
+  @Test
+  @Tag("slow")
+  void seedsThatLoseFoundersOrPayloadHoldersViolateNothing() throws InterruptedException {
+    change(CHANGING_IN_EITHER_VERSION, ChangingRun::ofEitherVersion);
   }
 
   /** Runs seeds that change members, and fails on a violation. */

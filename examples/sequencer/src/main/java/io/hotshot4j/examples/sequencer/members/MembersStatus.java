@@ -154,8 +154,8 @@ public record MembersStatus(
         .filter(due -> due.roster().committee().indexOf(self).isPresent())
         .isPresent()) {
       reasons.add("the change that is due names it");
-    } else if (!engine.mayLeave()) {
-      reasons.add("the current members have not certified a block yet");
+    } else {
+      engine.neededFor().ifPresent(reasons::add);
     }
     reasons.addAll(isMember ? List.of() : obstacles);
     return new Node(self.toString(), isMember, reasons.isEmpty(), reasons);

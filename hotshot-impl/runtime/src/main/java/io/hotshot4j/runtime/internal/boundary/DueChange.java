@@ -62,24 +62,38 @@ public final class DueChange {
   private volatile @Nullable Due due;
   private @Nullable Named named;
 
+  /** The application may name another committee in every block, and each needs a signature. */
+  private long nextSigningNanos;
+
   /** The last answer that was passed to the replica thread. On the application lane. */
   private @Nullable Named posted;
 
   /** The committee that the applied state names, in the epoch that continues that state. */
   private record Named(Epoch epoch, Committee committee) {}
 
+  /** A change to one set of keys. Their stakes and order may still move. */
   private static final class Due {
-    final NextEpoch next;
+    volatile NextEpoch next;
     final Instant since;
     final Set<PeerId> peers = new LinkedHashSet<>();
     @Nullable Ready own;
-    boolean signing;
     long repeatNanos = FIRST_REPEAT_NANOS;
 
     Due(NextEpoch next, Instant since) {
       this.next = next;
       this.since = since;
       next.committee().members().forEach(member -> peers.add(member.key().toPeerId()));
+    }
+
+    boolean hasKeysOf(NextEpoch other) {
+      List<Member> members = other.committee().members();
+      return members.size() == peers.size()
+          && members.stream().allMatch(member -> peers.contains(member.key().toPeerId()));
+    }
+
+    /** Returns whether this node has signed an announcement for exactly the latest committee. */
+    boolean isAnnounced() {
+      return own != null && own.announcements().get(0).committee().equals(next.committeeHash());
     }
   }
 
@@ -105,6 +119,10 @@ public final class DueChange {
         node.components.crypto().verifier(),
         node.components.epochSettings().patience(),
         node.scheduling::nanoTime);
+  }
+
+  AttestLane attestLane() {
+    return attestLane.get();
   }
 
   /** Returns who is ready to end the replica's epoch. Any thread. */
@@ -136,6 +154,7 @@ public final class DueChange {
   /** The replica of another epoch has started. */
   void onEpochBegun() {
     book = newBook();
+    nextSigningNanos = 0;
     if (due != null) {
       setDue(Optional.empty());
     }
@@ -156,10 +175,18 @@ public final class DueChange {
             .filter(each -> each.epoch().equals(membership.epoch()) && current.isSupported())
             .map(each -> NextEpoch.of(version, each.committee()))
             .filter(each -> membership.objectionTo(each).isEmpty());
-    if (!next.equals(Optional.ofNullable(due).map(before -> before.next))) {
-      if (next.isEmpty()) {
-        node.reports.info("the change of members has been withdrawn");
-      }
+    Due before = due;
+    if (next.equals(Optional.ofNullable(before).map(each -> each.next))) {
+      return;
+    }
+    if (next.isEmpty()) {
+      node.reports.info("the change of members has been withdrawn");
+    }
+    if (before != null && next.filter(before::hasKeysOf).isPresent()) {
+      before.next = next.get();
+      book.setDue(next);
+      node.reports.changeDue(before.next);
+    } else {
       setDue(next);
     }
   }
@@ -187,8 +214,8 @@ public final class DueChange {
     if (!isCurrent(change)) {
       return;
     }
-    if (change.own == null
-        && !change.signing
+    if (node.scheduling.nanoTime() >= nextSigningNanos
+        && !change.isAnnounced()
         && isConcerned(change)
         && obstacle(change).isEmpty()) {
       announce(change);
@@ -235,13 +262,14 @@ public final class DueChange {
     Hash committee = change.next.committeeHash();
     int version = change.next.protocolVersion();
     Statement statement = book.statement(committee, version);
-    change.signing = true;
+    nextSigningNanos = node.scheduling.nanoTime() + FIRST_REPEAT_NANOS;
+    ReadyBook signedFor = book;
     attestLane
         .get()
         .signReady(
             statement,
             signature -> {
-              if (isCurrent(change)) {
+              if (signedFor.equals(book)) {
                 var own = new Announcement(node.components.self(), committee, version, signature);
                 change.own = new Ready(statement.epoch(), List.of(own));
                 sendOwn(change, Recipients.EVERYONE);
@@ -262,7 +290,6 @@ public final class DueChange {
     if (!isCurrent(change)) {
       return;
     }
-    change.signing = false;
     sendOwn(change, Recipients.EVERYONE);
     if (change.repeatNanos >= 4 * FIRST_REPEAT_NANOS && isConcerned(change)) {
       node.reports.changeWaits(
@@ -308,16 +335,17 @@ public final class DueChange {
   }
 
   private EpochStatus.Change status(Due change) {
-    Set<PublicKey> ready = book.announcements(change.next, true).keySet();
+    NextEpoch next = change.next;
+    Set<PublicKey> ready = book.ready(next, true);
     Map<Boolean, List<PublicKey>> byReadiness =
-        Stream.of(node.epochs.current().membership().committee(), change.next.committee())
+        Stream.of(node.epochs.current().membership().committee(), next.committee())
             .flatMap(committee -> committee.members().stream())
             .map(Member::key)
             .distinct()
             .collect(Collectors.partitioningBy(ready::contains, Collectors.toUnmodifiableList()));
     return new Pending(
-        change.next.committee(),
-        change.next.protocolVersion(),
+        next.committee(),
+        next.protocolVersion(),
         change.since,
         byReadiness.getOrDefault(true, List.of()),
         byReadiness.getOrDefault(false, List.of()));

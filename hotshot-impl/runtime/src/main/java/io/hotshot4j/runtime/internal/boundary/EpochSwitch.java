@@ -27,6 +27,7 @@ import io.hotshot4j.runtime.internal.start.Founder;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.runtime.internal.verify.EpochSink;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,6 +54,8 @@ public final class EpochSwitch implements EpochSink {
   private final DueChange change;
   private final Founder founder;
   private final Consumer<EpochParts> parts;
+  private final Optional<Departure> departure;
+  private final Optional<Takeover> takeover;
 
   /** The members that have sent a message about epochs. Any thread. */
   private final Set<PeerId> supporters = ConcurrentHashMap.newKeySet();
@@ -63,6 +66,9 @@ public final class EpochSwitch implements EpochSink {
   private Optional<BlockHeight> jump = Optional.empty();
 
   private boolean endsAdded;
+
+  /** Until a node has reached a quorum, all that it knows may come from an old backup. */
+  private volatile boolean wasConnected;
 
   /** Creates the switch; {@code parts} moves the node's other parts into an epoch. */
   public EpochSwitch(
@@ -78,6 +84,8 @@ public final class EpochSwitch implements EpochSink {
     this.change = change;
     this.founder = new Founder(node, guard, loop.timers());
     this.parts = parts;
+    departure = node.inventory.map(stored -> new Departure(node, loop, stored));
+    takeover = node.inventory.map(stored -> new Takeover(node, loop, stored, change::attestLane));
     epochs.onEnd(end -> onEndAdded());
   }
 
@@ -116,6 +124,7 @@ public final class EpochSwitch implements EpochSink {
     // First, so that no peer gets a message of this epoch before it can know of the epoch.
     repeatEnd(current.membership(), FIRST_REPEAT_NANOS);
     loop.step(new Input.Started());
+    departure.ifPresent(Departure::onEpochBegun);
   }
 
   private void reportVoting(Membership membership) {
@@ -241,6 +250,8 @@ public final class EpochSwitch implements EpochSink {
       node.ends.onEnds(from, ends);
     } else if (message instanceof EpochMessage.EndsRequest request) {
       node.ends.onRequest(from, request, () -> showStart(from));
+    } else if (message instanceof EpochMessage.Ready ready && PayloadReceipt.isIn(ready)) {
+      PayloadReceipt.of(ready).ifPresent(receipt -> onReceipt(from, receipt));
     } else if (message instanceof EpochMessage.Ready ready) {
       node.ends.onEpochSeen(from, new Epoch(Math.max(0, ready.next().value() - 1)));
       change.onReady(from, ready);
@@ -255,6 +266,14 @@ public final class EpochSwitch implements EpochSink {
     }
   }
 
+  private void onReceipt(PeerId from, PayloadReceipt receipt) {
+    if (receipt.isRequest()) {
+      takeover.ifPresent(member -> member.onRequest(from, receipt));
+    } else {
+      departure.ifPresent(former -> former.onReceipt(from, receipt));
+    }
+  }
+
   @Override
   public void onReportRequest(PeerId from) {
     change.onReportRequest(from);
@@ -264,6 +283,10 @@ public final class EpochSwitch implements EpochSink {
   public void onPeer(PeerId peer, boolean present) {
     change.onPeer(peer, present);
     founder.onPeer(peer, present);
+    if (present) {
+      wasConnected |= node.connection.isConnected();
+      departure.ifPresent(former -> former.onPresent(peer));
+    }
     if (present && !hasCertified()) {
       node.probe(peer); // Otherwise the replica has greeted it with a certificate.
     }
@@ -298,25 +321,45 @@ public final class EpochSwitch implements EpochSink {
     QuorumCertificate highQc = loop.status().record().highQc();
     EpochParts current = epochs.parts(highQc.epoch());
     Optional<EpochStatus.Change> due = change.status();
-    PublicKey self = node.components.self();
-    boolean mayLeave =
-        current.epoch().equals(epochs.latest())
-            && highQc.signers().size() > 0
-            && current.membership().committee().indexOf(self).isEmpty()
-            && due.filter(each -> each.committee().indexOf(self).isPresent()).isEmpty();
     return new Status(
         current.membership(),
         due,
-        mayLeave,
+        neededFor(current.membership(), highQc, due),
         current.isSupported(),
         node.reports.decidedByCommitVotes());
+  }
+
+  private Optional<String> neededFor(
+      Membership current, QuorumCertificate highQc, Optional<EpochStatus.Change> due) {
+    PublicKey self = node.components.self();
+    if (current.committee().indexOf(self).isPresent()) {
+      return Optional.of("it is a member");
+    }
+    if (due.filter(each -> each.committee().indexOf(self).isPresent()).isPresent()) {
+      return Optional.of("the change that is due names it");
+    }
+    if (!current.epoch().equals(epochs.latest())) {
+      return Optional.of("it has not caught up with the latest epoch");
+    }
+    if (highQc.signers().size() == 0) {
+      return Optional.of("the current members have not certified a block yet");
+    }
+    if (!wasConnected && !node.connection.isConnected()) {
+      return Optional.of("it has not reached a quorum of the members since it started");
+    }
+    return departure.flatMap(former -> former.obstacle(current.epoch()));
   }
 
   private record Status(
       Membership membership,
       Optional<Change> change,
-      boolean mayLeave,
+      Optional<String> neededFor,
       boolean isSupported,
       long decidedByCommitVotes)
-      implements EpochStatus {}
+      implements EpochStatus {
+    @Override
+    public boolean mayLeave() {
+      return neededFor.isEmpty();
+    }
+  }
 }

@@ -1,5 +1,6 @@
 /**
- * Takes a running node from one epoch into the next.
+ * Takes a running node from one epoch into the next, and hands over the payloads of members that
+ * leave.
  *
  * <p>Threads: the replica thread, unless a method says otherwise.
  */

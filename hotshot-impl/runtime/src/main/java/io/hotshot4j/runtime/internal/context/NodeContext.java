@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.disperse.Inventory;
 import io.hotshot4j.runtime.internal.epoch.EndExchange;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.event.EventStream;
@@ -49,6 +50,9 @@ public final class NodeContext {
   public final EpochTable epochs;
   public final EndExchange ends;
   public final MemberPeers members;
+
+  /** Present if payloads are dispersed. Set while the node is assembled, before it starts. */
+  public Optional<Inventory> inventory = Optional.empty();
 
   /** Takes over storage and transport: they are in {@code closers} even if this fails. */
   public NodeContext(

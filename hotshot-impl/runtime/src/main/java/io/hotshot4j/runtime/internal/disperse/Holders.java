@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.transport.PeerId;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * The nodes that may hold the payloads of one epoch: its members, followed by the members of the
- * latest epoch, which may have retrieved them. On one thread at a time.
+ * latest epoch and the former members that wait to leave, which may have retrieved them. On one
+ * thread at a time.
  */
 final class Holders {
   final Custody custody;
@@ -23,17 +25,18 @@ final class Holders {
   private final Keepers keepers;
   private final Keepers successors;
 
-  Holders(EpochParts own, EpochParts latest) {
+  Holders(EpochParts own, EpochParts latest, Collection<PeerId> formerMembers) {
     this.custody = own.custody();
     this.latest = latest.epoch();
     this.members = own.membership().committee().size();
-    this.peers = Stream.concat(own.peers().stream(), latest.peers().stream()).distinct().toList();
+    List<PeerId> later = Stream.concat(latest.peers().stream(), formerMembers.stream()).toList();
+    this.peers = Stream.concat(own.peers().stream(), later.stream()).distinct().toList();
     this.keepers = new Keepers(custody.keepers(), peers.size());
-    List<PeerId> later = latest.peers();
     List<Integer> others =
         IntStream.range(0, own.epoch().equals(this.latest) ? 0 : later.size())
             .filter(member -> member != latest.custody().self())
             .mapToObj(member -> peers.indexOf(later.get(member)))
+            .distinct()
             .toList();
     this.successors = new Keepers(others, peers.size());
   }

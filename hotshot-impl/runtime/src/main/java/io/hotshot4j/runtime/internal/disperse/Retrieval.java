@@ -22,11 +22,10 @@ import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.verify.KnownEpochs;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +36,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -80,7 +78,7 @@ public final class Retrieval implements Wanted {
   private final Predicate<PeerId> present;
   private final Function<Custody, PayloadCheck> checks;
   private final Scheduling scheduling;
-  private final BiConsumer<Block, Payload> deliver;
+  private final Destination destination;
   private final Consumer<Retrieval> moreWanted;
   private final Loop loop;
 
@@ -90,7 +88,13 @@ public final class Retrieval implements Wanted {
   private volatile Set<Hash> leaves = Set.of();
   private volatile Map<Hash, Custody> commitments = Map.of();
 
-  private final Deque<BlockHeight> waiting = new ArrayDeque<>();
+  private final Set<BlockHeight> waiting = new LinkedHashSet<>();
+
+  /** The heights under way that only the log needs, and not the application. */
+  private final Set<BlockHeight> logOnly = new HashSet<>();
+
+  /** Former members that still offer their payloads. */
+  private final Set<PeerId> formerMembers = new LinkedHashSet<>();
 
   /** Payloads that nobody supplied, with the passes that their next attempt may take. */
   private final Map<BlockHeight, Long> postponed = new LinkedHashMap<>();
@@ -98,17 +102,26 @@ public final class Retrieval implements Wanted {
   private final Map<BlockHeight, Restoration> active = new TreeMap<>();
   private final Map<Epoch, Holders> holders = new HashMap<>();
   private final Set<BlockHeight> unreadable = new TreeSet<>();
+  private final Set<BlockHeight> invalid = new HashSet<>();
   private long rereadPauseNanos = FIRST_REREAD_NANOS;
   private long rereadAtNanos;
   private boolean askAgain;
   private long patience = LEAST_PATIENCE_NANOS;
+
+  /** Takes retrieved payloads. */
+  public interface Destination {
+    /** Writes a payload to the log, and then calls back on any thread. */
+    void store(Block block, Payload payload, Runnable then);
+
+    /** Gives a stored payload to the application, after which {@link #delivered} is called. */
+    void apply(Block block, Payload payload);
+  }
 
   /**
    * Of one node.
    *
    * @param present whether a peer can be reached, as far as is known
    * @param checks gives the check of whether bytes are the payload of a header
-   * @param deliver takes a payload; {@link #delivered} is called once it is dealt with
    * @param moreWanted called at the start and when there is room for what the application lacks
    */
   public Retrieval(
@@ -118,7 +131,7 @@ public final class Retrieval implements Wanted {
       Predicate<PeerId> present,
       Function<Custody, PayloadCheck> checks,
       Scheduling scheduling,
-      BiConsumer<Block, Payload> deliver,
+      Destination destination,
       Consumer<Retrieval> moreWanted,
       Consumer<Throwable> onFailure) {
     this.epochs = epochs;
@@ -128,7 +141,7 @@ public final class Retrieval implements Wanted {
     this.present = present;
     this.checks = checks;
     this.scheduling = scheduling;
-    this.deliver = deliver;
+    this.destination = destination;
     this.moreWanted = moreWanted;
     this.loop = scheduling.loop("retrieve", this::turn, onFailure);
   }
@@ -159,6 +172,7 @@ public final class Retrieval implements Wanted {
         () -> {
           askAgain |= more;
           for (BlockHeight height : heights) {
+            logOnly.remove(height);
             if (waiting.size() >= MAX_WAITING) {
               askAgain = true;
             } else if (!active.containsKey(height) && !postponed.containsKey(height)) {
@@ -166,6 +180,23 @@ public final class Retrieval implements Wanted {
             }
           }
         });
+  }
+
+  /** Retrieves a payload for the log; returns false if it is under way already. On the loop. */
+  boolean takeOver(BlockHeight height) {
+    return waiting.size() < MAX_WAITING
+        && !active.containsKey(height)
+        && !postponed.containsKey(height)
+        && !unreadable.contains(height)
+        && waiting.add(height)
+        && logOnly.add(height);
+  }
+
+  /** Asks this former member too, for the payloads of any past epoch. On the loop. */
+  void askAlso(PeerId formerMember) {
+    if (formerMembers.add(formerMember)) {
+      holders.clear();
+    }
   }
 
   /** The application has taken a payload. Any thread. */
@@ -223,7 +254,8 @@ public final class Retrieval implements Wanted {
         });
   }
 
-  private void tell(Runnable what) {
+  /** Runs a task on the loop. Any thread. */
+  void tell(Runnable what) {
     news.add(what);
     loop.wake();
   }
@@ -231,8 +263,25 @@ public final class Retrieval implements Wanted {
   private void handOver(Restoration restoration, Payload payload) {
     if (!restoration.handedOver) {
       restoration.handedOver = true;
-      deliver.accept(restoration.block, payload);
+      Block block = restoration.block;
+      destination.store(block, payload, () -> tell(() -> onStored(block, payload)));
     }
+  }
+
+  private void onStored(Block block, Payload payload) {
+    if (payload.encoded().isEmpty() && block.header().payloadLength() > 0) {
+      invalid.add(block.height());
+    }
+    if (logOnly.remove(block.height())) {
+      active.remove(block.height());
+    } else {
+      destination.apply(block, payload);
+    }
+  }
+
+  /** Returns whether the shares of this block turned out to encode no payload. On the loop. */
+  boolean isInvalid(BlockHeight height) {
+    return invalid.contains(height);
   }
 
   private long turn() {
@@ -250,7 +299,9 @@ public final class Retrieval implements Wanted {
       begin(height, Objects.requireNonNull(postponed.remove(height)));
     }
     while (active.size() < MAX_ACTIVE && !waiting.isEmpty()) {
-      begin(waiting.remove(), 1);
+      BlockHeight height = waiting.iterator().next();
+      waiting.remove(height);
+      begin(height, 1);
     }
     publish();
     if (waiting.isEmpty() && askAgain && postponed.size() < MAX_WAITING / 2) {
@@ -277,7 +328,7 @@ public final class Retrieval implements Wanted {
         if (postponed.size() < MAX_WAITING) {
           postponed.put(each.block.height(), Math.min(2 * each.passesAllowed, MOST_PASSES));
         } else {
-          askAgain = true;
+          askAgain |= !logOnly.remove(each.block.height());
         }
       }
     }
@@ -302,8 +353,9 @@ public final class Retrieval implements Wanted {
 
   private void begin(BlockHeight height, long passes) {
     Optional<BlockRecord> stored = read(height);
-    if (stored.isEmpty() || active.containsKey(height)) {
-      return; // Pruned, so it cannot be verified any more; or asked for twice.
+    if (stored.isEmpty()) {
+      logOnly.remove(height);
+      return; // Pruned, so it cannot be verified any more.
     }
     Block block = stored.get().block();
     Custody custody = holders(block).custody;
@@ -318,6 +370,8 @@ public final class Retrieval implements Wanted {
         .share(stored.get(), custody.self())
         .flatMap(custody::proven)
         .ifPresent(restoration::add);
+    // The shares of a member with more than a third of the stake are enough by themselves.
+    restoration.restored().ifPresent(payload -> handOver(restoration, payload));
   }
 
   private Holders holders(Block block) {
@@ -332,7 +386,7 @@ public final class Retrieval implements Wanted {
         (epoch, known) ->
             known != null && known.latest.equals(latest)
                 ? known
-                : new Holders(epochs.parts(epoch), epochs.parts(latest)));
+                : new Holders(epochs.parts(epoch), epochs.parts(latest), formerMembers));
   }
 
   /** A block that cannot be read is tried again later, since the error may be transient. */
@@ -344,7 +398,7 @@ public final class Retrieval implements Wanted {
       if (unreadable.isEmpty()) {
         rereadAtNanos = scheduling.nanoTime() + rereadPauseNanos;
       }
-      if (unreadable.size() < MAX_WAITING) {
+      if (unreadable.size() < MAX_WAITING && !logOnly.contains(height)) {
         unreadable.add(height);
       }
       return Optional.empty();

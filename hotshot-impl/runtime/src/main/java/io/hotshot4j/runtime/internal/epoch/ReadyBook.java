@@ -14,8 +14,10 @@ import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +27,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Who is ready to end one epoch, and rule V7. Only the current members and those that the
  * application names are recorded. Any thread.
+ *
+ * <p>An announcement is for one committee, and the application may name another in every block. A
+ * member's readiness depends only on the size of the committee, so its latest announcement also
+ * counts for any committee that is no larger. That holds only while the announcement is fresh and
+ * came from the member itself, so that nobody can replay it for an unrelated change.
  */
 public final class ReadyBook {
   /** Members repeat their announcement at least every 64 s. A leader counts no older one. */
@@ -33,6 +40,9 @@ public final class ReadyBook {
   /** An announcement may arrive before this node has seen the change that it is for. */
   private static final int COMMITTEES_PER_MEMBER = 3;
 
+  /** A member that is this many committees behind this node is not ready. */
+  private static final int RECENT_COMMITTEES = 1_024;
+
   private final Membership membership;
   private final Verifier signatures;
   private final long patienceNanos;
@@ -40,10 +50,20 @@ public final class ReadyBook {
 
   // Guarded by this.
   private final Map<PublicKey, Map<Hash, Heard>> heard = new LinkedHashMap<>();
+  private final Map<PublicKey, Standing> standing = new HashMap<>();
+  private final Map<Hash, Integer> recentSizes = new LinkedHashMap<>();
+  private Map<PublicKey, Long> namedSince = Map.of();
   private @Nullable Due due;
 
-  /** The change that is due on this node: the named committee, with the version that it allows. */
+  /**
+   * The change that is due on this node: the named committee, with the version that it allows.
+   *
+   * @param sinceNanos when a committee last replaced one for which too few members were ready
+   */
   private record Due(NextEpoch next, Hash hash, long sinceNanos) {}
+
+  /** A member's latest own announcement for a committee whose size this node knows. */
+  private record Standing(int members, int protocolVersion, long nanos) {}
 
   /** An announcement, and when its signer was last known to stand by it. */
   private record Heard(Announcement announcement, long nanos) {}
@@ -61,11 +81,48 @@ public final class ReadyBook {
     return membership;
   }
 
-  /** Sets the change that is due on this node, which starts its patience. */
+  /** Sets the change that is due on this node. The patience starts for each newly named member. */
   public synchronized void setDue(Optional<NextEpoch> change) {
-    due =
-        change.map(next -> new Due(next, next.committeeHash(), nanoTime.getAsLong())).orElse(null);
+    long now = nanoTime.getAsLong();
+    long since = due != null && hasQuorums(due.next().committee()) ? due.sinceNanos() : now;
+    due = change.map(next -> new Due(next, next.committeeHash(), since)).orElse(null);
+    Map<PublicKey, Long> named = new HashMap<>();
+    for (Member member : change.map(next -> next.committee().members()).orElse(List.of())) {
+      named.put(member.key(), namedSince.getOrDefault(member.key(), now));
+    }
+    namedSince = named;
     heard.keySet().removeIf(key -> !isConcerned(key));
+    standing.keySet().retainAll(heard.keySet());
+    if (due != null) {
+      remember(due.hash(), due.next().committee().size());
+    }
+  }
+
+  private boolean hasQuorums(Committee named) {
+    NextEpoch next = NextEpoch.of(membership.protocolVersion(), named);
+    return missingQuorum(named, ready(next, false)).isEmpty();
+  }
+
+  private void remember(Hash committee, int size) {
+    recentSizes.remove(committee);
+    recentSizes.put(committee, size);
+    if (recentSizes.size() > RECENT_COMMITTEES) {
+      recentSizes.remove(recentSizes.keySet().iterator().next());
+    }
+    for (Map<Hash, Heard> ofSigner : heard.values()) {
+      Optional.ofNullable(ofSigner.get(committee)).ifPresent(this::stand);
+    }
+  }
+
+  private void stand(Heard said) {
+    Announcement announcement = said.announcement();
+    Integer size = recentSizes.get(announcement.committee());
+    if (size != null) {
+      standing.merge(
+          announcement.signer(),
+          new Standing(size, announcement.protocolVersion(), said.nanos()),
+          (before, now) -> now.nanos() >= before.nanos() ? now : before);
+    }
   }
 
   private boolean isConcerned(PublicKey key) {
@@ -109,7 +166,9 @@ public final class ReadyBook {
     if (known != null && !direct && now - known.nanos() < FRESH_NANOS) {
       return true; // It may be a replay from before the member lowered its version.
     }
-    ofSigner.put(said.committee(), new Heard(said, direct ? now : now - FRESH_NANOS));
+    Heard recorded = new Heard(said, direct ? now : now - FRESH_NANOS);
+    ofSigner.put(said.committee(), recorded);
+    stand(recorded);
     if (ofSigner.size() > COMMITTEES_PER_MEMBER) {
       Due own = due;
       ofSigner.keySet().stream()
@@ -127,6 +186,7 @@ public final class ReadyBook {
         (key, ofSigner) -> {
           if (key.toPeerId().equals(peer)) {
             ofSigner.replaceAll((hash, each) -> new Heard(each.announcement(), stale));
+            standing.remove(key);
           }
         });
   }
@@ -138,7 +198,7 @@ public final class ReadyBook {
 
   /** V7: returns why this node must not vote for a block with this end, or empty if it may. */
   public synchronized Optional<String> objection(NextEpoch next) {
-    return objection(next, announcements(next, false).keySet());
+    return objection(next, ready(next, false));
   }
 
   /** Returns the end that a leader may propose for this committee, with the highest version. */
@@ -146,8 +206,7 @@ public final class ReadyBook {
     int allowed = due == null ? 0 : due.next().protocolVersion();
     for (int version = allowed; version >= membership.protocolVersion(); version--) {
       NextEpoch next = NextEpoch.of(version, named);
-      if (membership.objectionTo(next).isEmpty()
-          && objection(next, announcements(next, true).keySet()).isEmpty()) {
+      if (membership.objectionTo(next).isEmpty() && objection(next, ready(next, true)).isEmpty()) {
         return Optional.of(next);
       }
     }
@@ -155,7 +214,6 @@ public final class ReadyBook {
   }
 
   private Optional<String> objection(NextEpoch next, Set<PublicKey> ready) {
-    Committee present = membership.committee();
     Committee named = next.committee();
     Due own = due;
     // Announcements can be replayed after operators have gone back to a lower version.
@@ -163,22 +221,34 @@ public final class ReadyBook {
     if (next.protocolVersion() > allowed) {
       return Optional.of("V7: this node does not allow protocol version " + next.protocolVersion());
     }
+    Optional<String> missing = missingQuorum(named, ready);
+    if (missing.isPresent()) {
+      return missing;
+    }
+    return named.members().stream()
+            .map(Member::key)
+            .allMatch(key -> ready.contains(key) || isOverdue(key))
+        ? Optional.empty()
+        : Optional.of("V7: not all of the next members are ready");
+  }
+
+  /**
+   * The second limit keeps a series of newly named, silent members from preventing every change.
+   */
+  private boolean isOverdue(PublicKey member) {
+    long now = nanoTime.getAsLong();
+    Long named = namedSince.get(member);
+    return named != null && now - named >= patienceNanos
+        || due != null && (now - due.sinceNanos()) / 2 >= patienceNanos;
+  }
+
+  private Optional<String> missingQuorum(Committee named, Set<PublicKey> ready) {
+    Committee present = membership.committee();
     if (weight(present, ready) < present.quorum()) {
       return Optional.of("V7: no quorum of the current members is ready");
     }
-    long weight = weight(named, ready);
-    if (weight == named.totalStake()) {
-      return Optional.empty();
-    }
-    if (weight < named.quorum()) {
+    if (weight(named, ready) < named.quorum()) {
       return Optional.of("V7: no quorum of the next members is ready");
-    }
-    boolean waited =
-        own != null
-            && own.next().committee().equals(named)
-            && nanoTime.getAsLong() - own.sinceNanos() >= patienceNanos;
-    if (!waited) {
-      return Optional.of("V7: not all of the next members are ready");
     }
     DaCommittee keepers = DaCommittee.of(named, membership.genesis().availability());
     SignerSet readyMembers =
@@ -196,11 +266,31 @@ public final class ReadyBook {
   }
 
   /**
-   * Returns the announcements that count for an end, by signer.
+   * Returns the members that are ready for an end.
    *
    * @param fresh whether to leave out members that may have gone since
    */
-  public synchronized Map<PublicKey, Announcement> announcements(NextEpoch next, boolean fresh) {
+  public synchronized Set<PublicKey> ready(NextEpoch next, boolean fresh) {
+    Set<PublicKey> ready = new HashSet<>(announcements(next, fresh).keySet());
+    long now = nanoTime.getAsLong();
+    int size = next.committee().size();
+    standing.forEach(
+        (key, each) -> {
+          if (each.members() >= size
+              && each.protocolVersion() >= next.protocolVersion()
+              && now - each.nanos() < FRESH_NANOS) {
+            ready.add(key);
+          }
+        });
+    return ready;
+  }
+
+  /**
+   * Returns the announcements for exactly this end's committee, by signer.
+   *
+   * @param fresh whether to leave out members that may have gone since
+   */
+  synchronized Map<PublicKey, Announcement> announcements(NextEpoch next, boolean fresh) {
     Hash hash = next.committeeHash();
     long now = nanoTime.getAsLong();
     Map<PublicKey, Announcement> found = new LinkedHashMap<>();

@@ -137,6 +137,51 @@ class ReadinessRuleTest {
     assertEquals(Optional.of(missingOther), own.proposal(missingOther.committee()));
   }
 
+  @Test
+  void anAnnouncementCountsForLaterCommitteesThatAreNoLarger() {
+    announce(NEXT, 0, 2, 3, 4, 5);
+    Committee reordered = committee(5, 4, 3, 2);
+    assertEquals(Optional.of(NextEpoch.of(1, reordered)), book.proposal(reordered));
+    assertEquals("none", objection(NextEpoch.of(1, committee(2, 3, 4))));
+    assertEquals(Set.of(), book.ready(NextEpoch.of(1, committee(0, 2, 3, 4, 5)), false));
+  }
+
+  @Test
+  void anAnnouncementForAnotherCommitteeMustBeFreshAndDirect() {
+    NextEpoch reordered = NextEpoch.of(1, committee(5, 4, 3, 2));
+    announce(NEXT, 2, 3);
+    book.add(peer(0), ready(4, NEXT));
+    book.onAbsent(peer(3));
+    book.setDue(Optional.of(NEXT));
+    assertEquals(Set.of(key(2)), book.ready(reordered, false));
+    now = Duration.ofSeconds(150).toNanos();
+    assertEquals(Set.of(), book.ready(reordered, false));
+  }
+
+  @Test
+  void eachNamedMemberHasItsOwnPatienceUpToTwiceItsLength() {
+    NextEpoch withSix = NextEpoch.of(1, committee(2, 3, 4, 6));
+    NextEpoch withSeven = NextEpoch.of(1, committee(2, 3, 4, 7));
+    announce(NEXT, 0, 2, 3, 4);
+    now = PATIENCE.toNanos() - 1;
+    book.setDue(Optional.of(withSix));
+    announce(withSix, 0, 2, 3, 4);
+    now = 2 * PATIENCE.toNanos() - 2;
+    assertEquals("V7: not all of the next members are ready", objection(withSix));
+    book.setDue(Optional.of(withSeven));
+    now += 2;
+    assertEquals("none", objection(withSeven));
+  }
+
+  @Test
+  void aCommitteeThatCouldNotTakeOverDoesNotUseUpThePatience() {
+    NextEpoch corrected = NextEpoch.of(1, committee(2, 3, 4, 6));
+    now = 10 * PATIENCE.toNanos();
+    book.setDue(Optional.of(corrected));
+    announce(corrected, 0, 2, 3, 4);
+    assertEquals("V7: not all of the next members are ready", objection(corrected));
+  }
+
   /** Each operator has tried version 2 once and gone back, and a faulty leader has listened. */
   @Test
   void aVoterRefusesAVersionThatItNoLongerAllows() {

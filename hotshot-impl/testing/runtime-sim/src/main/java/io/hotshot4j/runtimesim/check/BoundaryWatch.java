@@ -19,13 +19,13 @@ import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtimesim.plan.Succession;
 import io.hotshot4j.sim.kit.Violation;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Follows the epochs. Each has one end, for which quorums of both committees were ready and which
@@ -129,10 +129,19 @@ public final class BoundaryWatch {
   private boolean wasReady(int node, EpochEnd end) {
     int before = lastBlocks.getOrDefault(end.block().commitment(), ready.size());
     SigningDomain domain = of(end.epoch()).membership.domain();
-    Hash committee = end.next().committeeHash();
-    return IntStream.rangeClosed(end.next().protocolVersion(), Succession.HIGHEST_VERSION)
-        .mapToObj(version -> Statement.ready(domain, end.epoch().next(), committee, version))
-        .anyMatch(statement -> ready.getOrDefault(new Ready(node, statement), before) < before);
+    return ready.entrySet().stream()
+        .filter(each -> each.getKey().node() == node && each.getValue() < before)
+        .map(each -> each.getKey().statement())
+        .filter(said -> said.domain().equals(domain) && said.epoch().equals(end.epoch().next()))
+        .anyMatch(said -> covers(said, end.next()));
+  }
+
+  /** An announcement counts for smaller committees and lower versions too. */
+  private boolean covers(Statement announcement, NextEpoch next) {
+    ByteBuffer body = ByteBuffer.wrap(announcement.body().toByteArray());
+    byte[] committee = new byte[Hash.LENGTH];
+    return body.get(committee).getInt() >= next.protocolVersion()
+        && succession.orElseThrow().sizeOf(Hash.of(committee)) >= next.committee().size();
   }
 
   /** Returns whether a node has announced that it is ready for the latest epoch. */
@@ -194,10 +203,9 @@ public final class BoundaryWatch {
   /** An ending block declares the committee that the state after its parent names. */
   void requireNamed(Block block, Block parent) {
     Optional<Committee> declared = block.header().end().map(NextEpoch::committee);
-    int step = Succession.namedBy(parent.header().stateCommitment());
+    Hash state = parent.header().stateCommitment();
     Violation.unless(
-        declared.isEmpty()
-            || declared.equals(succession.map(steps -> steps.step(step).committee())),
+        declared.isEmpty() || declared.equals(succession.map(steps -> steps.committeeOf(state))),
         NAME,
         () -> block + " ends its epoch with a committee that the application did not name");
   }

@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import io.hotshot4j.runtimesim.disk.Platter;
@@ -121,6 +122,17 @@ final class DurableImage {
 
   boolean holds(Hash leaf) {
     return storage.block(leaf).isPresent();
+  }
+
+  boolean holdsPayloadOf(Block block) {
+    return new BlockLog(storage, block).hasPayload(block);
+  }
+
+  boolean holdsPartOf(Block block) {
+    return new BlockLog(storage, block)
+        .block(block.commitment())
+        .filter(record -> !record.payload().isEmpty() || record.share().isPresent())
+        .isPresent();
   }
 
   long decided() {

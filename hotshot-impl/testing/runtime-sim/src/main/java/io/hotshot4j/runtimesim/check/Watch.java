@@ -134,6 +134,10 @@ public final class Watch {
     return Objects.requireNonNull(blocks.get(height()));
   }
 
+  Block decided(long height) {
+    return Objects.requireNonNull(blocks.get(height));
+  }
+
   /** Statements whose durability was checked. */
   public long statements() {
     return statements;

@@ -4,6 +4,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtimesim.check.PayloadWatch;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.Fault;
@@ -99,6 +100,19 @@ public final class Host {
   /** Whether its application has the payload of every block that it has applied. */
   public boolean hasAllPayloads() {
     return database.missing.isEmpty();
+  }
+
+  /** Requires that the payloads of its epochs would survive its departure and a loss of power. */
+  public void requirePayloadsOn(List<Host> others) {
+    if (world.genesis().availability().isDispersed()) {
+      List<Platter> disks =
+          others.stream()
+              .filter(other -> !other.dead && !world.watch().isTampered(other.index))
+              .map(Host::platter)
+              .toList();
+      PayloadWatch.requireTakenOver(
+          world.watch(), index, world.signers().get(index).publicKey(), platter, disks);
+    }
   }
 
   /** Runs the watcher whenever the node takes a step from one epoch to the next. */
@@ -275,12 +289,13 @@ public final class Host {
     world.watch().onVouched(index);
   }
 
-  /** The machine is replaced by an empty one with the same key. */
+  /** The machine is replaced by an empty one with the same key, and either safe start mode. */
   public void wipe() {
     crash(false);
     universe.log(() -> index + " is wiped");
     empty();
-    options = options.withStartMode(StartMode.JOINING);
+    boolean declared = world.watch().height() > 0 && starts % 2 == 0;
+    options = options.withStartMode(declared ? StartMode.EXISTING : StartMode.JOINING);
     world.watch().onWiped(index);
   }
 
@@ -315,7 +330,7 @@ public final class Host {
 
   private boolean mayBeTampered() {
     if (world.succession().isPresent()) {
-      return world.succession().get().isFaulty(index);
+      return world.succession().get().mayBeTampered(index);
     }
     int size = world.signers().size();
     long others = 0;

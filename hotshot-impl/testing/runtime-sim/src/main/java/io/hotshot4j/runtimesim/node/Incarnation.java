@@ -223,8 +223,8 @@ public final class Incarnation
   // ---------------------------------------------------------------- spies
 
   private void onSigned(Statement statement) {
-    if (killed) {
-      return;
+    if (killed || statement.epoch().compareTo(Epoch.FIRST) < 0) {
+      return; // A receipt for payloads is of no epoch.
     }
     universe.log(
         () ->

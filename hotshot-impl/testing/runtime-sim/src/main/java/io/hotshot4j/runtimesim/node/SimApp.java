@@ -78,9 +78,7 @@ class SimApp implements Application {
         && universe.faults.strikes(Fault.APPLICATION_FAILS, 0.1, dice)) {
       throw new IllegalStateException("injected: committee throws");
     }
-    return world
-        .succession()
-        .map(steps -> steps.step(Succession.namedBy(after.commitment())).committee());
+    return world.succession().map(steps -> steps.committeeOf(after.commitment()));
   }
 
   @Override
@@ -89,8 +87,10 @@ class SimApp implements Application {
         "build",
         () -> {
           Payload payload = Payload.of(context.pending());
-          int step = world.succession().map(Succession::wanted).orElse(0);
-          Hash state = execute(context.parentState().commitment(), payload, step);
+          Hash parent = context.parentState().commitment();
+          Committee latest = world.watch().boundary().history().latest().committee();
+          int named = world.succession().map(steps -> steps.wantedAfter(parent, latest)).orElse(0);
+          Hash state = execute(parent, payload, named);
           return new BlockDraft(payload, state, Bytes.EMPTY);
         });
   }
@@ -101,7 +101,7 @@ class SimApp implements Application {
         "validate",
         () -> {
           Hash state =
-              execute(block.parentState().commitment(), block.payload(), step(block.block()));
+              execute(block.parentState().commitment(), block.payload(), claimed(block.block()));
           return block.block().header().stateCommitment().equals(state)
               ? Verdict.accept(StateRef.of(state))
               : Verdict.reject("another state");
@@ -128,7 +128,7 @@ class SimApp implements Application {
           "the application has applied " + database.height() + " but received " + block.height(),
           null);
     }
-    database.add(execute(database.last(), payload, step(block)));
+    database.add(execute(database.last(), payload, claimed(block)));
     witness.inCallback();
     return slowly(null);
   }
@@ -171,16 +171,16 @@ class SimApp implements Application {
     return later;
   }
 
-  private static int step(Block block) {
-    return Succession.namedBy(block.header().stateCommitment());
+  private static int claimed(Block block) {
+    return Succession.nameOf(block.header().stateCommitment());
   }
 
-  /** Where members change, each leader also chooses the step that the state names. */
-  private Hash execute(Hash state, Payload payload, int step) {
+  /** Where members change, each leader also chooses the committee that the state names. */
+  private Hash execute(Hash state, Payload payload, int named) {
     Hash next =
         payload.transactions().isEmpty() || world.genesis().availability().isDispersed()
             ? state
             : new CanonicalWriter(64).hash(state).hash(payload.merkleRoot()).sha256();
-    return world.succession().isPresent() ? Succession.naming(step, next) : next;
+    return world.succession().isPresent() ? Succession.naming(named, next) : next;
   }
 }

@@ -5,20 +5,47 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DaCommittee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.sim.kit.Dice;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * The committees and protocol versions that a network goes through. One node may be faulty: it has
- * less than a third of the stake in each of them, and only its disk is ever wiped or altered.
+ * The committees and protocol versions that a network goes through. In some runs the stakes also
+ * move in every block while a change is due. One node may be faulty: it may lose its disk, have it
+ * altered, or die. It may be a founder of any weight, and a DA committee may depend on it.
+ *
+ * <p>These cases are left out:
+ *
+ * <ul>
+ *   <li>The faulty node has less than a third of every committee after the genesis, and no second
+ *       node is faulty, because the protocol tolerates no more. For the same reason a run ends
+ *       early if late members and the faulty one are a third together.
+ *   <li>A founder with a third or more of the genesis fails only after a later epoch has decided a
+ *       block, because until then the chain depends on it. If payloads are dispersed, it fails only
+ *       after it was told that it may leave, because it may have the only copies. Its disk is never
+ *       rolled back or altered: that would make a former committee Byzantine, from which only a
+ *       checkpoint protects new nodes.
+ *   <li>Faults end after 20 s, so a wiped founder in {@code JOINING} mode reaches a peer before it
+ *       would bootstrap again. Only {@code EXISTING} is safe for longer, as {@code LoneFounderTest}
+ *       shows.
+ *   <li>With a faulty node the patience is at most 3 s, because a dead member makes each change
+ *       take that long. {@code MovingStakesTest} uses the default.
+ *   <li>If payloads are dispersed, nothing is pruned, because there are no snapshots from which new
+ *       members could start. Retrieval is on, because every application must end up with every
+ *       payload. {@code FormerMembersTest} covers both.
+ *   <li>Nodes do not lie, because they run the real code. The core simulator has Byzantine members.
+ * </ul>
  */
 public final class Succession {
   /** No succession goes beyond this protocol version. */
@@ -45,17 +72,36 @@ public final class Succession {
   private final List<Step> steps = new ArrayList<>();
   private final Availability availability;
   private final Duration patience;
-  private int faulty;
+  private final int faulty;
+  private final boolean stakesMove;
+
+  /** The size of each committee that an application has named, by its hash. */
+  private final Map<Hash, Integer> sizes = new HashMap<>();
+
+  private boolean isFounderNeeded;
   private int wanted;
 
   /** Draws 2 to 4 changes among the nodes with these keys. */
   public Succession(List<PublicKey> keys, int firstVersion, Dice dice) {
+    this(keys, firstVersion, dice, dice);
+  }
+
+  /** The same; {@code variants} chooses the rarer kinds of run without affecting other draws. */
+  public Succession(List<PublicKey> keys, int firstVersion, Dice dice, Dice variants) {
     this.keys = keys;
     this.dice = dice;
     mostStake = dice.pick(List.of(1, 1, 4));
-    faulty = dice.chance(0.7) ? dice.below(keys.size()) : -1;
+    stakesMove = variants.chance(0.2);
+    boolean heavyFounder = variants.chance(0.2);
+    int drawn = dice.chance(0.7) ? dice.below(keys.size()) : -1;
+    faulty = heavyFounder ? 0 : drawn;
     int founders = Math.min(keys.size() - 1, dice.pick(List.of(1, 2, 3, 3, 4, 4, 4, 4)));
-    steps.add(new Step(Kind.GENESIS, tolerating(seat(keys.subList(0, founders))), firstVersion));
+    Committee genesis =
+        heavyFounder
+            ? Committee.of(seat(keys.subList(0, variants.chance(0.7) ? 1 : founders)))
+            : tolerating(seat(keys.subList(0, founders)));
+    steps.add(new Step(Kind.GENESIS, genesis, firstVersion));
+    isFounderNeeded = !tolerates(genesis);
     for (int changes = 2 + dice.below(3); steps.size() <= changes; ) {
       Step last = steps.get(steps.size() - 1);
       Kind kind = Kind.values()[1 + dice.below(Kind.values().length - 1)];
@@ -66,10 +112,6 @@ public final class Succession {
     }
     int smallest = steps.stream().mapToInt(step -> step.committee().size()).min().orElseThrow();
     availability = new Availability(dice.chance(0.25) ? 1 + dice.below(smallest) : 0);
-    if (steps.stream().anyMatch(step -> daCommitteeNeedsFaulty(step.committee()))) {
-      faulty = -1;
-    }
-    // A faulty node may die, and then each change takes as long as the patience.
     patience =
         faulty < 0 && dice.chance(0.6)
             ? EpochSettings.PATIENCE
@@ -111,7 +153,7 @@ public final class Succession {
   private Committee tolerating(List<Member> chosen) {
     List<Member> members = new ArrayList<>(chosen);
     Committee committee = Committee.of(members);
-    if (faultySeat(committee).stream().noneMatch(committee::isInEveryQuorum)) {
+    if (tolerates(committee)) {
       return committee;
     }
     if (members.size() == 1) {
@@ -123,7 +165,28 @@ public final class Succession {
     return tolerating(members);
   }
 
-  private boolean daCommitteeNeedsFaulty(Committee committee) {
+  private boolean tolerates(Committee committee) {
+    return faultySeat(committee).stream().noneMatch(committee::isInEveryQuorum);
+  }
+
+  /**
+   * The faulty node is dead. If the wanted DA committee has no quorum without it, makes leaders
+   * name a committee without it, and returns true. Enough members remain, because a DA committee of
+   * all members does not depend on the faulty one.
+   */
+  public boolean removeFaultyIfNeeded() {
+    Step step = step(wanted);
+    if (!daCommitteeNeedsFaulty(step.committee())) {
+      return false;
+    }
+    List<Member> members = new ArrayList<>(step.committee().members());
+    members.remove(faultySeat(step.committee()).orElseThrow());
+    steps.add(++wanted, new Step(Kind.REMOVE, Committee.of(members), step.version()));
+    return true;
+  }
+
+  /** Returns whether the DA committee of these members has no quorum without the faulty one. */
+  public boolean daCommitteeNeedsFaulty(Committee committee) {
     DaCommittee keepers = DaCommittee.of(committee, availability);
     int seat = faultySeat(committee).orElse(-1);
     int[] others = IntStream.range(0, committee.size()).filter(each -> each != seat).toArray();
@@ -158,15 +221,67 @@ public final class Succession {
     return state.toByteArray()[0];
   }
 
-  /** Returns the state that names a step and is otherwise the same. */
-  public static Hash naming(int step, Hash state) {
-    byte[] bytes = state.toByteArray();
-    bytes[0] = (byte) step;
-    return Hash.of(bytes);
+  /** Returns how often the stakes have moved, which the next two bytes of a state count. */
+  private static int moves(Hash state) {
+    return ByteBuffer.wrap(state.toByteArray()).getChar(1);
   }
 
+  /** Returns the committee that a state names. A move multiplies all stakes alike. */
+  public Committee committeeOf(Hash state) {
+    Committee named = scaled(step(namedBy(state)).committee(), 1L + moves(state));
+    sizes.put(NextEpoch.of(1, named).committeeHash(), named.size());
+    return named;
+  }
+
+  private static Committee scaled(Committee committee, long factor) {
+    return Committee.of(
+        committee.members().stream()
+            .map(each -> new Member(each.key(), each.stake() * factor))
+            .toList());
+  }
+
+  /** Returns the size of the named committee with this hash, or 0 if none was named. */
+  public int sizeOf(Hash committee) {
+    return sizes.getOrDefault(committee, 0);
+  }
+
+  /** Returns the step and the moves that a leader wants after this parent, for {@link #naming}. */
+  public int wantedAfter(Hash parent, Committee latest) {
+    Committee step = step(wanted).committee();
+    boolean hasTakenOver =
+        scaled(step, latest.totalStake()).equals(scaled(latest, step.totalStake()));
+    return wanted | (moves(parent) + (stakesMove && !hasTakenOver ? 1 : 0)) << Byte.SIZE;
+  }
+
+  /** Returns the step and the moves of a state, for {@link #naming}. */
+  public static int nameOf(Hash state) {
+    return namedBy(state) | moves(state) << Byte.SIZE;
+  }
+
+  /** Returns a state that is the same but for its step (the low byte) and moves (the next two). */
+  public static Hash naming(int name, Hash state) {
+    ByteBuffer bytes = ByteBuffer.wrap(state.toByteArray());
+    return Hash.of(bytes.put((byte) name).putChar((char) (name >> Byte.SIZE)).array());
+  }
+
+  /** Returns whether a node may lose its disk or die from now on. */
   public boolean isFaulty(int node) {
-    return node == faulty;
+    return node == faulty && !isFounderNeeded;
+  }
+
+  /** Returns whether a node's disk may be rolled back or altered. */
+  public boolean mayBeTampered(int node) {
+    return node == faulty && tolerates(step(0).committee());
+  }
+
+  /** Returns whether this is the faulty node, and it is a founder that must not fail yet. */
+  public boolean isNeededFounder(int node) {
+    return node == faulty && isFounderNeeded;
+  }
+
+  /** The network no longer depends on that founder. */
+  public void releaseFounder() {
+    isFounderNeeded = false;
   }
 
   public Availability availability() {
@@ -189,6 +304,13 @@ public final class Succession {
                   .toList())
           .append(", ");
     }
-    return text + "availability " + availability + ", patience " + patience + ", faulty " + faulty;
+    return text
+        + "availability "
+        + availability
+        + ", patience "
+        + patience
+        + ", faulty "
+        + faulty
+        + (stakesMove ? ", stakes move" : "");
   }
 }

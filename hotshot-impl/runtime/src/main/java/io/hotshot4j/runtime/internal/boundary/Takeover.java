@@ -1,0 +1,121 @@
+package io.hotshot4j.runtime.internal.boundary;
+
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.core.Recipients;
+import io.hotshot4j.runtime.internal.attest.AttestLane;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.disperse.Inventory;
+import io.hotshot4j.runtime.internal.lane.Stages;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
+import io.hotshot4j.transport.PeerId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Takes over the payloads of past epochs for former members that want to leave, and gives them
+ * receipts. This is the counterpart of {@link Departure}. On the replica thread.
+ */
+final class Takeover {
+  /** Requests are served one at a time, and together read the log at about 64 MB/s at most. */
+  private static final long NANOS_PER_BYTE = 16;
+
+  private static final long LEAST_PAUSE_NANOS = 10_000_000L;
+
+  private static final WriteBatch NOTHING = new WriteBatch(Optional.empty(), List.of(), List.of());
+
+  private final NodeContext node;
+  private final ReplicaLoop loop;
+  private final Inventory inventory;
+  private final Supplier<AttestLane> attestLane;
+
+  /** The latest request of each former member, in the order in which they are served. */
+  private final Map<PeerId, PayloadReceipt> requests = new LinkedHashMap<>();
+
+  private boolean busy;
+
+  Takeover(
+      NodeContext node, ReplicaLoop loop, Inventory inventory, Supplier<AttestLane> attestLane) {
+    this.node = node;
+    this.loop = loop;
+    this.inventory = inventory;
+    this.attestLane = attestLane;
+  }
+
+  void onRequest(PeerId from, PayloadReceipt request) {
+    if (isLatestMember()
+        && request.signer().toPeerId().equals(from)
+        && request.ended().compareTo(node.epochs.latest()) < 0
+        && membership(request.ended()).committee().indexOf(request.signer()).isPresent()) {
+      requests.put(from, request);
+      if (!busy) {
+        serveNext();
+      }
+    }
+  }
+
+  /** A node that has left gives no receipts: it may already have been told that it may stop. */
+  private boolean isLatestMember() {
+    return node.isMember() && node.epochs.current().epoch().equals(node.epochs.latest());
+  }
+
+  private Membership membership(Epoch epoch) {
+    EpochHistory history = node.epochs.history();
+    return history.membership(epoch).orElseThrow();
+  }
+
+  private void serveNext() {
+    busy = !requests.isEmpty();
+    if (busy) {
+      PeerId peer = requests.keySet().iterator().next();
+      PayloadReceipt request = Objects.requireNonNull(requests.remove(peer));
+      // Storing whole payloads is the job of the DA committee, with or without retrieval.
+      boolean fetch =
+          node.components.options().retrieval() || node.epochs.current().custody().storesPayloads();
+      inventory.skipStored(
+          request.from(),
+          membership(request.ended().next()).root().height().value(),
+          peer,
+          fetch,
+          found -> loop.execute(() -> sync(peer, request, found)));
+    }
+  }
+
+  /** Retrieved payloads are written without a sync, and a receipt must survive a loss of power. */
+  private void sync(PeerId peer, PayloadReceipt request, Inventory.Found found) {
+    Stages.then(
+        node.components.storage().append(NOTHING, Durability.SYNCED),
+        loop,
+        (done, failure) -> {
+          if (failure != null) {
+            node.onFailure.accept(failure);
+            return;
+          }
+          if (isLatestMember()) {
+            send(peer, request.answer(node.components.self(), found.keptFrom(), found.until()));
+          }
+          long pause = Math.max(LEAST_PAUSE_NANOS, found.bytes() * NANOS_PER_BYTE);
+          loop.timers().set(node.scheduling.nanoTime() + pause, this::serveNext);
+        });
+  }
+
+  private void send(PeerId peer, PayloadReceipt receipt) {
+    attestLane
+        .get()
+        .signReady(
+            receipt.statement(membership(receipt.ended()).domain()),
+            signature ->
+                node.outbound.send(Recipients.only(peer), receipt.signed(signature).message()),
+            failure ->
+                node.reports.trouble(
+                    "the signer failed to sign a receipt for payloads: " + failure));
+  }
+}

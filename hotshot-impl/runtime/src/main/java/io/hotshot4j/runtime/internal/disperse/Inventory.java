@@ -1,0 +1,127 @@
+package io.hotshot4j.runtime.internal.disperse;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.transport.PeerId;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Looks through the log for stored payloads and shares, a limited amount at a time. Any thread may
+ * ask; the work and the callbacks run on the loop of the {@link Retrieval}.
+ */
+public final class Inventory {
+  /** The cost of reading a block, apart from its payload. */
+  private static final long BLOCK_BYTES = 4 << 10;
+
+  /** The most that one call reads, unless a single block is larger. */
+  private static final long MOST_BYTES = 4 << 20;
+
+  private final BlockLog log;
+  private final Retrieval retrieval;
+
+  /** The heights last found complete, so that several former members cost one pass. */
+  private long completeFrom;
+
+  private long completeUntil;
+
+  /**
+   * The result of a search.
+   *
+   * @param keptFrom the first height of the range that is not pruned
+   * @param until the height at which the search stopped
+   * @param bytes the amount read
+   */
+  public record Found(long keptFrom, long until, long bytes) {}
+
+  public Inventory(BlockLog log, Retrieval retrieval) {
+    this.log = log;
+    this.retrieval = retrieval;
+  }
+
+  /**
+   * Skips the blocks whose payloads are stored or pruned, from {@code from} up to {@code last}.
+   *
+   * @param formerMember the node that asks, and that may have the missing payloads
+   * @param fetch whether to start retrieving the next missing ones
+   */
+  public void skipStored(
+      long from, long last, PeerId formerMember, boolean fetch, Consumer<Found> then) {
+    retrieval.tell(
+        () -> {
+          retrieval.askAlso(formerMember);
+          then.accept(skipStored(from, Math.min(last, log.lastDecided().value()), fetch));
+        });
+  }
+
+  private Found skipStored(long from, long last, boolean fetch) {
+    long keptFrom = firstKept(from, last);
+    boolean known = completeFrom <= keptFrom && keptFrom <= completeUntil;
+    long until = known ? Math.max(keptFrom, Math.min(completeUntil, last + 1)) : keptFrom;
+    long bytes = BLOCK_BYTES;
+    for (long height = until; height <= last && bytes < MOST_BYTES; height++) {
+      Optional<BlockRecord> record = read(height);
+      bytes += cost(record);
+      BlockHeight at = new BlockHeight(height);
+      if (record.filter(BlockRecord::hasPayload).isPresent() || retrieval.isInvalid(at)) {
+        until += until == height ? 1 : 0;
+      } else if (!fetch || !retrieval.takeOver(at)) {
+        break; // If it is under way, then so are the next ones.
+      }
+    }
+    if (known) {
+      completeUntil = Math.max(completeUntil, until);
+    } else if (until > keptFrom) {
+      completeFrom = keptFrom;
+      completeUntil = until;
+    }
+    return new Found(keptFrom, until, bytes);
+  }
+
+  /** Skips the blocks of which this node has neither the payload nor a share. */
+  public void skipAbsent(long from, long last, Consumer<Found> then) {
+    retrieval.tell(
+        () -> {
+          long keptFrom = firstKept(from, last);
+          long height = keptFrom;
+          long bytes = 0;
+          for (; height <= last && bytes < MOST_BYTES; height++) {
+            // A block that cannot be read now may still have something.
+            Optional<BlockRecord> record = read(height);
+            if (record
+                .map(each -> !each.payload().isEmpty() || each.share().isPresent())
+                .orElse(true)) {
+              break;
+            }
+            bytes += cost(record);
+          }
+          then.accept(new Found(keptFrom, height, bytes));
+        });
+  }
+
+  /** The log has no gaps above its first block, so this is a binary search. */
+  private long firstKept(long from, long last) {
+    if (from > last || log.keeps(new BlockHeight(from))) {
+      return from;
+    }
+    long low = from + 1;
+    for (long high = last + 1; low < high; ) {
+      long middle = (low + high) >>> 1;
+      if (log.keeps(new BlockHeight(middle))) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
+  }
+
+  private Optional<BlockRecord> read(long height) {
+    return log.readable(new BlockHeight(height)).map(BlockLog.Decided::record);
+  }
+
+  private static long cost(Optional<BlockRecord> record) {
+    return BLOCK_BYTES + record.map(each -> each.payload().length()).orElse(0);
+  }
+}

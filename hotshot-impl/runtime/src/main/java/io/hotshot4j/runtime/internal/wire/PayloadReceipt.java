@@ -1,0 +1,99 @@
+package io.hotshot4j.runtime.internal.wire;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A member's signed statement to a former member that it stores the payloads of a range of blocks,
+ * or, without a signature, the request for one.
+ *
+ * <p>It travels as an announcement of readiness for epoch 0, which does not exist, with its four
+ * numbers in place of the committee hash. Nodes without receipts ignore such a frame, whereas they
+ * would count and log a new kind of frame as invalid.
+ *
+ * @param signer the sender
+ * @param ended the last epoch of which the former member was a member
+ * @param from the first height that the former member asks about
+ * @param keptFrom the member has pruned the blocks of the range below this height
+ * @param until the first height that the receipt does not cover
+ */
+public record PayloadReceipt(
+    PublicKey signer, Epoch ended, long from, long keptFrom, long until, Signature signature) {
+  private static final Epoch NO_EPOCH = new Epoch(0);
+  private static final Signature UNSIGNED = new Signature(Bytes.EMPTY);
+
+  /** Returns a request. */
+  public static PayloadReceipt request(PublicKey formerMember, Epoch ended, long from) {
+    return new PayloadReceipt(formerMember, ended, from, from, from, UNSIGNED);
+  }
+
+  /** Returns whether a message is about receipts instead of readiness. */
+  public static boolean isIn(Ready message) {
+    return message.next().equals(NO_EPOCH);
+  }
+
+  /** Returns the receipt or request in such a message, unless it is malformed. */
+  public static Optional<PayloadReceipt> of(Ready message) {
+    if (message.announcements().size() != 1) {
+      return Optional.empty();
+    }
+    Announcement only = message.announcements().get(0);
+    ByteBuffer numbers = ByteBuffer.wrap(only.committee().toByteArray());
+    long ended = numbers.getLong();
+    long from = numbers.getLong();
+    long keptFrom = numbers.getLong();
+    long until = numbers.getLong();
+    boolean valid =
+        ended > 0
+            && from > 0
+            && from <= keptFrom
+            && keptFrom <= until
+            && Math.max(ended, until) <= View.MAX_VALUE;
+    return valid
+        ? Optional.of(
+            new PayloadReceipt(
+                only.signer(), new Epoch(ended), from, keptFrom, until, only.signature()))
+        : Optional.empty();
+  }
+
+  public boolean isRequest() {
+    return signature.equals(UNSIGNED);
+  }
+
+  /** Returns a member's answer to this request, which it has yet to sign. */
+  public PayloadReceipt answer(PublicKey member, long firstKept, long firstMissing) {
+    return new PayloadReceipt(member, ended, from, firstKept, firstMissing, UNSIGNED);
+  }
+
+  /** Returns a copy with a signature. */
+  public PayloadReceipt signed(Signature made) {
+    return new PayloadReceipt(signer, ended, from, keptFrom, until, made);
+  }
+
+  /** Returns what the member signs, in the domain of the ended epoch. */
+  public Statement statement(SigningDomain domain) {
+    return Statement.ready(domain, NO_EPOCH, numbers(), 0);
+  }
+
+  /** Returns the message that carries this. */
+  public Ready message() {
+    return new Ready(NO_EPOCH, List.of(new Announcement(signer, numbers(), 0, signature)));
+  }
+
+  private Hash numbers() {
+    ByteBuffer numbers = ByteBuffer.allocate(Hash.LENGTH);
+    return Hash.of(
+        numbers.putLong(ended.value()).putLong(from).putLong(keptFrom).putLong(until).array());
+  }
+}

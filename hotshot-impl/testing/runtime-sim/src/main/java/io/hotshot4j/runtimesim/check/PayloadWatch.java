@@ -1,0 +1,41 @@
+package io.hotshot4j.runtimesim.check;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.runtimesim.disk.Platter;
+import io.hotshot4j.sim.kit.Violation;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Checks that a former member takes no payload with it. */
+public final class PayloadWatch {
+  private PayloadWatch() {}
+
+  /**
+   * Requires that each payload of which a leaving node has a whole copy or a share, from an epoch
+   * in which it was a member, is durable as a whole on another disk.
+   */
+  public static void requireTakenOver(
+      Watch watch, int node, PublicKey key, Platter own, List<Platter> others) {
+    if (watch.isTampered(node)) {
+      return;
+    }
+    DurableImage leaving = open(own);
+    List<DurableImage> staying = others.stream().map(PayloadWatch::open).toList();
+    for (long height = 1; height <= watch.height(); height++) {
+      Block block = watch.decided(height);
+      boolean wasMember =
+          watch.boundary().history().at(block.height()).committee().indexOf(key).isPresent();
+      Violation.unless(
+          !wasMember
+              || !leaving.holdsPartOf(block)
+              || staying.stream().anyMatch(image -> image.holdsPayloadOf(block)),
+          "availability",
+          () -> "node " + node + " may leave, but no other disk has the payload of " + block);
+    }
+  }
+
+  private static DurableImage open(Platter platter) {
+    return DurableImage.open(platter.durable(), UnaryOperator.identity(), "a disk");
+  }
+}

@@ -1,0 +1,333 @@
+package io.hotshot4j.runtimesim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.runtime.internal.wire.EpochFrames;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
+import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
+import io.hotshot4j.runtimesim.kit.FakeSigner;
+import io.hotshot4j.runtimesim.net.SimTransport;
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** With a DA committee, a former member may leave only once its payloads are stored elsewhere. */
+class FormerMembersTest {
+  private static final long SEED = 2;
+  private static final int[] FOUNDERS = {0, 1, 2, 3};
+  private static final int[] SUCCESSORS = {4, 5, 6, 7};
+  private static final Duration SOON = Duration.ofSeconds(20);
+  private static final NodeOptions NO_RETRIEVAL = NodeOptions.defaults().withRetrieval(false);
+
+  private final Set<String> decided = new TreeSet<>();
+  private QuietNetwork network = new QuietNetwork(SEED, 12, 4, new Availability(1), 1);
+  private long epochs = 1;
+
+  @AfterEach
+  void close() {
+    System.out.println("seed " + SEED);
+    network.close();
+  }
+
+  private void withDaCommittee(int size) {
+    network = new QuietNetwork(SEED, 12, 4, new Availability(size), 1);
+  }
+
+  private void found(int transactions) {
+    network.start(FOUNDERS);
+    for (int i = 0; i < transactions; i++) {
+      decided.add(network.decide(0));
+    }
+  }
+
+  private void changeTo(int... members) {
+    network.name(network.committee(members));
+    long next = ++epochs;
+    network.require(
+        "the change", () -> Arrays.stream(members).allMatch(i -> network.epoch(i) == next));
+  }
+
+  private boolean mayLeave(int node) {
+    return network.node(node).epochStatus().mayLeave();
+  }
+
+  /** Stops each of these nodes at the very moment at which it may leave. */
+  private void dismiss(int... nodes) {
+    Set<Integer> running = new TreeSet<>();
+    Arrays.stream(nodes).forEach(running::add);
+    while (!running.isEmpty()) {
+      assertTrue(
+          network.runUntil(() -> running.stream().anyMatch(this::mayLeave), SOON),
+          () ->
+              running.stream().map(i -> network.node(i).epochStatus().neededFor()).toList()
+                  + " "
+                  + network);
+      running.stream()
+          .filter(this::mayLeave)
+          .toList()
+          .forEach(
+              node -> {
+                network.kill(node);
+                running.remove(node);
+              });
+    }
+  }
+
+  private void assertMustStay(String why) {
+    assertFalse(network.runUntil(() -> mayLeave(0), SOON));
+    String reason = network.node(0).epochStatus().neededFor().orElseThrow();
+    assertTrue(reason.contains(why), reason);
+  }
+
+  private void restart(NodeOptions options, int... nodes) {
+    network.kill(nodes);
+    network.options = options;
+    network.start(nodes);
+  }
+
+  /** Returns whether the log of a node has every decided transaction. */
+  private boolean storesAll(int index) {
+    HotShotNode node = network.node(index);
+    Set<String> missing = new TreeSet<>(decided);
+    for (long height = node.status().decidedHeight().value(); height > 0; height--) {
+      node.decided(new BlockHeight(height))
+          .ifPresent(
+              block -> block.payload().transactions().forEach(each -> missing.remove(each.utf8())));
+    }
+    return missing.isEmpty();
+  }
+
+  private void assertStoredBy(int least, int... nodes) {
+    long storing = Arrays.stream(nodes).filter(this::storesAll).count();
+    assertTrue(storing >= least, "only " + storing + " members store all transactions");
+  }
+
+  @Test
+  @Tag("slow")
+  void moreThanAThirdOfTheNewMembersStoreEverythingOnceTheOldOnesMayLeave() {
+    withDaCommittee(4);
+    found(150);
+    network.start(SUCCESSORS);
+    changeTo(SUCCESSORS);
+    dismiss(FOUNDERS);
+    assertStoredBy(2, SUCCESSORS);
+    network.require(
+        "all payloads",
+        () -> Arrays.stream(SUCCESSORS).allMatch(i -> network.machine(i).ledger.missing.isEmpty()));
+    Arrays.stream(SUCCESSORS)
+        .forEach(i -> assertEquals(decided, network.machine(i).ledger.transactions));
+  }
+
+  @Test
+  void theDaCommitteeTakesOverWithoutRetrievalAndKeepsThePayloadsFromTheApplication() {
+    withDaCommittee(2);
+    found(10);
+    restart(NO_RETRIEVAL, SUCCESSORS);
+    changeTo(SUCCESSORS);
+    dismiss(FOUNDERS);
+    assertStoredBy(2, 4, 5);
+    assertEquals(Set.of(), network.machine(4).ledger.transactions);
+  }
+
+  @Test
+  @Tag("slow")
+  void aFormerMemberSaysWhatIsMissingAndAsksAgainAfterARestart() {
+    found(10);
+    restart(NO_RETRIEVAL, SUCCESSORS);
+    changeTo(SUCCESSORS);
+    assertMustStay("members with a stake of 1 have taken over its payloads");
+    restart(NodeOptions.defaults(), 0);
+    assertMustStay("with retrieval on");
+    network.kill(7);
+    restart(NodeOptions.defaults(), 5);
+    dismiss(FOUNDERS);
+    assertStoredBy(2, 4, 5);
+  }
+
+  @Test
+  void aLyingDaCommitteeIsNotEnough() {
+    found(10);
+    restart(NO_RETRIEVAL, SUCCESSORS);
+    changeTo(SUCCESSORS);
+    network.kill(4);
+    new Liar(4, 4);
+    assertMustStay("members with a stake of 1 have");
+  }
+
+  @Test
+  @Tag("slow")
+  void aReceiptNeedsTheSignatureOfItsSender() {
+    found(10);
+    restart(NO_RETRIEVAL, SUCCESSORS);
+    changeTo(SUCCESSORS);
+    network.kill(7);
+    new Liar(7, 8);
+    assertMustStay("members with a stake of 1 have");
+    assertTrue(network.node(0).status().framesRejected() > 0);
+  }
+
+  @Test
+  @Tag("slow")
+  void payloadsArePassedOnThroughSeveralChanges() {
+    withDaCommittee(2);
+    found(10);
+    restart(NO_RETRIEVAL, 4, 5, 6, 7, 8, 9, 10, 11);
+    changeTo(SUCCESSORS);
+    dismiss(FOUNDERS);
+    changeTo(7, 6, 5, 4); // The payloads are no longer on the DA committee.
+    changeTo(8, 9, 10, 11);
+    dismiss(SUCCESSORS);
+    assertStoredBy(2, 8, 9);
+  }
+
+  @Test
+  @Tag("slow")
+  void aMemberThatHasOnlySharesIsNeededToo() {
+    withDaCommittee(2);
+    network.options = NO_RETRIEVAL;
+    found(10);
+    network.start(4, 5, 6);
+    changeTo(4, 5, 6, 3, 2);
+    network.kill(0, 1);
+    changeTo(4, 5, 6, 3);
+    dismiss(2);
+    assertStoredBy(2, 4, 5);
+  }
+
+  @Test
+  @Tag("slow")
+  void prunedBlocksKeepNobodyWaiting() {
+    withDaCommittee(2);
+    restart(NO_RETRIEVAL.withRetainedBlocks(4), SUCCESSORS);
+    network.options = NodeOptions.defaults();
+    found(60);
+    changeTo(SUCCESSORS);
+    for (int i = 0; i < 60; i++) {
+      network.decide(4);
+    }
+    assertTrue(network.node(6).decided(new BlockHeight(1)).isEmpty());
+    dismiss(FOUNDERS);
+  }
+
+  @Test
+  @Tag("slow")
+  void aMinorityThatPrunesDoesNotSpeakForTheOthers() {
+    restart(NO_RETRIEVAL.withRetainedBlocks(4), 4, 5);
+    restart(NO_RETRIEVAL, 6, 7);
+    network.options = NodeOptions.defaults();
+    found(60);
+    changeTo(SUCCESSORS);
+    for (int i = 0; i < 60; i++) {
+      network.decide(4);
+    }
+    assertMustStay("members with a stake of 0 have");
+  }
+
+  @Test
+  @Tag("slow")
+  void payloadsThatWereLostEarlierKeepNobodyWaiting() {
+    found(10);
+    restart(NO_RETRIEVAL, 4, 5, 6, 7);
+    changeTo(SUCCESSORS);
+    network.require(
+        "a block",
+        () ->
+            network
+                .node(5)
+                .status()
+                .certifiedHeight()
+                .isAfter(network.node(5).epochStatus().membership().root().height()));
+    network.kill(FOUNDERS);
+    restart(NodeOptions.defaults(), 8, 9, 10, 11);
+    changeTo(8, 9, 10, 11);
+    dismiss(5, 6, 7);
+  }
+
+  @Test
+  void anObserverThatStartsCutOffDoesNotKnowWhetherItIsNeeded() {
+    found(1);
+    network.start(4);
+    network.require("the observer", () -> mayLeave(4));
+    network.kill(FOUNDERS);
+    restart(NodeOptions.defaults(), 4);
+    assertFalse(network.runUntil(() -> mayLeave(4), SOON));
+  }
+
+  @Test
+  void aMemberWhoseOwnSharesAreEnoughNeedsNobodyElse() {
+    network = new QuietNetwork(SEED, 2, 2, new Availability(1), 1);
+    network.options = NO_RETRIEVAL;
+    network.start(0, 1);
+    for (int i = 0; i < 4; i++) {
+      decided.add(network.decide(0));
+    }
+    network.run(Duration.ofSeconds(1));
+    network.kill(0);
+    assertFalse(network.machine(1).ledger.missing.isEmpty());
+    restart(NodeOptions.defaults(), 1);
+    assertTrue(
+        network.runUntil(() -> network.machine(1).ledger.transactions.equals(decided), SOON));
+  }
+
+  /** Takes the place of a node, and claims to store every payload. */
+  private final class Liar implements InboundHandler, SimTransport.Outgoing {
+    private final SimTransport transport;
+    private final FakeSigner signer;
+
+    Liar(int node, int signingKey) {
+      signer = new FakeSigner(network.crypto, network.key(signingKey));
+      transport = new SimTransport(network.universe, network.dice.split(), network.net, node, this);
+      var unused = transport.start(Set.of(), this);
+    }
+
+    @Override
+    public Admission onFrame(PeerId from, ByteBuffer frame) {
+      try {
+        if (EpochFrames.holdsOne(Bytes.wrap(frame))
+            && EpochFrames.decode(Bytes.wrap(frame)) instanceof Ready ready
+            && PayloadReceipt.isIn(ready)) {
+          PayloadReceipt request = PayloadReceipt.of(ready).orElseThrow();
+          PayloadReceipt lie = request.answer(signer.publicKey(), request.from(), 1_000_000);
+          Signature signature =
+              signer
+                  .sign(lie.statement(Membership.of(network.genesis).domain()))
+                  .toCompletableFuture()
+                  .join();
+          transport.send(from, EpochFrames.encode(lie.signed(signature).message()).toFrame());
+        }
+      } catch (DecodeException e) {
+        throw new AssertionError(e);
+      }
+      return Admission.ACCEPTED;
+    }
+
+    @Override
+    public void onPeer(PeerId peer, boolean present) {}
+
+    @Override
+    public boolean leaves(ByteBuffer frame) {
+      return true;
+    }
+
+    @Override
+    public void left() {}
+  }
+}
