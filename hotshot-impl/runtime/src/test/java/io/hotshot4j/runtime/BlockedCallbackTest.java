@@ -2,6 +2,7 @@ package io.hotshot4j.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,14 +40,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Isolated("reads the log")
 class BlockedCallbackTest {
+  private static final List<String> ON_THE_LANE = List.of("onDecide", "openSnapshot", "committee");
+
   private final TestNetwork network = TestNetwork.of(1);
   private final AtomicLong skewNanos = new AtomicLong();
+  private final AtomicLong watchdogReadings = new AtomicLong();
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Thread> entered = new CompletableFuture<>();
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final PrintStream stderr = System.err;
   private final ByteArrayOutputStream log = new ByteArrayOutputStream();
   private volatile List<String> blocking = List.of();
+  private volatile List<String> interruptible = List.of();
 
   @AfterEach
   void stop() {
@@ -67,6 +72,10 @@ class BlockedCallbackTest {
           if (blocking.contains(method.getName())) {
             blockIgnoringInterrupts();
           }
+          if (interruptible.contains(method.getName())) {
+            entered.complete(Thread.currentThread());
+            assertThrows(InterruptedException.class, released::get);
+          }
           Object result = method.invoke(real, arguments);
           return result instanceof SnapshotChunks chunks
               ? blockable(SnapshotChunks.class, chunks)
@@ -79,6 +88,13 @@ class BlockedCallbackTest {
     released.join();
   }
 
+  private long skewedTime(Scheduling real) {
+    if (Thread.currentThread().getName().contains("watchdog")) {
+      watchdogReadings.incrementAndGet();
+    }
+    return real.nanoTime() + skewNanos.get();
+  }
+
   private HotShotNode startAndBlock(String... methods) {
     System.setErr(new PrintStream(log, true, UTF_8));
     Scheduling real = new SystemScheduling("blocked");
@@ -87,7 +103,7 @@ class BlockedCallbackTest {
             Scheduling.class,
             (self, method, arguments) ->
                 method.getName().equals("nanoTime")
-                    ? (Object) (real.nanoTime() + skewNanos.get())
+                    ? (Object) skewedTime(real)
                     : method.invoke(real, arguments));
     Application application =
         blockable(StreamingSnapshotApplication.class, new StreamedTally(List.of(10)));
@@ -125,10 +141,30 @@ class BlockedCallbackTest {
     String cause = "the application's " + method + " has not returned";
     assertTrue(node.readiness().detail().contains(cause), node.readiness().detail());
 
+    long before = watchdogReadings.get();
+    Await.until("further checks", () -> watchdogReadings.get() > before + 4);
     released.complete(null);
     Await.until(() -> node.readiness().toString(), () -> node.readiness().isReady());
-    Await.until("the end", () -> log.toString(UTF_8).contains("no longer stalled"));
     assertEquals(1, log.toString(UTF_8).lines().filter(line -> line.contains(cause)).count());
+  }
+
+  /** The blocked {@code unreadyReason} makes the remaining steps of closing take seconds. */
+  @Test
+  void nothingFollowsACallbackThatEndsWhenItIsInterrupted() {
+    HotShotNode node = startAndBlock("unreadyReason");
+    interruptible = List.of("onDecide");
+    calls.clear();
+    node.submit(Transaction.ofUtf8("two"));
+    Await.until("onDecide", () -> calls.contains("onDecide"));
+    List<String> before = new ArrayList<>(calls.stream().filter(ON_THE_LANE::contains).toList());
+    node.close();
+    assertEquals(before, calls.stream().filter(ON_THE_LANE::contains).toList());
+  }
+
+  @Test
+  void chunksAreNotClosedWhileTheyAreRead() {
+    startAndBlock("next").close();
+    assertEquals(-1, calls.subList(calls.lastIndexOf("next"), calls.size()).indexOf("close"));
   }
 
   @Test

@@ -151,6 +151,21 @@ class StreamedSnapshotsTest {
   }
 
   @Test
+  void offersAWithdrawnFileAgainOnceItCanBeVerified() throws IOException {
+    Hash id = node.snapshotUpTo(1).offer().hash();
+    String file = node.store().names().get(0);
+    Bytes content = node.store().read(file, 0, (int) node.store().length(file));
+    node.store().write(file, 50, Bytes.EMPTY);
+    assertEquals(SnapshotResponse.NONE, node.answer(new SnapshotRequest(id, 0)));
+    time.advance(20 * SECOND);
+
+    node.store().write(file, 0, content);
+    assertEquals(SnapshotResponse.NONE, node.answer(SnapshotRequest.OFFER));
+    time.advance(20 * SECOND);
+    assertEquals(id, node.offer().hash());
+  }
+
+  @Test
   void takesASnapshotAtTheFirstBlockAfterASwitchToStreaming() throws IOException {
     node.snapshotUpTo(1).streams.close();
     History chain = StreamingNode.HISTORY;

@@ -129,7 +129,10 @@ final class Engine implements DispersedMode.LatePayloads {
             node.peers,
             this::fail);
     memory = new PayloadMemory(app, epoch.custody(), node.codec.limits().payloadBytes());
-    pool = components.newPool(epoch);
+    // The pool calls these for every transaction, and their defaults cannot block.
+    boolean filters =
+        WatchedApplication.overrides(given.application(), "quotaKey", "sharer", "objectionTo");
+    pool = (filters ? components : given).newPool(epoch);
     pool.onEpoch(epoch.membership(), epoch.custody().storesPayloads());
     node.members.follow(pool::setMembers);
     decidedBefore = new DecidedBefore(pool, ApplicationLane.effective(app));

@@ -212,6 +212,8 @@ class StalledTest {
     network.node(4).submit(Transaction.ofUtf8(SKIPPED + " either"));
 
     staysReady(Duration.ofMinutes(4), 0, 1, 2, 3, 4);
+    kill(3);
+    staysReady(Duration.ofMinutes(8), 0, 1, 2, 4);
   }
 
   @Test

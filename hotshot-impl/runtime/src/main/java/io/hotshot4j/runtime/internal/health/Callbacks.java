@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,7 +91,7 @@ public final class Callbacks {
   }
 
   private void requireOpen() {
-    if (closed && scheduling.isOwnThread()) {
+    if (closed && scheduling.isOwnThread() || scheduling.isAbandoned()) {
       throw new Abandoned();
     }
   }
@@ -111,7 +112,10 @@ public final class Callbacks {
 
   /** The call has thrown or returned, possibly a stage. */
   void end(Call call, @Nullable CompletionStage<?> stage) {
-    boolean isAwaited = stage != null && !stage.toCompletableFuture().isDone();
+    // Other implementations may refuse the conversion.
+    boolean isAwaited =
+        stage != null
+            && !(stage instanceof CompletableFuture && stage.toCompletableFuture().isDone());
     synchronized (this) {
       running.remove(call);
       if (isAwaited) {

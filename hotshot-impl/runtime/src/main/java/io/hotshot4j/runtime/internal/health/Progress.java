@@ -24,16 +24,22 @@ public final class Progress {
   /** Work may arrive just after a proposal, and its block is decided by the next one. */
   private static final int VIEWS = 3;
 
+  private static final String CHANGE_IS_DUE = "a change of members or version is due";
+
   private final NodeContext node;
   private final Supplier<Optional<EpochStatus.Change>> dueChange;
   private final Predicate<EpochStatus.Change> canTakePlace;
 
   // Guarded by this.
   private final Wait work = new Wait();
-  private final Wait change = new Wait();
+  private final Wait idle = new Wait();
   private final Wait transactions = new Wait();
   private long requestedHeight;
   private long viewsTimedOut;
+  private int waiting;
+
+  /** The decided height when the number of waiting transactions last rose. */
+  private long arrivalHeight;
 
   /** The height of the last applied block that has transactions. */
   private volatile long filledHeight;
@@ -87,11 +93,15 @@ public final class Progress {
         limitNanos + faulty * FAULTY_LEADER_NANOS + VIEWS * (viewNanos + pause(timing, status));
     long height = status.decidedHeight().value();
     Optional<EpochStatus.Change> due = dueChange.get();
-    Optional<String> pending = pending(status, due);
+    boolean areSkipped = areSkipped(status);
+    Optional<String> pending = pending(status, areSkipped, due);
+    Optional<String> unhurried =
+        due.map(any -> CHANGE_IS_DUE)
+            .or(() -> Optional.of(count(waiting)).filter(any -> areSkipped));
 
     boolean connected = status.connected();
     long workNanos = work.nanos(connected && pending.isPresent(), height, now);
-    long changeNanos = change.nanos(connected && due.isPresent(), height, now);
+    long idleNanos = idle.nanos(connected && unhurried.isPresent(), height, now);
     Optional<String> leftOut = leftOut(status, membership, limit, now);
     if (leftOut.isPresent()) {
       return leftOut;
@@ -99,10 +109,18 @@ public final class Progress {
     if (workNanos >= limit) {
       return pending.map(what -> undecided(status, workNanos, what));
     }
-    // While a change waits for members to get ready, only idle views are expected.
-    return changeNanos >= limit + (VIEWS + faulty) * timing.viewTimeout().toNanos()
-        ? Optional.of(undecided(status, changeNanos, "a change of members or version is due"))
-        : Optional.empty();
+    // Only idle views are expected for skipped transactions, and while a change waits for members.
+    return unhurried
+        .filter(any -> idleNanos >= limit + (VIEWS + faulty) * timing.viewTimeout().toNanos())
+        .map(what -> undecided(status, idleNanos, what));
+  }
+
+  /** Returns whether a few empty blocks have been decided since the last transaction arrived. */
+  private boolean areSkipped(NodeStatus status) {
+    long height = status.decidedHeight().value();
+    arrivalHeight = status.waitingTransactions() > waiting ? height : arrivalHeight;
+    waiting = status.waitingTransactions();
+    return waiting > 0 && height - Math.max(arrivalHeight, filledHeight) >= VIEWS;
   }
 
   /** Returns how long leaders are configured to wait before they propose. */
@@ -114,14 +132,15 @@ public final class Progress {
         + timing.roundStartDelay().toNanos();
   }
 
-  private Optional<String> pending(NodeStatus status, Optional<EpochStatus.Change> due) {
-    if (status.waitingTransactions() > 0) {
+  private Optional<String> pending(
+      NodeStatus status, boolean areSkipped, Optional<EpochStatus.Change> due) {
+    if (status.waitingTransactions() > 0 && !areSkipped) {
       return Optional.of(count(status.waitingTransactions()));
     }
     if (requestedHeight > status.decidedHeight().value()) {
       return Optional.of("a block was requested");
     }
-    return due.filter(canTakePlace).map(any -> "a change of members or version is due");
+    return due.filter(canTakePlace).map(any -> CHANGE_IS_DUE);
   }
 
   private static String count(int pending) {

@@ -56,19 +56,10 @@ public final class Watchdog {
   public void start(Application application, Progress progress, Supplier<NodeStatus> status) {
     undecided =
         () -> progress.check(status.get(), limitNanos, Math.min(limitNanos, callbacks.viewNanos()));
-    if (mayHaveReason(application)) {
+    // Most applications keep the default, and need no thread that asks them.
+    if (WatchedApplication.overrides(application, "unreadyReason")) {
       ownReason = Optional.of("it has not answered yet");
       questions.start();
-    }
-  }
-
-  /** Most applications keep the default, and need no thread that asks them. */
-  private static boolean mayHaveReason(Application application) {
-    try {
-      return application.getClass().getMethod("unreadyReason").getDeclaringClass()
-          != Application.class;
-    } catch (NoSuchMethodException | LinkageError e) {
-      return true; // Another method names a class that is missing.
     }
   }
 

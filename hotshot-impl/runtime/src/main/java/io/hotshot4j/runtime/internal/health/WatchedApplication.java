@@ -10,6 +10,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,17 @@ public final class WatchedApplication implements InvocationHandler {
             .filter(kind -> kind.isInstance(application))
             .toArray(Class<?>[]::new);
     return (Application) proxy(new WatchedApplication(application, callbacks), kinds);
+  }
+
+  /** Returns whether an application may have its own implementation of any of these methods. */
+  public static boolean overrides(Application application, String... names) {
+    try {
+      return Stream.of(application.getClass().getMethods())
+          .filter(method -> List.of(names).contains(method.getName()))
+          .anyMatch(method -> method.getDeclaringClass() != Application.class);
+    } catch (LinkageError e) {
+      return true; // Another method names a class that is missing.
+    }
   }
 
   private static Object proxy(InvocationHandler handler, Class<?>... kinds) {

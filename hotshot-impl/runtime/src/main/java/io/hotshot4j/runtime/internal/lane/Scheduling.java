@@ -50,6 +50,11 @@ public interface Scheduling {
   /** Runs a task once, on a thread that ends with it. */
   void detach(String name, Runnable task);
 
+  /** Returns whether closing has stopped waiting for the current thread. */
+  default boolean isAbandoned() {
+    return false;
+  }
+
   /** Runs one step of closing the node. Stops waiting for it if the host's code blocks it. */
   default void runBounded(Runnable step) {
     step.run();

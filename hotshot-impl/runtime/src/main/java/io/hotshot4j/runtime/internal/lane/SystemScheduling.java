@@ -26,6 +26,8 @@ public final class SystemScheduling implements Scheduling {
 
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
+  private final Set<Thread> abandoned = ConcurrentHashMap.newKeySet();
+
   /** For a node whose threads are called {@code hotshot-<lane>-<node>}. */
   public SystemScheduling(String node) {
     this(node, Duration.ZERO);
@@ -84,7 +86,13 @@ public final class SystemScheduling implements Scheduling {
     }
   }
 
+  @Override
+  public boolean isAbandoned() {
+    return !abandoned.isEmpty() && abandoned.contains(Thread.currentThread());
+  }
+
   private void abandon(Thread thread) {
+    abandoned.add(thread);
     Throwable stack = new Throwable("The stack of " + thread.getName());
     stack.setStackTrace(thread.getStackTrace());
     LOG.warn("{} is closing without thread {}, which is blocked", node, thread.getName(), stack);

@@ -167,6 +167,10 @@ public final class Snapshots {
     if (disk.isPresent() && record.chunks().isEmpty()) {
       Space.require(disk.get(), encoded.length(), encoded.length());
     }
+    storeUnchecked(record, encoded);
+  }
+
+  private void storeUnchecked(SnapshotRecord record, Bytes encoded) throws IOException {
     if (streams != null) {
       streams.files.onRecord(Optional.of(record));
     }
@@ -224,7 +228,7 @@ public final class Snapshots {
     replacedBy = NONE;
     keptHeight = heightOf(before);
     if (before.isPresent()) {
-      store(before.get());
+      storeUnchecked(before.get(), before.get().encoded()); // It has been on this disk before.
     }
   }
 
@@ -355,6 +359,7 @@ public final class Snapshots {
   private SnapshotResponse answer(Streams streamed, SnapshotRequest request, BlockLog log) {
     StreamOffers offers = streamed.offers;
     Optional<SnapshotRecord> record = offers.hold(request.snapshot());
+    streamed.onRequest();
     if (record.isEmpty() || !log.keeps(record.get().block().height())) {
       return SnapshotResponse.NONE;
     }
@@ -362,7 +367,6 @@ public final class Snapshots {
     handedOut.put(
         heightOf(record),
         nanoTime.getAsLong() + HOLD_NANOS + holdNanos(StreamOffers.length(record.get())));
-    streamed.onRequest();
     try {
       return offers.answer(record.get(), request);
     } catch (IOException e) {

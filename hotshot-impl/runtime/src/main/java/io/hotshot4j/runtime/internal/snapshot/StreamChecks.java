@@ -58,6 +58,7 @@ final class StreamChecks {
       requested = false;
       begunNanos = now;
       unchecked.addAll(offered());
+      offers.withdrawnFile().ifPresent(unchecked::add);
     } else if (!readChunk(unchecked.element())) {
       unchecked.remove();
       file = null;
@@ -81,6 +82,9 @@ final class StreamChecks {
       ChunkFile reading = file == null ? files.open(name) : file;
       file = reading;
       reading.read();
+      if (reading.isComplete()) {
+        offers.onVerified(name);
+      }
       return !reading.isComplete();
     } catch (IOException | RuntimeException e) {
       // Failure policy: a snapshot that cannot be verified is replaced, and the node continues.

@@ -111,6 +111,9 @@ final class StreamDownload extends Download {
     while (!file.isComplete() && has(file.position(), ChunkFile.PREFIX_BYTES)) {
       int length = ChunkFile.chunkLength(read(file.position(), ChunkFile.PREFIX_BYTES));
       long from = file.position() + ChunkFile.PREFIX_BYTES;
+      if (from + length > length()) {
+        throw new DecodeException("it is longer than its offer");
+      }
       if (!has(from, length)) {
         return;
       }

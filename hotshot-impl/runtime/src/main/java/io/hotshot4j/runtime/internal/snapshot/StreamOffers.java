@@ -48,8 +48,8 @@ final class StreamOffers {
   private final List<Held> held = new ArrayList<>();
   private @Nullable SnapshotRecord latest;
 
-  /** The file of the stored snapshot, if it is damaged. */
-  private @Nullable StreamName damaged;
+  /** The stored snapshot, while its file cannot be verified. */
+  private @Nullable SnapshotRecord withdrawn;
 
   private static final class Held {
     final SnapshotRecord record;
@@ -81,7 +81,22 @@ final class StreamOffers {
   }
 
   synchronized void setLatest(Optional<SnapshotRecord> record) {
-    latest = record.filter(each -> each.chunks().isPresent() && !isIn(each, damaged)).orElse(null);
+    latest = record.filter(each -> each.chunks().isPresent()).orElse(null);
+    boolean isWithdrawn = latest != null && isIn(latest, withdrawnFile().orElse(null));
+    withdrawn = isWithdrawn ? latest : null;
+    latest = isWithdrawn ? null : latest;
+  }
+
+  synchronized Optional<StreamName> withdrawnFile() {
+    return Optional.ofNullable(withdrawn).map(record -> record.chunks().orElseThrow().name());
+  }
+
+  /** Offers a withdrawn file again, because it has been verified. */
+  synchronized void onVerified(StreamName file) {
+    if (withdrawn != null && isIn(withdrawn, file)) {
+      latest = withdrawn;
+      withdrawn = null;
+    }
   }
 
   private static boolean isIn(SnapshotRecord record, @Nullable StreamName file) {
@@ -94,15 +109,15 @@ final class StreamOffers {
     if (latest == null || !isIn(latest, file)) {
       return false;
     }
+    withdrawn = latest;
     latest = null;
-    damaged = file;
     return true;
   }
 
   /** Ends all holds, because the blocks above those snapshots are gone. */
   synchronized void release() {
     held.clear();
-    damaged = null; // The file may have been downloaded again.
+    withdrawn = null; // The file may have been downloaded again.
   }
 
   /** The snapshots whose files are needed, oldest first. */

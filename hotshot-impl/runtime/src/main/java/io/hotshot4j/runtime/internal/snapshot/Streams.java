@@ -48,6 +48,7 @@ public final class Streams {
   private final AtomicReference<@Nullable Taking> taking = new AtomicReference<>();
   private volatile long applied;
   private volatile boolean closed;
+  private volatile boolean reading;
 
   /** The length of the last snapshot, which the next one is expected to have too. */
   private volatile long lastBytes;
@@ -98,7 +99,9 @@ public final class Streams {
   public void close() {
     closed = true;
     loop.close();
-    abandon();
+    if (!reading) { // Otherwise the loop was abandoned, and may still be using the chunks.
+      abandon();
+    }
   }
 
   /** Returns the downloads of a new search for snapshots above a height. One search at a time. */
@@ -123,8 +126,8 @@ public final class Streams {
   }
 
   /**
-   * Stops offering a file that cannot be read or verified. It is deleted only once it has been
-   * replaced, because the error may be temporary and the next start may need it.
+   * Stops offering a file that cannot be read or verified. The error may be temporary, so the file
+   * is checked again, and is deleted only once it has been replaced.
    */
   void withdraw(StreamName file, IOException why) {
     trouble.accept(
@@ -203,7 +206,7 @@ public final class Streams {
     DecidedBlock at = current.at();
     ChunkFile file = current.file();
     try {
-      Optional<Bytes> chunk = current.chunks().next();
+      Optional<Bytes> chunk = next(current.chunks());
       if (chunk.isPresent() == file.isComplete()) {
         throw new DecodeException("its chunks do not end where its verifier reports the end");
       }
@@ -222,6 +225,15 @@ public final class Streams {
       failed(at, e);
     }
     return true;
+  }
+
+  private Optional<Bytes> next(SnapshotChunks chunks) throws IOException {
+    reading = true;
+    try {
+      return chunks.next();
+    } finally {
+      reading = false;
+    }
   }
 
   private long millis(Taking current) {
