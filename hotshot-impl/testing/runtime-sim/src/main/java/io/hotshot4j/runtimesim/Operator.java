@@ -150,7 +150,8 @@ final class Operator {
   /** A founder that the genesis depends on may fail once the network no longer does. */
   private void releaseFounder(Host host) {
     if (succession.isNeededFounder(host.index())
-        && !world.watch().last().leaf().epoch().equals(Epoch.FIRST)
+        && succession.tolerates(
+            world.watch().boundary().history().at(world.watch().last().height()).committee())
         && (!succession.availability().isDispersed() || mayLeave(host))) {
       succession.releaseFounder();
       if (!universe.faults.isHealed() && dice.chance(0.5)) {

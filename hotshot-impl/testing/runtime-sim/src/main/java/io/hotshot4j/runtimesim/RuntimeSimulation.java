@@ -430,6 +430,7 @@ public final class RuntimeSimulation {
             .append(status.appliedHeight())
             .append(", pool ")
             .append(status.poolTransactions())
+            .append(node.node().epochStatus().neededFor().map(why -> " (" + why + ")").orElse(""))
             .append("; ");
       }
     }

@@ -129,6 +129,11 @@ public final class SimNet {
             boolean isUp =
                 present && attached[about] != null || twin >= 0 && attached[twin] != null;
             transport.notice(peers.get(about), wrong != isUp);
+            // A late notice may overtake a newer one. Once faults have ended, the last is true.
+            boolean isThere = isUp || attached[about] != null;
+            if (universe.faults.isHealed() && isThere != (wrong != isUp)) {
+              transport.notice(peers.get(about), isThere);
+            }
           }
         });
   }

@@ -31,11 +31,11 @@ import java.util.stream.IntStream;
  *   <li>The faulty node has less than a third of every committee after the genesis, and no second
  *       node is faulty, because the protocol tolerates no more. For the same reason a run ends
  *       early if late members and the faulty one are a third together.
- *   <li>A founder with a third or more of the genesis fails only after a later epoch has decided a
- *       block, because until then the chain depends on it. If payloads are dispersed, it fails only
- *       after it was told that it may leave, because it may have the only copies. Its disk is never
- *       rolled back or altered: that would make a former committee Byzantine, from which only a
- *       checkpoint protects new nodes.
+ *   <li>A founder with a third or more of the genesis fails only after a committee that tolerates
+ *       it has decided a block, because until then the chain depends on it. If payloads are
+ *       dispersed, it fails only after it was told that it may leave, because it may have the only
+ *       copies. Its disk is never rolled back or altered: that would make a former committee
+ *       Byzantine, from which only a checkpoint protects new nodes.
  *   <li>Faults end after 20 s, so a wiped founder in {@code JOINING} mode reaches a peer before it
  *       would bootstrap again. Only {@code EXISTING} is safe for longer, as {@code LoneFounderTest}
  *       shows.
@@ -165,7 +165,8 @@ public final class Succession {
     return tolerating(members);
   }
 
-  private boolean tolerates(Committee committee) {
+  /** Returns whether the faulty node has less than a third of this committee. */
+  public boolean tolerates(Committee committee) {
     return faultySeat(committee).stream().noneMatch(committee::isInEveryQuorum);
   }
 
