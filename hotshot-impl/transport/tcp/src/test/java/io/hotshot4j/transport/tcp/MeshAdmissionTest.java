@@ -4,6 +4,7 @@ import static io.hotshot4j.transport.tcp.Networks.peer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
@@ -133,6 +134,21 @@ class MeshAdmissionTest {
     mesh.onEpochEnd(endNaming(0, 7));
     inbox.awaitPeers();
     assertEquals("only members may connect", refusal(mesh, hello(1)));
+  }
+
+  @Test
+  void withADaCommitteeAFormerMemberStaysUntilTheNextRemoval() throws Exception {
+    Genesis dispersed = genesis.withAvailability(Availability.committee(2));
+    MeshTransport mesh =
+        network.open(MeshOptions.of(dispersed, Networks.crypto(0)).withHost("127.0.0.1"));
+    mesh.onEpochEnd(endNaming(0, 6));
+    mesh.onEpochEnd(endNaming(6, 0));
+    mesh.onEpochEnd(endNaming(6, 0, 7));
+    Inbox.of(mesh);
+    try (RawPeer former = RawPeer.join(mesh.address(), dispersed, 1, Lane.CONTROL)) {
+      mesh.onEpochEnd(endNaming(0, 7));
+      assertEquals("it is no longer a member", former.next(Wire.CLOSE).utf8());
+    }
   }
 
   /** Frames 20 and 21 of the engine: a request for ends from epoch 1 on, and an answer. */

@@ -228,7 +228,8 @@ public final class Mesh implements Directory {
   }
 
   public void onEpochBegun(Committee committee) {
-    changeRoster(before -> before.followedBy(committee));
+    boolean isDispersed = parts.settings().genesis().availability().isDispersed();
+    changeRoster(before -> before.followedBy(committee, isDispersed));
   }
 
   public void onMembersNamed(Set<PeerId> members) {

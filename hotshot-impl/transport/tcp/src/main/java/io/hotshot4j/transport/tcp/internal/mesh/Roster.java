@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * @param committee that of the latest epoch
  * @param current its members
  * @param named the members of a change that is due
- * @param previous the members of the epoch before, which may still have things to hand over
+ * @param previous the members of the epoch before, or before the last removal, which may still have
+ *     things to hand over
  */
 record Roster(
     long epoch, Committee committee, Set<PeerId> current, Set<PeerId> named, Set<PeerId> previous) {
@@ -23,8 +24,10 @@ record Roster(
     return new Roster(Epoch.FIRST.value(), committee, peers(committee), Set.of(), Set.of());
   }
 
-  Roster followedBy(Committee next) {
-    return new Roster(epoch + 1, next, peers(next), Set.of(), current);
+  /** Handing over payloads may take longer than an epoch lasts while stakes keep moving. */
+  Roster followedBy(Committee next, boolean handsOverPayloads) {
+    boolean keeps = handsOverPayloads && peers(next).containsAll(current);
+    return new Roster(epoch + 1, next, peers(next), Set.of(), keeps ? previous : current);
   }
 
   Roster naming(Set<PeerId> next) {
