@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The payload may also have failed because it needs a longer timeout, and quick empty blocks
  * keep the timeout short. So the 4th, 16th, 64th... pause in a row begins only after an attempt has
- * had 16 s, 64 s, 256 s... or the configured view timeout. Thread-safe.
+ * had 16 s, 64 s, 256 s... or half of the configured view timeout. Thread-safe.
  */
 public final class PayloadAttempts {
   private static final long NANOS_PER_PAUSE = 4_000_000_000L;
 
-  private final long viewTimeoutNanos;
+  private final long longestNanos;
   private final LongSupplier nanoTime;
 
   /** The view of this leader's payload, until that view ends. */
@@ -35,7 +35,7 @@ public final class PayloadAttempts {
 
   public PayloadAttempts(Duration viewTimeout, LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
-    this.viewTimeoutNanos = viewTimeout.toNanos();
+    this.longestNanos = viewTimeout.toNanos() / 2; // The view began before the attempt.
   }
 
   /** This leader has dispersed a payload for a view. */
@@ -62,7 +62,7 @@ public final class PayloadAttempts {
   private long leastNanosBefore(int pause) {
     boolean isPowerOfFour =
         Integer.bitCount(pause) == 1 && Integer.numberOfTrailingZeros(pause) % 2 == 0;
-    return pause > 1 && isPowerOfFour ? Math.min(pause * NANOS_PER_PAUSE, viewTimeoutNanos) : 0;
+    return pause > 1 && isPowerOfFour ? Math.min(pause * NANOS_PER_PAUSE, longestNanos) : 0;
   }
 
   /** An empty block of this leader is decided. */

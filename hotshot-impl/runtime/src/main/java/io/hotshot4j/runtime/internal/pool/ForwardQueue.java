@@ -272,6 +272,21 @@ final class ForwardQueue {
     return shared > 0;
   }
 
+  /**
+   * Returns whether this leader proposes a forwarded transaction at the risk of a duplicate. The
+   * other leaders may refuse it. One turn is left for finding it in older payloads.
+   */
+  boolean givesUpOn(Pending pending) {
+    if (pending.forwards >= overdueForwards() && pending.overdueTurns < 2) {
+      pending.overdueTurns++;
+    }
+    return pending.overdueTurns == 2;
+  }
+
+  private int overdueForwards() {
+    return membership.committee().size() + SPARE_FORWARDS;
+  }
+
   /** Returns whether a transaction has become overdue since the last call. */
   boolean takeOverdue() {
     boolean was = overdue;
@@ -300,7 +315,7 @@ final class ForwardQueue {
    * @param inVain told what a proposer has had before
    */
   List<Transaction> take(Consumer<Pending> inVain) {
-    int enough = membership.committee().size() + SPARE_FORWARDS;
+    int enough = overdueForwards();
     List<Transaction> taken = new ArrayList<>(waiting.size());
     for (Pending each : waiting) {
       if (!each.removed && each.inBlocks == 0 && mayForward(each)) {

@@ -37,6 +37,9 @@ final class Pending {
   /** How often it was forwarded by this node or to it. If never, no other leader has it. */
   int forwards;
 
+  /** In how many of this node's turns it has been overdue. */
+  byte overdueTurns;
+
   /** Neighbours in the order of forwarding: see {@link Order}. */
   @Nullable Pending before;
 

@@ -240,7 +240,8 @@ public final class TransactionPool {
 
   /**
    * For a block of a view on top of a leaf: the oldest that fit and are not in the chain below. A
-   * leader that lacks a payload of that chain selects only those that no other leader can have had.
+   * leader that lacks a payload of that chain selects only those that no other leader can have had,
+   * and its own that they have not taken.
    */
   public synchronized List<Transaction> select(
       View view, Hash parent, int maxCount, int maxPayloadBytes) {
@@ -257,7 +258,7 @@ public final class TransactionPool {
       }
       int length = Payload.encodedLength(each.transaction);
       if (length <= room
-          && (takesShared || each.forwards == 0)
+          && (takesShared || each.forwards == 0 || forwards.givesUpOn(each))
           && !UndecidedChain.isIn(ancestors, each)) {
         forwards.onSelected(each, view);
         selected.add(each.transaction);

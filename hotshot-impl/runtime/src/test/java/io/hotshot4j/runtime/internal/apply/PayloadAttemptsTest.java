@@ -49,7 +49,7 @@ class PayloadAttemptsTest {
   }
 
   @Test
-  void aSlowPayloadEventuallyGetsTheWholeViewTimeout() {
+  void aSlowPayloadEventuallyGetsHalfOfTheViewTimeout() {
     pause(3);
     propose(15, false);
     assertTrue(attempts.allowsPayload(false));
@@ -58,9 +58,9 @@ class PayloadAttemptsTest {
     attempts.onEmptyBlockDecided();
 
     pause(11);
-    propose(59, false);
+    propose(29, false);
     assertTrue(attempts.allowsPayload(false));
-    propose(60, false);
+    propose(30, false);
     assertFalse(attempts.allowsPayload(false));
   }
 

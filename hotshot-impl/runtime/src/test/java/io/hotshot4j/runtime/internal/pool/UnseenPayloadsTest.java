@@ -86,6 +86,16 @@ class UnseenPayloadsTest {
   }
 
   @Test
+  void aMemberProposesItsOwnTransactionInTheEndIfNoOtherLeaderDoes() {
+    TransactionPool pool = pool(false, false);
+    pool.submit(ONE);
+    apply(pool, 1);
+    IntStream.range(1, 400).forEach(view -> forward(pool, view));
+    assertEquals(List.of(), select(pool, Hash.ZERO));
+    assertEquals(List.of(ONE), select(pool, Hash.ZERO));
+  }
+
+  @Test
   void withheldPayloadsHoldBackAMemberOfTheDaCommitteeForTwoTurnsOnly() {
     TransactionPool pool = pool(true, true);
     pool.addForwarded(PEER, List.of(ONE));
