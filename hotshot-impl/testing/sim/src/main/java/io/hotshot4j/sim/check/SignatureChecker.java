@@ -1,12 +1,14 @@
 package io.hotshot4j.sim.check;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Report;
 import io.hotshot4j.sim.kit.Violation;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +16,9 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * I-4: observes every use of a key, across crashes. No honest key signs two conflicting statements,
@@ -33,14 +37,32 @@ public final class SignatureChecker {
   private final View[] highest;
   private final View[] floor;
   private final Map<Integer, NavigableSet<View>> commits = new HashMap<>();
-  private final Set<View> timedOut = new HashSet<>();
+  private final Map<View, BitSet> timedOut = new HashMap<>();
+  private final Predicate<BitSet> mayCertify;
   private final Set<Reported> reports = new HashSet<>();
 
   private record Reported(int member, Statement statement) {}
 
   private record Key(int member, StatementType type, View view) {}
 
+  /** Creates a checker that knows no stakes, so that any timeout may be part of a certificate. */
   public SignatureChecker(int members) {
+    this(members, signers -> !signers.isEmpty());
+  }
+
+  SignatureChecker(Committee committee, BitSet byzantine) {
+    this(
+        committee.size(),
+        signers ->
+            IntStream.range(0, committee.size())
+                    .filter(member -> signers.get(member) || byzantine.get(member))
+                    .mapToLong(member -> committee.member(member).stake())
+                    .sum()
+                >= committee.quorum());
+  }
+
+  private SignatureChecker(int members, Predicate<BitSet> mayCertify) {
+    this.mayCertify = mayCertify;
     lastVote = new View[members];
     lastTimeout = new View[members];
     highest = new View[members];
@@ -116,7 +138,7 @@ public final class SignatureChecker {
             NAME,
             () -> what.get() + "hides the lock of its commit vote in view " + commit);
       }
-      timedOut.add(view);
+      timedOut.computeIfAbsent(view, key -> new BitSet()).set(member);
       lastTimeout[member] = view;
     } else if (statement.type() == StatementType.COMMIT) {
       Violation.unless(
@@ -138,7 +160,9 @@ public final class SignatureChecker {
    * of that vote has a timeout certificate, and therefore no commit certificate (L5a).
    */
   private boolean mayHaveLostLock(int member, View commit, View timeout) {
-    return !commit.isAfter(floor[member]) && timeout.isAfter(commit) && timedOut.contains(commit);
+    return !commit.isAfter(floor[member])
+        && timeout.isAfter(commit)
+        && mayCertify.test(timedOut.getOrDefault(commit, new BitSet()));
   }
 
   private static View signedView(Statement timeout) {

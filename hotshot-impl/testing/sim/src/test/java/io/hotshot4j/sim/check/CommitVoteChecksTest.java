@@ -66,14 +66,19 @@ class CommitVoteChecksTest {
   }
 
   @Test
-  void onlyAWipedMemberMayLoseThatLockAndOnlyIfItsViewTimedOut() {
-    SignatureChecker signatures = new SignatureChecker(4);
+  void onlyAWipedMemberMayLoseThatLockAndOnlyIfAQuorumTimedOutInItsView() {
+    Genesis seven = Members.of(7).genesis();
+    SignatureChecker signatures =
+        new SignatureChecker(seven.committee(), BitSet.valueOf(new long[] {1}));
     Statement commit = Statement.commit(genesis.domain(), Epoch.FIRST, new View(2), Hash.ZERO);
     signatures.onSigned(1, commit);
     signatures.onSigned(2, commit);
     signatures.onWiped(1);
+    for (int member = 3; member <= 5; member++) {
+      signatures.onSigned(member, timeout(2, 1));
+    }
     assertViolates("hides the lock", () -> signatures.onSigned(1, timeout(4, 1)));
-    signatures.onSigned(3, timeout(2, 1));
+    signatures.onSigned(6, timeout(2, 1));
     assertViolates("hides the lock", () -> signatures.onSigned(1, timeout(2, 0)));
     signatures.onSigned(1, timeout(5, 1));
     assertViolates("hides the lock", () -> signatures.onSigned(2, timeout(5, 1)));
