@@ -34,8 +34,10 @@ final class TimeoutRule {
     boolean failed;
     boolean silent;
 
-    /** Whether the leader sent heartbeats and the view did not succeed within its timeout. */
+    /** Whether the leader was building and the view did not succeed within its timeout. */
     boolean overran;
+
+    long excessNanos;
   }
 
   private final Committee committee;
@@ -49,6 +51,7 @@ final class TimeoutRule {
 
   private long slowNanos;
   private long latencyNanos = -1;
+  private int grants;
 
   /** Creates a rule without measurements. No timeout exceeds {@code maximumNanos}. */
   TimeoutRule(Committee committee, LeaderSchedule leaders, long maximumNanos) {
@@ -108,16 +111,15 @@ final class TimeoutRule {
   }
 
   /**
-   * Returns how much time this leader's heartbeats add: {@code buildNanos} if an honest member's
-   * build is provably slow. Otherwise the first leader to overrun gets a part of the time that the
-   * proof would take, which is 50 ms for each fault that the committee tolerates.
+   * Returns the time that a leader gets for building: {@code buildNanos} if an honest member's
+   * build is provably slow, or else the rest of a budget that all leaders of a round share.
    */
   long extensionNanos(int leader, long buildNanos) {
-    if (provesSlowBuilds(leader)) {
-      return buildNanos;
+    long left = Math.max(0, (turns.length - 4) / 3) * baseNanos(minimumNanos) * 2 / 5;
+    for (Turn turn : turns) {
+      left -= turn == turns[leader] ? 0 : turn.excessNanos;
     }
-    boolean first = stakeReaching(1, OVERRAN) == 0;
-    return first ? Math.min(buildNanos, (turns.length - 1) / 3 * SECOND / 20) : 0;
+    return provesSlowBuilds(leader) ? buildNanos : Math.max(0, Math.min(buildNanos, left));
   }
 
   private boolean provesSlowBuilds(int leader) {
@@ -125,12 +127,14 @@ final class TimeoutRule {
     return own + stakeReaching(1, OVERRAN) > (committee.totalStake() - 1) / 3;
   }
 
-  /** Records whether a leader overran. One that had the whole build time uses up the proof. */
-  void setOverran(int leader, boolean overran) {
-    if (overran && provesSlowBuilds(leader)) {
-      Stream.of(turns).forEach(turn -> turn.overran = false);
-    } else {
+  /** Records how a view ended. A proof of slow builds is good for the two views of a decision. */
+  void ended(int leader, boolean overran, long excessNanos) {
+    turns[leader].excessNanos = excessNanos;
+    if (!overran || !provesSlowBuilds(leader)) {
       turns[leader].overran = overran;
+      grants = overran ? 0 : grants;
+    } else if (++grants >= 2) {
+      Stream.of(turns).forEach(turn -> turn.overran = false);
     }
   }
 

@@ -190,25 +190,35 @@ final class ViewSchedule {
   /** A view was certified, the current one or a later one. */
   void onCertified(View view) {
     mayLookSilent &= !state.leads(view);
+    onEnded(view, false);
     if (view.equals(state.view())) {
-      rule.setOverran(state.leader(), heartbeats > 0 && state.now > clock.deadlineNanos(state.now));
       // A faulty leader can make another member validate the parent in this view.
       long nanos = Math.max(0, clock.elapsedNanos(state.now) - parentValidationNanos);
-      long voting = Math.min(nanos, clock.votingNanos(state.now));
-      rule.certified(view, nanos, heartbeats * ViewClock.HEARTBEAT_NANOS, voting);
+      long build = isBuilding() ? heartbeats * ViewClock.HEARTBEAT_NANOS : 0;
+      rule.certified(view, nanos, build, Math.min(nanos, clock.votingNanos(state.now)));
     } else {
-      rule.setOverran(state.leaders.leader(view), false);
       rule.certified(view, 0, 0, -1);
     }
   }
 
   /** A timeout certificate has ended a view, the current one or a later one. */
   void onTimedOut(View view) {
-    boolean current = view.equals(state.view());
-    rule.setOverran(state.leaders.leader(view), current && heartbeats > 0);
-    if (!current || !leaderIsActive) {
+    onEnded(view, true);
+    if (!view.equals(state.view()) || !leaderIsActive) {
       rule.setSilent(state.leaders.leader(view), true);
     }
+  }
+
+  private void onEnded(View view, boolean failed) {
+    boolean current = view.equals(state.view());
+    long excess = current ? Math.max(0, state.now - clock.deadlineNanos(state.now)) : 0;
+    boolean overran = current && isBuilding() && (failed || excess > 0);
+    rule.ended(state.leaders.leader(view), overran, excess);
+  }
+
+  /** An honest leader may send its certificates twice for other reasons than a build. */
+  private boolean isBuilding() {
+    return heartbeats >= 3;
   }
 
   /** A block or its certificate has arrived. The views that a certified block skips have failed. */
@@ -299,7 +309,7 @@ final class ViewSchedule {
       return;
     }
     long limit = state.pacemaker.enteredNanos() + longestViewNanos();
-    long extension = heartbeats > 0 ? rule.extensionNanos(state.leader(), state.buildNanos()) : 0;
+    long extension = isBuilding() ? rule.extensionNanos(state.leader(), state.buildNanos()) : 0;
     long at = Math.min(limit, clock.deadlineNanos(limit) + extension);
     state.setTimer(TimerKind.VIEW, Math.max(at, passedOverUntilNanos.orElse(at)));
   }
@@ -318,7 +328,8 @@ final class ViewSchedule {
 
   private void setClock() {
     long forParent = rule.isSilent(state.leader()) ? 0 : TimeoutRule.FACTOR * parentValidationNanos;
-    clock.set(state.now, dueNanos(), timeoutNanos() + forParent);
+    long forHeartbeats = heartbeats > 0 ? ViewClock.HEARTBEAT_NANOS * 7 / 2 : 0;
+    clock.set(state.now, dueNanos(), Math.max(timeoutNanos(), forHeartbeats) + forParent);
   }
 
   /** Whether the current view is to be given up because its leader cannot be reached. */

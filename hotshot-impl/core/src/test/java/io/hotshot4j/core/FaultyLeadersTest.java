@@ -84,6 +84,26 @@ class FaultyLeadersTest {
     assertTrue(slowest <= 3_000, "a transaction took " + slowest + " ms");
   }
 
+  /**
+   * Faulty members can make an honest leader's view fail after it has sent its certificates as a
+   * collector, and again after a missed turn. That is no evidence of a slow build.
+   */
+  @Test
+  void certificatesOfALeaderThatIsNotBuildingEarnAFaultyOneNoTime() {
+    Cluster cluster = withSilent(4, Set.of(3));
+    cluster.messageLost = (to, message) -> message instanceof Proposal it && it.view().value() == 2;
+    cluster.node(0).submit("first");
+    cluster.runUntil("view 2", () -> cluster.node(0).view().value() == 2, 5_000);
+    for (int i = 0; i < 2; i++) {
+      cluster.run(40);
+      var highQc = cluster.node(2).replica.status().record().highQc();
+      var certificates = new Certificates(highQc, Optional.empty());
+      cluster.nodes.forEach(node -> cluster.node(2).forge(node, certificates));
+    }
+    sendHeartbeats(cluster, 0b111);
+    cluster.runUntil("view 4", () -> cluster.node(0).view().value() >= 4, 3_000);
+  }
+
   private static void sendHeartbeats(Cluster cluster, int recipients) {
     for (Cluster.Node node : cluster.nodes) {
       if ((recipients >> node.index & 1) == 1) {

@@ -44,7 +44,7 @@ class SlowBlockTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4, 0, 1500", "4, 0, 55000", "31, 0, 5000", "31, 800, 800"})
+  @CsvSource({"4, 0, 1500", "4, 0, 55000", "31, 0, 5000", "31, 2200, 2200"})
   void itCostsOnlyItsExecutionEveryTime(int members, long build, long validation) {
     start(members, build, node -> validation);
     for (int i = 0; i < 3; i++) {
@@ -89,6 +89,30 @@ class SlowBlockTest {
     long timeouts = Outcomes.timeouts(cluster);
     client.decide(members);
     assertEquals(timeouts, Outcomes.timeouts(cluster));
+  }
+
+  @Test
+  void aLargeCommitteeSoonDecidesIfEveryBuildIsSlowFromTheStart() {
+    start(31, 0, node -> 0);
+    cluster.buildMillis = payload -> 10_000;
+    long millis = client.decide(1);
+    assertTrue(millis <= 30_000, "the first decision took " + millis + " ms");
+  }
+
+  /**
+   * Failed views take longer if the ordinary ones are slow. The first case just exceeds the budget.
+   */
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"31, 2400", "31, 5000", "100, 2200"})
+  void aSlowBlockAmongViewsOf100MillisecondsCostsAtMostFiveTimesItsValidation(
+      int members, long each) {
+    start(members, 0, node -> each);
+    cluster.buildMillis = payload -> slow && !payload.equals(Payload.EMPTY) ? each : 98;
+    client.decide(members / 2);
+    long millis = slowBlockMillis();
+    System.out.printf("%d members, %d ms to build and to validate: %d ms%n", members, each, millis);
+    assertTrue(millis <= 5 * each, "the block took " + millis + " ms");
   }
 
   /** The slowest member is needed for a quorum, because another one is silent. */

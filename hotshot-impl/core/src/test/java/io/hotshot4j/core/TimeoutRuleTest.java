@@ -133,17 +133,29 @@ class TimeoutRuleTest {
   }
 
   @Test
-  void theBuildTimeNeedsAThirdOfTheStakeAndIsGrantedOnce() {
+  void theBuildTimeNeedsAThirdOfTheStakeAndIsGrantedTwice() {
     equalStakes(7);
     long build = 15_000 * MILLI;
-    assertEquals(100 * MILLI, rule.extensionNanos(0, build));
-    rule.setOverran(0, true);
-    rule.setOverran(1, true);
+    rule.ended(0, true, 400 * MILLI);
+    rule.ended(1, true, 400 * MILLI);
     assertEquals(0, rule.extensionNanos(0, build));
     assertEquals(0, rule.extensionNanos(1, build));
     assertEquals(build, rule.extensionNanos(2, build));
-    rule.setOverran(2, true);
-    assertEquals(100 * MILLI, rule.extensionNanos(3, build));
+    rule.ended(2, true, build);
+    assertEquals(build, rule.extensionNanos(3, build));
+    rule.ended(3, true, build);
+    assertEquals(0, rule.extensionNanos(4, build));
+  }
+
+  @Test
+  void withoutThatProofTheLeadersOfARoundShareOneBudget() {
+    equalStakes(31);
+    assertEquals(1_800 * MILLI, rule.extensionNanos(0, Long.MAX_VALUE));
+    rule.ended(0, true, 100 * MILLI);
+    rule.ended(1, false, 700 * MILLI);
+    assertEquals(1_000 * MILLI, rule.extensionNanos(2, Long.MAX_VALUE));
+    rule.ended(1, false, 0);
+    assertEquals(1_700 * MILLI, rule.extensionNanos(2, Long.MAX_VALUE));
   }
 
   @Test

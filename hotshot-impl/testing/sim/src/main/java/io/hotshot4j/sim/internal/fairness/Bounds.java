@@ -14,7 +14,8 @@ import java.util.stream.IntStream;
  * @param everyLeader whether each honest leader has a decided block in any three consecutive turns
  * @param transactionViews the most views from the submission of a transaction to its decision
  * @param viewNanos the longest that a view makes a transaction wait, apart from validation
- * @param heartbeatNanos the most that false heartbeats add to that after a slow honest build
+ * @param heartbeatNanos the most that false heartbeats add to that after an honest leader has
+ *     overrun
  * @param roundNanos the longest that the views of any round make transactions wait, however many
  *     rounds have passed; unlimited unless the network and the application are quick
  */
@@ -53,7 +54,7 @@ record Bounds(
     long latency = Math.min(4 * delay + plan.application.mostValidationNanos(), 900 * MILLI);
     long base = minimum + 8 * latency;
     long timeout = quick ? base : Math.max(minimum, 4 * needed);
-    long extension = (members - 1) / 3 * 50 * MILLI;
+    long extension = plan.hasFalseHeartbeats() ? (members - 4) / 3 * base * 2 / 5 : 0;
     long propose = plan.timing.minProposeTime().toNanos();
     long faulty =
         IntStream.range(0, round)

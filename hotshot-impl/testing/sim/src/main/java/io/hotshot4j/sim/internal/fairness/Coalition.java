@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * include an honest member's transaction.
  */
 final class Coalition {
-  private static final long HEARTBEAT_NANOS = 200 * VirtualTime.MILLI;
+  private static final long HEARTBEAT_NANOS = 100 * VirtualTime.MILLI;
   private static final long LATE_ANSWER_NANOS = 450 * VirtualTime.MILLI;
   private static final int MOST_PLANTED = 16;
 
@@ -304,7 +304,7 @@ final class Coalition {
       faulty.forEach(this::sendCertificates);
     }
     if (tactics.heartbeats() != Tactics.Heartbeats.NOBODY && leads(view)) {
-      beat(view, HEARTBEAT_NANOS / 4);
+      beat(view, HEARTBEAT_NANOS / 2);
     }
   }
 

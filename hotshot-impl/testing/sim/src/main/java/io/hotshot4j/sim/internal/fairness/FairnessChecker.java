@@ -3,9 +3,11 @@ package io.hotshot4j.sim.internal.fairness;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
@@ -26,8 +28,8 @@ final class FairnessChecker {
   private static final int TURNS_FOR_A_BLOCK = 3;
   private static final int VALIDATIONS_PER_VIEW = 4;
 
-  /** A leader sends its first heartbeat after this time. */
-  private static final long SLOW_BUILD_NANOS = 100 * MILLI;
+  /** A leader sends its third heartbeat after this time. */
+  private static final long SLOW_BUILD_NANOS = 300 * MILLI;
 
   private record Submission(long view, long nanos) {}
 
@@ -42,6 +44,7 @@ final class FairnessChecker {
   private final Map<Integer, Submission> waiting = new LinkedHashMap<>();
   private final NavigableMap<Long, Long> validationNanos = new TreeMap<>();
   private final NavigableMap<Long, Long> waitedNanos = new TreeMap<>();
+  private final Set<Long> slowBuilds = new HashSet<>();
   private final Map<String, Double> usage = new TreeMap<>();
 
   /** The first view in which the bounds apply. */
@@ -52,7 +55,7 @@ final class FairnessChecker {
   private long decidedView;
   private long fairRoundEnd;
 
-  /** What false heartbeats may still add. Each slow build of an honest leader renews it. */
+  /** What false heartbeats may still add. An honest leader that overruns renews it. */
   private long heartbeatNanos;
 
   FairnessChecker(Seating seating, LongToIntFunction leaders, Bounds bounds) {
@@ -97,10 +100,17 @@ final class FairnessChecker {
   }
 
   /** A leader has started a build that takes this long. Those of faulty leaders take no time. */
-  void onBuilding(long nanos) {
+  void onBuilding(long ofView, long nanos) {
     if (nanos >= SLOW_BUILD_NANOS) {
-      heartbeatNanos = bounds.heartbeatNanos();
+      slowBuilds.add(ofView);
     }
+  }
+
+  /** Whether the view that ends had a slow build and may have outlasted its timeout. */
+  private boolean hasOverrun(long nanos) {
+    boolean mayBeHalved = view > decidedView + 2;
+    long timeout = mayBeHalved ? 350 : seating.size() <= 16 ? 1_000 : 500;
+    return slowBuilds.remove(view) && nanos >= timeout * MILLI;
   }
 
   /** The first honest member has entered a view. */
@@ -109,6 +119,9 @@ final class FairnessChecker {
       long nanos = nowNanos - Math.max(enteredNanos, oldest().nanos());
       checkDuration(nanos, next - view);
       checkRound(nanos);
+    }
+    if (hasOverrun(nowNanos - enteredNanos)) {
+      heartbeatNanos = 2 * bounds.heartbeatNanos();
     }
     view = next;
     enteredNanos = nowNanos;
@@ -146,7 +159,9 @@ final class FairnessChecker {
     }
     long usual = views * (bounds.viewNanos() + VALIDATIONS_PER_VIEW * validation);
     boolean heartbeats = seating.isFaulty(leaders.applyAsInt(view));
-    long allowed = usual + (heartbeats && nanos > usual ? heartbeatNanos : 0);
+    long allowed =
+        usual
+            + (heartbeats && nanos > usual ? Math.min(heartbeatNanos, bounds.heartbeatNanos()) : 0);
     require(
         VIEW,
         nanos,

@@ -235,7 +235,7 @@ final class Node implements Effect.Visitor {
         run.contents.create(effect.parent(), included, times.drawValidation(faulty, dice));
     run.checker.onBuilt(effect.view().value(), content.validationNanos());
     long nanos = faulty ? 0 : times.drawBuild(dice);
-    run.checker.onBuilding(nanos);
+    run.checker.onBuilding(effect.view().value(), nanos);
     Input built = new Input.Built(effect.view(), effect.parent().commitment(), content.header());
     callApplication(() -> finishAfter(nanos, () -> step(built)));
   }

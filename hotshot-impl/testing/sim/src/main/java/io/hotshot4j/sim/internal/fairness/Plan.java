@@ -115,6 +115,10 @@ final class Plan {
                 leading -> leading != Tactics.Leading.PROMPT && leading != Tactics.Leading.SILENT);
   }
 
+  boolean hasFalseHeartbeats() {
+    return tactics.stream().anyMatch(each -> each.heartbeats() != Tactics.Heartbeats.NOBODY);
+  }
+
   @Override
   public String toString() {
     return "%s; load %s; %s; disk %d us; unreliable for up to %d ms\n  %s\n  %s\n  every %d views the next of %s%s"

@@ -159,19 +159,23 @@ class FairnessCheckerTest {
   }
 
   @Test
-  void allowsNoFalseHeartbeatsIfAllBuildsAreQuick() {
-    runTo(ROUND + 5, leader -> true);
-    checker.onBuilding(99 * VirtualTime.MILLI);
+  void allowsNoFalseHeartbeatsAfterASlowBuildThatMetItsTimeout() {
+    runTo(ROUND + 4, leader -> true);
+    checker.onBuilding(view, SECOND / 2);
+    endViewAfter(SECOND / 2);
     checker.onSubmitted(0, now);
     assertViolates(FairnessChecker.VIEW, () -> endViewAfter(3 * SECOND));
   }
 
   @Test
-  void allowsFalseHeartbeatsOnceAfterASlowBuild() {
-    runTo(ROUND + 5, leader -> true);
-    checker.onBuilding(SECOND);
+  void allowsFalseHeartbeatsInTwoViewsAfterAnHonestLeaderHasOverrun() {
+    runTo(ROUND + 4, leader -> true);
+    checker.onBuilding(view, 2 * SECOND);
+    endViewAfter(SECOND);
     checker.onSubmitted(0, now);
     endViewAfter(17 * SECOND);
+    endViewAfter(17 * SECOND);
+    runTo(2 * ROUND + 5, leader -> true);
     assertViolates(FairnessChecker.VIEW, () -> endViewAfter(3 * SECOND));
   }
 }
