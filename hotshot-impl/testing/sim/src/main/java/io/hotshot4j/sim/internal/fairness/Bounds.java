@@ -55,6 +55,8 @@ record Bounds(
     long base = minimum + 8 * latency;
     long timeout = quick ? base : Math.max(minimum, 4 * needed);
     long extension = plan.hasFalseHeartbeats() ? (members - 4) / 3 * base * 2 / 5 : 0;
+    // With collectors, members may enter a view one retransmission late, and leave it so too.
+    long retransmissions = quick && members > 16 ? minimum / 2 : 0;
     long propose = plan.timing.minProposeTime().toNanos();
     long faulty =
         IntStream.range(0, round)
@@ -72,7 +74,7 @@ record Bounds(
         everyLeader,
         // Three turns of the member that has the transaction, and a round for the decision.
         (everyLeader ? 4L : 2L * rounds + 1) * round,
-        2 * (timeout + extension) + 6 * delay + IDLE_NANOS + propose,
+        2 * (timeout + extension) + retransmissions + 6 * delay + IDLE_NANOS + propose,
         plan.timing.viewTimeout().toNanos() / 2,
         quick ? roundNanos : Long.MAX_VALUE);
   }
