@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.runtime.internal.wire.EpochFrames;
@@ -23,6 +24,7 @@ import io.hotshot4j.transport.PeerId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -287,15 +289,38 @@ class FormerMembersTest {
         network.runUntil(() -> network.machine(1).ledger.transactions.equals(decided), SOON));
   }
 
+  @Test
+  void requestsWithoutProgressAreLimitedAndMembersGetNoReceipts() {
+    found(2);
+    network.start(4);
+    changeTo(1, 2, 3, 4);
+    network.kill(0, 3);
+    List<Liar> askers = List.of(new Liar(0, 0), new Liar(3, 3));
+    for (int i = 0; i < 200; i++) {
+      network.run(Duration.ofMillis(20));
+      long from = i % 2 == 0 ? 1 : 1_000 + i;
+      askers.forEach(asker -> asker.ask(1, from));
+    }
+    int served = askers.get(0).receipts;
+    assertTrue(served > 0 && served < 10, served + " receipts");
+    assertEquals(0, askers.get(1).receipts);
+  }
+
   /** Takes the place of a node, and claims to store every payload. */
   private final class Liar implements InboundHandler, SimTransport.Outgoing {
     private final SimTransport transport;
     private final FakeSigner signer;
+    private int receipts;
 
     Liar(int node, int signingKey) {
       signer = new FakeSigner(network.crypto, network.key(signingKey));
       transport = new SimTransport(network.universe, network.dice.split(), network.net, node, this);
       var unused = transport.start(Set.of(), this);
+    }
+
+    void ask(int member, long from) {
+      Ready request = PayloadReceipt.request(signer.publicKey(), Epoch.FIRST, from).message();
+      transport.send(network.key(member).toPeerId(), EpochFrames.encode(request).toFrame());
     }
 
     @Override
@@ -305,6 +330,10 @@ class FormerMembersTest {
             && EpochFrames.decode(Bytes.wrap(frame)) instanceof Ready ready
             && PayloadReceipt.isIn(ready)) {
           PayloadReceipt request = PayloadReceipt.of(ready).orElseThrow();
+          if (!request.isRequest()) {
+            receipts++;
+            return Admission.ACCEPTED;
+          }
           PayloadReceipt lie = request.answer(signer.publicKey(), request.from(), 1_000_000);
           Signature signature =
               signer

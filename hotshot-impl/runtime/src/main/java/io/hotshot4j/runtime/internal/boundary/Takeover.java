@@ -13,6 +13,7 @@ import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
 import io.hotshot4j.transport.PeerId;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,11 @@ final class Takeover {
 
   private static final long LEAST_PAUSE_NANOS = 10_000_000L;
 
+  /** Half of the pauses that {@link Departure} makes between requests without progress. */
+  private static final long FIRST_REPEAT_NANOS = 50_000_000L;
+
+  private static final long LONGEST_REPEAT_NANOS = 64 * FIRST_REPEAT_NANOS;
+
   private static final WriteBatch NOTHING = new WriteBatch(Optional.empty(), List.of(), List.of());
 
   private final NodeContext node;
@@ -40,7 +46,28 @@ final class Takeover {
   /** The latest request of each former member, in the order in which they are served. */
   private final Map<PeerId, PayloadReceipt> requests = new LinkedHashMap<>();
 
+  private final Map<PeerId, Pace> paces = new HashMap<>();
   private boolean busy;
+
+  /** Each request costs reads, a sync and a signature, so only progress is served at once. */
+  private static final class Pace {
+    /** A request from this height or a higher one is progress. */
+    long next;
+
+    long repeatNanos;
+    long pauseNanos = FIRST_REPEAT_NANOS;
+
+    boolean admits(long from, long now) {
+      if (from < next && now < repeatNanos) {
+        return false;
+      }
+      pauseNanos =
+          from < next ? Math.min(2 * pauseNanos, LONGEST_REPEAT_NANOS) : FIRST_REPEAT_NANOS;
+      repeatNanos = now + pauseNanos;
+      next = Math.max(next, from + 1);
+      return true;
+    }
+  }
 
   Takeover(
       NodeContext node, ReplicaLoop loop, Inventory inventory, Supplier<AttestLane> attestLane) {
@@ -54,7 +81,10 @@ final class Takeover {
     if (isLatestMember()
         && request.signer().toPeerId().equals(from)
         && request.ended().compareTo(node.epochs.latest()) < 0
-        && membership(request.ended()).committee().indexOf(request.signer()).isPresent()) {
+        && membership(request.ended()).committee().indexOf(request.signer()).isPresent()
+        && node.epochs.current().membership().committee().indexOf(request.signer()).isEmpty()
+        && request.from() <= lastHeight(request)
+        && pace(from).admits(request.from(), node.scheduling.nanoTime())) {
       requests.put(from, request);
       if (!busy) {
         serveNext();
@@ -65,6 +95,14 @@ final class Takeover {
   /** A node that has left gives no receipts: it may already have been told that it may stop. */
   private boolean isLatestMember() {
     return node.isMember() && node.epochs.current().epoch().equals(node.epochs.latest());
+  }
+
+  private Pace pace(PeerId formerMember) {
+    return paces.computeIfAbsent(formerMember, key -> new Pace());
+  }
+
+  private long lastHeight(PayloadReceipt request) {
+    return membership(request.ended().next()).root().height().value();
   }
 
   private Membership membership(Epoch epoch) {
@@ -82,7 +120,7 @@ final class Takeover {
           node.components.options().retrieval() || node.epochs.current().custody().storesPayloads();
       inventory.skipStored(
           request.from(),
-          membership(request.ended().next()).root().height().value(),
+          lastHeight(request),
           peer,
           fetch,
           found -> loop.execute(() -> sync(peer, request, found)));
@@ -91,6 +129,7 @@ final class Takeover {
 
   /** Retrieved payloads are written without a sync, and a receipt must survive a loss of power. */
   private void sync(PeerId peer, PayloadReceipt request, Inventory.Found found) {
+    pace(peer).next = Math.max(pace(peer).next, found.until());
     Stages.then(
         node.components.storage().append(NOTHING, Durability.SYNCED),
         loop,

@@ -26,6 +26,9 @@ public final class Inventory {
 
   private long completeUntil;
 
+  /** The highest height that has been checked, and retrieved if it was missing. */
+  private long searchedUpTo;
+
   /**
    * The result of a search.
    *
@@ -64,11 +67,15 @@ public final class Inventory {
       Optional<BlockRecord> record = read(height);
       bytes += cost(record);
       BlockHeight at = new BlockHeight(height);
-      if (record.filter(BlockRecord::hasPayload).isPresent() || retrieval.isInvalid(at)) {
+      if (record.filter(BlockRecord::hasPayload).isPresent()) {
         until += until == height ? 1 : 0;
-      } else if (!fetch || !retrieval.takeOver(at)) {
-        break; // If it is under way, then so are the next ones.
+      } else if (!fetch || !retrieval.hasRoom()) {
+        break;
+      } else if (!retrieval.takeOver(at)) {
+        // It is under way, and may never arrive. Continue where the last search stopped.
+        height = Math.max(height, searchedUpTo);
       }
+      searchedUpTo = fetch ? Math.max(searchedUpTo, height) : 0;
     }
     if (known) {
       completeUntil = Math.max(completeUntil, until);

@@ -102,7 +102,6 @@ public final class Retrieval implements Wanted {
   private final Map<BlockHeight, Restoration> active = new TreeMap<>();
   private final Map<Epoch, Holders> holders = new HashMap<>();
   private final Set<BlockHeight> unreadable = new TreeSet<>();
-  private final Set<BlockHeight> invalid = new HashSet<>();
   private long rereadPauseNanos = FIRST_REREAD_NANOS;
   private long rereadAtNanos;
   private boolean askAgain;
@@ -184,8 +183,7 @@ public final class Retrieval implements Wanted {
 
   /** Retrieves a payload for the log; returns false if it is under way already. On the loop. */
   boolean takeOver(BlockHeight height) {
-    return waiting.size() < MAX_WAITING
-        && !active.containsKey(height)
+    return !active.containsKey(height)
         && !postponed.containsKey(height)
         && !unreadable.contains(height)
         && waiting.add(height)
@@ -269,9 +267,6 @@ public final class Retrieval implements Wanted {
   }
 
   private void onStored(Block block, Payload payload) {
-    if (payload.encoded().isEmpty() && block.header().payloadLength() > 0) {
-      invalid.add(block.height());
-    }
     if (logOnly.remove(block.height())) {
       active.remove(block.height());
     } else {
@@ -279,9 +274,9 @@ public final class Retrieval implements Wanted {
     }
   }
 
-  /** Returns whether the shares of this block turned out to encode no payload. On the loop. */
-  boolean isInvalid(BlockHeight height) {
-    return invalid.contains(height);
+  /** Returns whether more payloads may be taken over. On the loop. */
+  boolean hasRoom() {
+    return waiting.size() < MAX_WAITING;
   }
 
   private long turn() {

@@ -98,9 +98,10 @@ public final class ReadyBook {
     }
   }
 
+  /** Ignores the size, because nobody may have had the time to announce for a larger committee. */
   private boolean hasQuorums(Committee named) {
     NextEpoch next = NextEpoch.of(membership.protocolVersion(), named);
-    return missingQuorum(named, ready(next, false)).isEmpty();
+    return missingQuorum(named, ready(next, false, 0)).isEmpty();
   }
 
   private void remember(Hash committee, int size) {
@@ -271,9 +272,12 @@ public final class ReadyBook {
    * @param fresh whether to leave out members that may have gone since
    */
   public synchronized Set<PublicKey> ready(NextEpoch next, boolean fresh) {
+    return ready(next, fresh, next.committee().size());
+  }
+
+  private Set<PublicKey> ready(NextEpoch next, boolean fresh, int size) {
     Set<PublicKey> ready = new HashSet<>(announcements(next, fresh).keySet());
     long now = nanoTime.getAsLong();
-    int size = next.committee().size();
     standing.forEach(
         (key, each) -> {
           if (each.members() >= size

@@ -182,6 +182,19 @@ class ReadinessRuleTest {
     assertEquals("V7: not all of the next members are ready", objection(corrected));
   }
 
+  @Test
+  void aBrieflyLargerCommitteeDoesNotRestartTheSecondLimit() {
+    NextEpoch withSix = NextEpoch.of(1, committee(0, 2, 3, 4, 6));
+    book.setDue(Optional.of(withSix));
+    now = 2 * PATIENCE.toNanos() - 1;
+    announce(withSix, 0, 1, 2, 3, 4);
+    book.setDue(Optional.of(NextEpoch.of(1, committee(0, 1, 2, 3, 4, 6, 7))));
+    NextEpoch withSeven = NextEpoch.of(1, committee(0, 2, 3, 4, 7));
+    book.setDue(Optional.of(withSeven));
+    now++;
+    assertEquals("none", objection(withSeven));
+  }
+
   /** Each operator has tried version 2 once and gone back, and a faulty leader has listened. */
   @Test
   void aVoterRefusesAVersionThatItNoLongerAllows() {
