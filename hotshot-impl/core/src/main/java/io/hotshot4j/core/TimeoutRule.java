@@ -102,12 +102,12 @@ final class TimeoutRule {
   /** Returns how long to wait before a statement is first retransmitted. */
   long retransmitNanos(int failedViews) {
     long halved = halvedNanos(failedViews);
-    long latency = latencyNanos;
-    if (latency < 0) { // The first few measurements may shorten the wait, but not lengthen it.
-      latency = reachedByMoreThan(2 * stakeReaching(0, LATENCY) / 3, LATENCY);
-      latency = latency < 0 ? halved / 9 : Math.min(latency, halved / 9);
-    }
-    return halved / 4 + 5 * latency;
+    // The first few measurements may shorten the wait, but not lengthen it.
+    long most = latencyNanos < 0 ? halved * 9 / 10 : Long.MAX_VALUE;
+    long latency = reachedByMoreThan(2 * stakeReaching(0, LATENCY) / 3, LATENCY);
+    // Once there is any latency, the views of distant leaders take several times as long.
+    long spread = Math.min(15 * latency, 2 * SHORTEST_NANOS);
+    return latency < 0 ? most : Math.min(most, halved / 4 + 5 * latency + spread);
   }
 
   /**

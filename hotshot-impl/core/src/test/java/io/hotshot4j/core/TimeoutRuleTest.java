@@ -119,7 +119,7 @@ class TimeoutRuleTest {
     assertEquals(125 * MILLI, rule.retransmitNanos(0));
     votingRound(leader -> leader < 13 ? 400 : 100);
     assertEquals(500 + 8 * 300, timeoutMillis(0, 0));
-    assertEquals((125 + 5 * 300) * MILLI, rule.retransmitNanos(0));
+    assertEquals((125 + 5 * 300 + 200) * MILLI, rule.retransmitNanos(0));
   }
 
   @Test
