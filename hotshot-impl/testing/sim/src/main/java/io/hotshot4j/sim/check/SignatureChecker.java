@@ -50,7 +50,8 @@ public final class SignatureChecker {
     this(members, signers -> !signers.isEmpty());
   }
 
-  SignatureChecker(Committee committee, BitSet byzantine) {
+  /** Creates a checker for a committee in which these seats may sign anything. */
+  public SignatureChecker(Committee committee, BitSet byzantine) {
     this(
         committee.size(),
         signers ->
