@@ -70,9 +70,11 @@ final class TimeoutRule {
     if (failedRounds > 0) {
       return fullNanos(minimumNanos << failedRounds);
     }
-    return turns[leader].silent
-        ? Math.min(overdueNanos(), maximumNanos)
-        : fullNanos(minimumNanos(turns[leader], failedViews));
+    if (!turns[leader].silent) {
+      return fullNanos(minimumNanos(turns[leader], failedViews));
+    }
+    // Before the first measurement, a message may take any time.
+    return Math.min(stakeReaching(0, LATENCY) > 0 ? overdueNanos() : minimumNanos, maximumNanos);
   }
 
   /** The minimum is halved after each failed view, but leaves time for a first heartbeat. */

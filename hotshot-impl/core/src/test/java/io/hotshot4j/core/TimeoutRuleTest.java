@@ -200,6 +200,8 @@ class TimeoutRuleTest {
   @Test
   void aSilentLeaderGetsOnlyTheTimeOfAMessageInTransit() {
     equalStakes(4);
+    rule.setSilent(1, true);
+    assertEquals(1_000, timeoutMillis(1, 0), "before the first measurement");
     round(leader -> leader == 1 ? FAILS : 5);
     rule.setSilent(1, true);
     assertEquals(100, timeoutMillis(1, 0));
