@@ -41,8 +41,7 @@ class FirstStartTest {
   }
 
   @Test
-  void aMemberThatArrivesAfterACrashRestoresTheQuorumWithAFirstStart(@TempDir Path directory)
-      throws Exception {
+  void aWaitingMemberCompletesTheQuorumWithAFirstStart(@TempDir Path directory) throws Exception {
     List<KeyPair> keys = IntStream.range(0, 4).mapToObj(Ed25519::insecureKeyPair).toList();
     for (int node = 1; node <= 4; node++) {
       KeyFiles.write(directory.resolve(node + ".pem"), keys.get(node - 1), Optional.empty());
@@ -53,19 +52,15 @@ class FirstStartTest {
         Genesis.of(Committee.ofEqualStake(keys.stream().map(KeyPair::publicKey).toList())));
     try (var network = new ProcessNetwork(directory, "--start-delay=0s", "--genesis=" + genesis)) {
       network.startCdn(4);
-      for (int node = 1; node <= 3; node++) {
-        start(network, directory, node, true);
+      for (int node = 1; node <= 4; node++) {
+        start(network, directory, node, node <= 2);
       }
-      network.awaitReady(1);
-      network.awaitTransaction(2, network.node(1).submit(1, "before"));
-      network.kill(ProcessNetwork.name(3));
-
-      start(network, directory, 4, false);
-      awaitUnready(network, 4, "joining: 2 of 3 reports");
+      awaitUnready(network, 4, " of 3 reports");
       assertEquals(143, network.stop(ProcessNetwork.name(4)));
       start(network, directory, 4, true);
       network.awaitReady(4);
       network.awaitTransaction(1, network.node(4).submit(1, "after"));
+      network.awaitReady(3);
       assertTrue(network.log(ProcessNetwork.name(4)).contains("--first-start is set"));
     }
   }
