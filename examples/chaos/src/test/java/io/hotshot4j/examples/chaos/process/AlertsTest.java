@@ -188,11 +188,13 @@ class AlertsTest {
     await("HotShotDiskFills", isAbout("instance", "127.0.0.1:" + observerPort));
   }
 
-  /** It has the whole chain to get, through a line that lets less through than is decided. */
+  /** It has the whole chain to get, at about 20 blocks per second. */
   @Test
   @Order(6)
   void aNodeCannotKeepUp() throws Exception {
     observer.kill();
+    // It would catch up with a shorter chain before the rule's duration has passed.
+    Eventually.until("a long chain", () -> prometheus.value("max(hotshot_height_applied)") >= 500);
     line.conditions(Conditions.NONE.withRate(20_000));
     Program late = observer("late", line.port(), directory.resolve("late"));
     open.add(late::stopIfAlive);
