@@ -44,6 +44,26 @@ class DeadKeeperTest {
     }
   }
 
+  /** The change is due before the failure, but the newcomer starts only afterwards. */
+  @ParameterizedTest(name = "seed {0}, version {1}")
+  @CsvSource({"1, 1", "2, 2"})
+  void anApplicationThatNeverBuildsAnEmptyBlockDoesNotPreventTheChange(long seed, int version) {
+    try (var network = new QuietNetwork(seed, 5, 4, new Availability(1), version)) {
+      network.addsTransaction = true;
+      network.start(0, 1, 2, 3);
+      network.name(network.committee(1, 2, 3, 4));
+      network.decide(3);
+      network.kill(0);
+      String pending = network.submit(3);
+      network.run(Duration.ofSeconds(10));
+      network.start(4);
+
+      assertTrue(
+          network.runUntil(() -> network.epoch(3) == 2, Duration.ofMinutes(5)), network::toString);
+      assertDecidedSoon(network, 3, pending);
+    }
+  }
+
   /** Kills the first members, and returns a transaction that the last one accepts afterwards. */
   private static String loseQuorum(QuietNetwork network, int members, int dead) {
     network.start(IntStream.range(0, members).toArray());

@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  * <p>That empty block and the draft of the default {@code build} repeat the parent's state
  * commitment, although the block may change the state. The builder corrects such a header with the
  * commitment that {@code validate} returns.
+ *
+ * <p>While {@link PayloadAttempts} allows no payload, a draft with transactions is replaced by that
+ * empty block, with the end of the epoch if one is due. Nothing of the draft is kept, because its
+ * state commitment and header may depend on its payload in ways that validation cannot check.
  */
 final class BlockBuilder {
   private final ApplicationContext context;
@@ -95,6 +99,9 @@ final class BlockBuilder {
     /** The application's block while it is being validated, unless it is expected to be wrong. */
     private volatile @Nullable Arrival uncorrected;
 
+    /** The empty block, with the end of the epoch, if this block must be empty. On the lane. */
+    private @Nullable BlockHeader substitute;
+
     private Job(Effect.Build effect, Consumer<Arrival> answer) {
       this.effect = effect;
       this.answer = answer;
@@ -111,13 +118,15 @@ final class BlockBuilder {
       long began = scheduling.nanoTime();
       Optional<NextEpoch> end = epochs.endToPropose(membership.epoch(), parent.reference());
       int maxPayloadBytes = maker.maxPayloadBytes(end);
-      int maxTransactions = attempts.allowsPayload(end.isPresent()) ? genesis.maxTransactions() : 0;
+      boolean allowsPayload = attempts.allowsPayload(end.isPresent());
+      int maxTransactions = allowsPayload ? genesis.maxTransactions() : 0;
       List<Transaction> pending =
           context
               .pool()
               .select(
                   effect.view(), effect.parent().commitment(), maxTransactions, maxPayloadBytes);
       BlockHeader empty = maker.emptyHeader(timestamp(), parentState);
+      substitute = allowsPayload ? null : end.map(empty::ending).orElse(empty);
       // The empty block comes first, because a slow build may occupy the lane past the deadline.
       correct(empty, Payload.EMPTY, parent, this::onEmptyHeader);
       BuildContext building =
@@ -136,7 +145,7 @@ final class BlockBuilder {
           (draft, failure) -> {
             context.pool().onBuilt(pending, draft == null ? Payload.EMPTY : draft.payload());
             if (draft == null) {
-              fail("building the block for view " + effect.view() + " failed: " + failure);
+              fail("building the block for view " + effect.view() + " failed: " + failure, parent);
             } else {
               finish(draft, empty, end, parent);
             }
@@ -153,7 +162,7 @@ final class BlockBuilder {
         header = maker.header(draft, empty.timestampMillis(), end);
         asBuilt = maker.built(effect, header, draft.payload());
       } catch (IllegalArgumentException e) {
-        fail(String.valueOf(e.getMessage()));
+        fail(String.valueOf(e.getMessage()), parent);
         return;
       }
       if (header.equals(empty)) {
@@ -161,13 +170,40 @@ final class BlockBuilder {
         return;
       }
       uncorrected = changes.needsCorrection(header) ? null : asBuilt;
-      correct(
-          header,
-          draft.payload(),
-          parent,
+      Consumer<BlockHeader> propose =
           right ->
               answer.accept(
-                  right.equals(header) ? asBuilt : maker.built(effect, right, draft.payload())));
+                  right.equals(header) ? asBuilt : maker.built(effect, right, draft.payload()));
+      Runnable proposeDraft = () -> correct(header, draft.payload(), parent, propose);
+      if (substitute == null || header.payloadLength() == 0) {
+        proposeDraft.run();
+        return;
+      }
+      context
+          .trouble()
+          .accept(
+              "the block for view %s has transactions although the DA committee may have no quorum;"
+                      .formatted(effect.view())
+                  + " make build return an empty payload when maxTransactions is 0");
+      substituteOr(parent, proposeDraft);
+    }
+
+    /**
+     * Proposes the substitute if there is one and the application accepts it. A rejected one would
+     * never be decided, so this leader would never try a payload again.
+     */
+    private void substituteOr(States.State parent, Runnable otherwise) {
+      if (substitute == null) {
+        otherwise.run();
+        return;
+      }
+      validate(
+          substitute,
+          Payload.EMPTY,
+          parent,
+          right -> answer.accept(maker.built(effect, right, Payload.EMPTY)),
+          otherwise,
+          this::answerEmpty);
     }
 
     /**
@@ -181,23 +217,36 @@ final class BlockBuilder {
         next.accept(header);
         return;
       }
+      Runnable unchanged = () -> next.accept(header);
+      validate(header, payload, parent, next, unchanged, unchanged);
+    }
+
+    /** Passes the header with the resulting state to {@code next} if the application accepts it. */
+    private void validate(
+        BlockHeader header,
+        Payload payload,
+        States.State parent,
+        Consumer<BlockHeader> next,
+        Runnable rejected,
+        Runnable discarded) {
       Block trial =
           Block.extending(effect.parent().leaf(), effect.view(), membership.epoch(), header);
       reads.call(
           () -> validation.validate(trial, payload, parent.reference()),
           (verdict, failure) -> {
             onVerdict(header, parent, verdict);
-            next.accept(
-                verdict instanceof Verdict.Accepted accepted
-                    ? header.withStateCommitment(accepted.state().commitment())
-                    : header);
+            if (verdict instanceof Verdict.Accepted accepted) {
+              next.accept(header.withStateCommitment(accepted.state().commitment()));
+            } else {
+              rejected.run();
+            }
           },
-          () -> next.accept(header));
+          discarded);
     }
 
-    private void fail(String problem) {
+    private void fail(String problem, States.State parent) {
       context.trouble().accept(problem);
-      answerEmpty();
+      substituteOr(parent, this::answerEmpty);
     }
 
     /** Answers with the best block that is available when the time is up. Any thread. */

@@ -22,6 +22,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.PublicKey;
@@ -57,6 +58,8 @@ class BlockBuilderTest {
   private final List<String> troubles = new ArrayList<>();
   private final Tasks lane = new Tasks();
   private final StateReads reads = new StateReads(lane);
+  private final PayloadAttempts attempts = new PayloadAttempts(Duration.ZERO, () -> 0);
+  private Optional<NextEpoch> end = Optional.empty();
   private long now = START;
   private Hash initial = INITIAL;
 
@@ -96,7 +99,7 @@ class BlockBuilderTest {
           clock(),
           new PayloadMemory(application, Custody.of(GENESIS, SELF), 1000),
           () -> new NetworkTime(Membership.of(GENESIS), 1, View.GENESIS),
-          new OneEpoch(GENESIS),
+          epochs(),
           reads);
 
   BlockBuilderTest() {
@@ -260,6 +263,45 @@ class BlockBuilderTest {
     assertEquals(List.of(Duration.ofMillis(700)), left);
   }
 
+  @Test
+  void duringAPauseADraftWithTransactionsIsReplacedAndNothingOfItsHeaderIsKept() {
+    pauseAndIgnoreTheLimit();
+    start(job());
+    assertAnswer(0, START, stateAt(START));
+    assertEquals(GENESIS.header().application(), answers.get(0).application());
+    assertEquals(1, troubles.size());
+    assertEquals(1, pool.proposable());
+  }
+
+  /** Otherwise no empty block would ever end the pause, even with the DA committee back. */
+  @Test
+  void duringAPauseTheDraftStaysIfTheApplicationRejectsTheEmptyBlock() {
+    initial = Hash.ZERO;
+    pauseAndIgnoreTheLimit();
+    validate = block -> completedStage(Verdict.reject("a block needs a transaction"));
+    start(job());
+    assertAnswer(1, START, stateAt(7));
+  }
+
+  @Test
+  void duringAPauseTheEmptyBlockEndsTheEpochAlsoAfterAFailedBuild() {
+    pauseAndIgnoreTheLimit();
+    end = Optional.of(NextEpoch.of(2, GENESIS.committee()));
+    start(job());
+    build = (context, stamp) -> CompletableFuture.failedStage(new IllegalStateException("none"));
+    start(job());
+    assertEquals(List.of(0, 0), counts(answers));
+    answers.forEach(header -> assertEquals(end, header.end()));
+  }
+
+  private void pauseAndIgnoreTheLimit() {
+    attempts.onSent(new View(1));
+    attempts.onViewEntered(new View(2), false);
+    Payload own = Payload.of(List.of(Transaction.ofUtf8("own")));
+    build =
+        (context, stamp) -> completedStage(new BlockDraft(own, stateAt(7), Bytes.ofUtf8("index")));
+  }
+
   private void learnThatEmptyBlocksChangeTheState(Hash declared) {
     BlockHeader header = GENESIS.header().withStateCommitment(declared);
     builder.onVerdict(header, parent(), Verdict.accept(StateRef.of(stateAt(1))));
@@ -276,7 +318,7 @@ class BlockBuilderTest {
   }
 
   private void start(BlockBuilder.Job job) {
-    job.start(parent(), new PayloadAttempts(Duration.ZERO, () -> 0), () -> {});
+    job.start(parent(), attempts, () -> {});
     lane.run();
   }
 
@@ -296,6 +338,16 @@ class BlockBuilderTest {
 
   private static CompletionStage<Verdict> accept(Hash state) {
     return completedStage(Verdict.accept(StateRef.of(state)));
+  }
+
+  /** The builder asks only for the members and for the end of the epoch. */
+  private EpochRules epochs() {
+    return (EpochRules)
+        Proxy.newProxyInstance(
+            EpochRules.class.getClassLoader(),
+            new Class<?>[] {EpochRules.class},
+            (proxy, method, arguments) ->
+                method.getName().equals("after") ? Membership.of(GENESIS) : end);
   }
 
   /** The builder uses only the two clocks. */
