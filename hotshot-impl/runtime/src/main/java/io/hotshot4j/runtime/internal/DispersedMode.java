@@ -34,6 +34,9 @@ final class DispersedMode implements Retrieval.Destination {
     /** To the application. On its lane. */
     void apply(Block block, Payload payload);
 
+    /** Returns whether only the pool needs a payload, and not the application. */
+    boolean isOnlySearched(BlockHeight height);
+
     /** Out of the pool, once the application has it. On its lane. */
     void onRetrieved(Block block, Payload payload);
   }
@@ -79,11 +82,17 @@ final class DispersedMode implements Retrieval.Destination {
     node.inventory = Optional.of(new Inventory(log, retrieval));
     BiConsumer<Block, Payload> applied =
         (block, payload) -> {
+          retrieval.delivered(block.height()); // First, as the pool may ask for it again.
           late.onRetrieved(block, payload);
-          retrieval.delivered(block.height());
         };
     Execution execution =
-        new HeadersFirst(application, retrieval::want, retrieves, applied, applicationLane);
+        new HeadersFirst(
+            application,
+            retrieval::want,
+            retrieves,
+            late::isOnlySearched,
+            applied,
+            applicationLane);
     return new AvailabilityMode(execution, sender, retrieval, retrieval::start);
   }
 

@@ -383,6 +383,11 @@ final class Engine implements DispersedMode.LatePayloads {
   }
 
   @Override
+  public boolean isOnlySearched(BlockHeight height) {
+    return pool.unseen().isOnlySearched(height);
+  }
+
+  @Override
   public void onRetrieved(Block block, Payload payload) {
     application.onRetrieved(block, payload);
   }

@@ -45,6 +45,7 @@ public final class ApplicationLane {
   // On the lane only.
   private final States states;
   private final StateReads reads;
+  private BlockHeight applied = BlockHeight.GENESIS;
 
   /**
    * Resumes after the last decided block.
@@ -297,12 +298,15 @@ public final class ApplicationLane {
     lane.execute(() -> states.reached(block));
   }
 
-  /** The application has the payload of a block that it had applied without. On the lane. */
+  /** The payload of an applied block has been retrieved and delivered. On the lane. */
   public void onRetrieved(Block block, Payload payload) {
-    settle(block, effective.apply(payload));
-    pool.unseen().onRetrieved(block.height());
+    Payload counted = effective.apply(payload);
+    boolean onlySearched = pool.unseen().isOnlySearched(block.height());
+    settle(block, onlySearched ? pool.pendingIn(counted) : counted);
+    pool.unseen().onRetrieved(block.height(), counted.transactions().size());
     context.receipts().onApplied(block.height());
     context.poolChanged().run();
+    pool.neededPayloads(applied).forEach(execution::retrieve);
   }
 
   private void settle(Block block, Payload counted) {
@@ -322,6 +326,7 @@ public final class ApplicationLane {
 
   /** The application has applied blocks up to here. On the lane. */
   public void onApplied(BlockHeight height) {
+    applied = height;
     states.applied(height);
     context.receipts().onApplied(height);
     recheck.ask();

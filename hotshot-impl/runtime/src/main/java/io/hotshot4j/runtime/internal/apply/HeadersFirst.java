@@ -12,12 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Payloads are dispersed: the application gets headers, and payloads as they come. */
 public final class HeadersFirst implements Execution {
   private final DispersedApplication application;
   private final Consumer<BlockHeight> retrieval;
   private final boolean retrievesAll;
+  private final Predicate<BlockHeight> onlySearched;
   private final BiConsumer<Block, Payload> onCompleted;
   private final Lane lane;
 
@@ -26,17 +28,20 @@ public final class HeadersFirst implements Execution {
    *
    * @param retrieval fetches the payload of a block that was applied without
    * @param retrievesAll whether every missing payload is fetched, or only those that the pool needs
+   * @param onlySearched whether a retrieved payload is kept from the application
    * @param onCompleted told of each payload that came later
    */
   public HeadersFirst(
       DispersedApplication application,
       Consumer<BlockHeight> retrieval,
       boolean retrievesAll,
+      Predicate<BlockHeight> onlySearched,
       BiConsumer<Block, Payload> onCompleted,
       Lane lane) {
     this.application = application;
     this.retrieval = retrieval;
     this.retrievesAll = retrievesAll;
+    this.onlySearched = onlySearched;
     this.onCompleted = onCompleted;
     this.lane = lane;
   }
@@ -65,7 +70,9 @@ public final class HeadersFirst implements Execution {
   @Override
   public CompletionStage<Void> complete(Block block, Payload payload) {
     return Stages.after(
-        give(block.height(), payload),
+        onlySearched.test(block.height())
+            ? CompletableFuture.<Void>completedStage(null)
+            : give(block.height(), payload),
         lane::execute,
         () -> {
           onCompleted.accept(block, payload);

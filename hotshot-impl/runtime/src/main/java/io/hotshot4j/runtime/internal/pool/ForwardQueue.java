@@ -51,7 +51,10 @@ final class ForwardQueue {
   /** Whether this node leads views without seeing payloads. */
   private boolean leadsBlind;
 
-  private boolean overdue;
+  /** The number of own transactions that are overdue. */
+  private int overdue;
+
+  private boolean newlyOverdue;
 
   /** All own transactions. */
   private final Order order = new Order();
@@ -242,6 +245,7 @@ final class ForwardQueue {
   /** One of those has left the pool. */
   void onRemoved(Pending removed) {
     order.remove(removed);
+    overdue -= removed.overdue ? 1 : 0;
     if (removed.forwards > 0) {
       countShared(removed, -1);
     }
@@ -289,9 +293,13 @@ final class ForwardQueue {
 
   /** Returns whether a transaction has become overdue since the last call. */
   boolean takeOverdue() {
-    boolean was = overdue;
-    overdue = false;
+    boolean was = newlyOverdue;
+    newlyOverdue = false;
     return was;
+  }
+
+  boolean hasOverdue() {
+    return overdue > 0;
   }
 
   private void add(Pending pending) {
@@ -326,7 +334,11 @@ final class ForwardQueue {
           countShared(each, 1);
         }
         each.forwards = Math.min(each.forwards + 1, enough);
-        overdue |= each.forwards == enough;
+        if (each.forwards == enough && !each.overdue) {
+          each.overdue = true;
+          overdue++;
+          newlyOverdue = true;
+        }
         each.givenToKeeper = toKeeper;
         each.givenFor = view.value();
         each.forwarded = true;

@@ -37,6 +37,9 @@ final class Pending {
   /** How often it was forwarded by this node or to it. If never, no other leader has it. */
   int forwards;
 
+  /** Whether it has been forwarded so often that the leaders may be ignoring it. */
+  boolean overdue;
+
   /** In how many of this node's turns it has been overdue. */
   byte overdueTurns;
 

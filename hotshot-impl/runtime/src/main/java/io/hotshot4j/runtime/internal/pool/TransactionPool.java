@@ -80,9 +80,9 @@ public final class TransactionPool {
       boolean learnsPayloads) {
     this.objections = objections;
     this.senders = senders;
-    unseen = new UnseenPayloads(learnsPayloads);
     maxLength = Math.min(limits.transactionBytes(), genesis.maxBlockBytes() - 8);
     recent = new RecentHashes(RECENT_PER_TRANSACTION * Math.max(limits.transactions(), 10_000));
+    unseen = new UnseenPayloads(learnsPayloads, recent.capacity());
     own = new Quota(limits.transactions(), limits.bytes(), false);
     forwards = new ForwardQueue(limits, Membership.of(genesis), seesPayloads);
     this.seesPayloads = seesPayloads;
@@ -393,8 +393,12 @@ public final class TransactionPool {
 
   /** Returns the applied blocks whose payloads this pool needs although retrieval is off. */
   public synchronized List<BlockHeight> neededPayloads(BlockHeight applied) {
-    boolean needsAll = seesPayloads && !pending.isEmpty();
-    return unseen.request(applied, forwards.hasShared(), needsAll, forwards.takeOverdue());
+    return unseen.request(applied, forwards, seesPayloads && !pending.isEmpty());
+  }
+
+  /** Returns the pending transactions of an old payload, whose others must not displace newer. */
+  public synchronized Payload pendingIn(Payload old) {
+    return Payload.of(old.transactions().stream().filter(each -> contains(each.hash())).toList());
   }
 
   /** Drops forwarded transactions, which blocks that this node has skipped may contain. */

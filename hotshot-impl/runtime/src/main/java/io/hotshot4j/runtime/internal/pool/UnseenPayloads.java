@@ -12,14 +12,8 @@ import java.util.TreeMap;
  * such a block could contain, and which payloads a node without retrieval needs. Thread-safe.
  */
 public final class UnseenPayloads {
-  /**
-   * This many of the first and of the latest blocks are remembered. A transaction that is submitted
-   * again was probably decided around the last restart, or recently.
-   */
-  static final int KEPT = 1_024;
-
-  /** How many blocks before the start may contain a transaction that was pending at the stop. */
-  static final int BEFORE_START = 256;
+  /** This many of the latest blocks are remembered. */
+  private static final int KEPT = 2_048;
 
   /** A member of the DA committee holds transactions back for at most this many turns in a row. */
   private static final int MOST_BLIND_TURNS = 2;
@@ -29,13 +23,12 @@ public final class UnseenPayloads {
   /** By height, whether the payload has been requested. */
   private final TreeMap<Long, Boolean> heights = new TreeMap<>();
 
-  private long lastOfFirst;
-  private long firstDecided;
+  private final PayloadSearch search;
   private long lastApplied;
-  private boolean requestedBeforeStart;
   private int blindTurns;
 
-  UnseenPayloads(boolean retrieving) {
+  UnseenPayloads(boolean retrieving, int remembered) {
+    this.search = new PayloadSearch(remembered);
     this.retrieving = retrieving;
   }
 
@@ -45,21 +38,27 @@ public final class UnseenPayloads {
 
   /** A block is decided, with or without its payload. */
   public synchronized void onDecided(BlockHeight height, boolean held) {
-    firstDecided = firstDecided == 0 ? height.value() : firstDecided;
     if (held) {
       return;
     }
     heights.put(height.value(), false);
-    if (heights.size() <= KEPT) {
-      lastOfFirst = height.value();
-    } else if (heights.size() > 2 * KEPT) {
-      heights.remove(heights.higherKey(lastOfFirst));
+    if (heights.size() > KEPT) {
+      heights.pollFirstEntry();
     }
   }
 
+  /**
+   * Returns whether a retrieved payload serves only the search for overdue transactions. The
+   * application may have had it, and it may be older than what the pool remembers.
+   */
+  public synchronized boolean isOnlySearched(BlockHeight height) {
+    return !retrieving && !heights.containsKey(height.value());
+  }
+
   /** The pool has been given the payload of a decided block. */
-  public synchronized void onRetrieved(BlockHeight height) {
+  public synchronized void onRetrieved(BlockHeight height, int transactions) {
     heights.remove(height.value());
+    search.onRetrieved(height, transactions);
   }
 
   /**
@@ -76,16 +75,19 @@ public final class UnseenPayloads {
   /**
    * Returns the applied blocks whose payloads must be fetched although retrieval is off.
    *
-   * @param latest whether those that were applied since the last call are needed
+   * @param forwards this node's transactions, whose pool is locked by the caller
    * @param all whether all since the start are needed
-   * @param overdue whether a pending transaction may have been decided before it was submitted
    */
-  synchronized List<BlockHeight> request(
-      BlockHeight applied, boolean latest, boolean all, boolean overdue) {
+  synchronized List<BlockHeight> request(BlockHeight applied, ForwardQueue forwards, boolean all) {
     if (retrieving) {
       return List.of();
     }
-    long above = all || overdue ? 0 : latest ? lastApplied : applied.value();
+    if (!forwards.hasOverdue()) {
+      search.stop();
+    } else if (forwards.takeOverdue()) {
+      search.onOverdue();
+    }
+    long above = all ? 0 : forwards.hasShared() ? lastApplied : applied.value();
     lastApplied = applied.value();
     List<BlockHeight> needed = new ArrayList<>();
     for (Map.Entry<Long, Boolean> each :
@@ -94,12 +96,7 @@ public final class UnseenPayloads {
         needed.add(new BlockHeight(each.getKey()));
       }
     }
-    if (overdue && !requestedBeforeStart && firstDecided > 0 && firstDecided <= lastApplied) {
-      requestedBeforeStart = true;
-      for (long back = 1; back <= BEFORE_START && back < firstDecided; back++) {
-        needed.add(new BlockHeight(firstDecided - back));
-      }
-    }
+    needed.addAll(search.request(lastApplied));
     return needed;
   }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.pool;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.PoolLimits;
@@ -17,6 +18,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.transport.PeerId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -57,7 +59,7 @@ class UnseenPayloadsTest {
   /** Decides and applies a block without its payload, and returns the heights to fetch. */
   private static List<Long> apply(TransactionPool pool, long height) {
     pool.unseen().onDecided(new BlockHeight(height), false);
-    return pool.neededPayloads(new BlockHeight(height)).stream().map(BlockHeight::value).toList();
+    return needed(pool, height);
   }
 
   @Test
@@ -81,7 +83,7 @@ class UnseenPayloadsTest {
     for (int turn = 0; turn < 5; turn++) {
       assertEquals(List.of(TWO), select(pool, Hash.ZERO));
     }
-    pool.unseen().onRetrieved(new BlockHeight(1));
+    pool.unseen().onRetrieved(new BlockHeight(1), 0);
     assertEquals(List.of(ONE, TWO), select(pool, Hash.ZERO));
   }
 
@@ -154,15 +156,69 @@ class UnseenPayloadsTest {
 
   /** Leaders ignore a transaction that is decided, so no later block shows that it is. */
   @Test
-  void anOverdueTransactionIsLookedForAroundTheStartAndInTheLatestBlocks() {
+  void anOverdueTransactionIsLookedForAsFarBackAsAPoolRemembers() {
+    TransactionPool pool = overdueAt(9_000);
+    int perBlock = pool.remembered() / 5_000;
+    List<Long> searched = search(pool, 9_000, perBlock);
+    assertEquals(9_000, searched.get(0));
+    assertEquals(5_000 + PayloadSearch.WINDOW - 1, searched.size());
+    assertTrue(pool.contains(ONE.hash()), "it stays unless it is found");
+
+    IntStream.range(400, 800).forEach(view -> forward(pool, view));
+    assertEquals(List.of(), search(pool, 9_000, perBlock), "one pass for each transaction");
+    pool.submit(TWO);
+    IntStream.range(800, 1_200).forEach(view -> forward(pool, view));
+    assertEquals(searched, search(pool, 9_000, perBlock));
+  }
+
+  @Test
+  void theSearchEndsWhenTheTransactionIsFound() {
+    TransactionPool pool = overdueAt(9_000);
+    assertEquals(PayloadSearch.WINDOW, needed(pool, 9_000).size());
+    pool.onDecided(new View(1), pool.pendingIn(Payload.of(List.of(TWO, ONE))));
+    pool.unseen().onRetrieved(new BlockHeight(9_000), 2);
+    assertEquals(List.of(), needed(pool, 9_000));
+    assertEquals(
+        List.of(true, false), List.of(pool.isDecided(ONE.hash()), pool.isDecided(TWO.hash())));
+  }
+
+  @Test
+  void theSearchGoesOnPastPayloadsThatNeverArrive() {
+    TransactionPool pool = overdueAt(9_000);
+    needed(pool, 9_000);
+    assertEquals(List.of(), needed(pool, 9_000 + PayloadSearch.PATIENCE_BLOCKS - 1));
+    assertEquals(
+        9_000 - PayloadSearch.WINDOW, needed(pool, 9_000 + PayloadSearch.PATIENCE_BLOCKS).get(0));
+  }
+
+  @Test
+  void theApplicationGetsASearchedPayloadOnlyOnce() {
+    UnseenPayloads unseen = overdueAt(9_000).unseen();
+    BlockHeight height = new BlockHeight(9_000);
+    assertFalse(unseen.isOnlySearched(height));
+    unseen.onRetrieved(height, 1);
+    assertTrue(unseen.isOnlySearched(height));
+  }
+
+  private static TransactionPool overdueAt(int height) {
     TransactionPool pool = pool(false, false);
-    IntStream.range(1_000, 9_000).forEach(height -> apply(pool, height));
+    IntStream.rangeClosed(height - 100, height).forEach(each -> apply(pool, each));
     pool.submit(ONE);
     IntStream.range(1, 400).forEach(view -> forward(pool, view));
+    return pool;
+  }
 
-    List<Long> needed = apply(pool, 9_000);
-    assertEquals(2 * UnseenPayloads.KEPT + UnseenPayloads.BEFORE_START, needed.size());
-    assertTrue(needed.containsAll(List.of(999L, 1_000L, 2_000L, 8_000L, 9_000L)));
-    assertEquals(List.of(9_001L), apply(pool, 9_001));
+  private static List<Long> needed(TransactionPool pool, long applied) {
+    return pool.neededPayloads(new BlockHeight(applied)).stream().map(BlockHeight::value).toList();
+  }
+
+  /** Supplies payloads for as long as the pool asks for them, and returns their heights. */
+  private static List<Long> search(TransactionPool pool, long applied, int perBlock) {
+    List<Long> heights = new ArrayList<>(needed(pool, applied));
+    for (int i = 0; i < heights.size(); i++) {
+      pool.unseen().onRetrieved(new BlockHeight(heights.get(i)), perBlock);
+      heights.addAll(needed(pool, applied));
+    }
+    return heights;
   }
 }
