@@ -18,10 +18,10 @@ public interface EpochStatus {
 
   /**
    * Returns whether the network no longer needs this node: it is neither a member nor about to
-   * become one, it has reached a quorum of the current committee, and that committee has certified
-   * a block. If payloads are dispersed, the current members must also have taken over the payloads
-   * that this node stored as a member, whole or as shares. Until then, a former member must keep
-   * running.
+   * become one, a connected quorum of the current committee has confirmed that it is up to date,
+   * and that committee has certified a block. If payloads are dispersed, the current members must
+   * also have taken over the payloads that this node stored as a member, whole or as shares. Until
+   * then, a former member must keep running.
    */
   boolean mayLeave();
 

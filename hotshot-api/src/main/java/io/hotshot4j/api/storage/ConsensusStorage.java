@@ -124,7 +124,8 @@ public interface ConsensusStorage extends AutoCloseable {
    * Appends the end of the next epoch to those stored. On return it survives power loss; a crash
    * during the call leaves the earlier ones. Neither {@link #prune} nor {@link #beginAnew} deletes
    * ends. Called between {@link #recover} and {@link #close}, by one thread at a time, concurrently
-   * with other methods, and may block on the disk.
+   * with other methods, and may block on the disk. A node that finds itself on a second chain
+   * appends the conflicting end of the first epoch, so the storage must not check the order.
    *
    * @param end an {@linkplain io.hotshot4j.api.types.EpochEnd#encoded encoded end}
    * @throws IOException if it cannot be stored, in which case the node stops

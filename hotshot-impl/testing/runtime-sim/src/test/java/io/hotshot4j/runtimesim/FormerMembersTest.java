@@ -9,8 +9,10 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.runtime.internal.wire.EpochFrames;
@@ -30,6 +32,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With a DA committee, a former member may leave only once its payloads are stored elsewhere. */
 class FormerMembersTest {
@@ -271,6 +275,49 @@ class FormerMembersTest {
     network.kill(FOUNDERS);
     restart(NodeOptions.defaults(), 4);
     assertFalse(network.runUntil(() -> mayLeave(4), SOON));
+  }
+
+  @ParameterizedTest(name = "the change has taken place: {0}")
+  @ValueSource(booleans = {false, true})
+  void aNodeThatWasNamedWhileItWasAwayNeverSaysThatItMayLeave(boolean isMember) {
+    network = new QuietNetwork(SEED, 2, 1, Availability.ALL, 1);
+    network.start(0, 1);
+    network.decide(1);
+    network.require("the observer", () -> mayLeave(1));
+    network.kill(1);
+    for (int i = 0; i < 10; i++) {
+      network.decide(0);
+    }
+    // The first member remains a quorum, so the change does not need the absent one.
+    network.name(
+        Committee.of(List.of(new Member(network.key(0), 9), new Member(network.key(1), 1))));
+    network.decide(0);
+    if (isMember) {
+      assertTrue(network.runUntil(() -> network.epoch(0) == 2, Duration.ofMinutes(15)));
+    }
+    network.start(1);
+    assertFalse(network.runUntil(() -> mayLeave(1), SOON));
+  }
+
+  @Test
+  void aConnectionToMembersThatSayNothingIsNotEnough() {
+    found(1);
+    network.start(4);
+    network.require("the observer", () -> mayLeave(4));
+    Arrays.stream(FOUNDERS).forEach(i -> network.machine(i).freeze());
+    restart(NodeOptions.defaults(), 4);
+    assertFalse(network.runUntil(() -> mayLeave(4), SOON));
+  }
+
+  @Test
+  void anObserverThatLosesTheMembersAsksThemAgain() {
+    found(1);
+    network.start(4);
+    network.require("the observer", () -> mayLeave(4));
+    network.kill(2, 3);
+    assertTrue(network.runUntil(() -> !mayLeave(4), Duration.ofMinutes(2)));
+    network.start(2);
+    assertTrue(network.runUntil(() -> mayLeave(4), SOON));
   }
 
   @Test

@@ -29,11 +29,27 @@ final class StoredEnds {
     Epochs epochs = new Epochs(genesis, Ed25519.quorumScheme());
     for (Bytes end : ends) {
       Optional<String> objection = append(epochs, end);
+      if (objection.isPresent() && isSecondEnd(epochs, end)) {
+        throw new SequencerException(
+            file(directory)
+                + " has two ends of the first epoch: this node was stopped on a second chain. Move"
+                + " its state directory away, keep its key, and start it with --existing-network");
+      }
       if (objection.isPresent()) {
         throw new SequencerException(file(directory) + ": " + objection.get() + REMEDY);
       }
     }
     return epochs;
+  }
+
+  private static boolean isSecondEnd(Epochs epochs, Bytes encoded) {
+    try {
+      EpochEnd end = EpochEnd.decode(encoded);
+      return end.epoch().equals(Epoch.FIRST)
+          && epochs.end(Epoch.FIRST).filter(own -> !own.block().equals(end.block())).isPresent();
+    } catch (DecodeException e) {
+      return false;
+    }
   }
 
   /** Verifies the encoded end of the latest epoch and adds it, or returns why it is invalid. */

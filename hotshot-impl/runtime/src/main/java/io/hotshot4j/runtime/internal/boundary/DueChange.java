@@ -61,6 +61,7 @@ public final class DueChange {
   private volatile ReadyBook book;
   private volatile @Nullable Due due;
   private @Nullable Named named;
+  private volatile long appliedHeight;
 
   /** The application may name another committee in every block, and each needs a signature. */
   private long nextSigningNanos;
@@ -138,6 +139,15 @@ public final class DueChange {
           .in(latest, StateRef.of(block.header().stateCommitment()))
           .ifPresent(committee -> post(new Named(latest.epoch(), committee)));
     }
+    appliedHeight = block.height().value();
+  }
+
+  /**
+   * Returns the height of the applied state. A task that is passed to the replica thread after this
+   * call sees the change that is due in that state.
+   */
+  long appliedHeight() {
+    return appliedHeight;
   }
 
   private void post(Named now) {

@@ -53,6 +53,7 @@ public final class EpochSwitch implements EpochSink {
   private final SafetyGuard guard;
   private final DueChange change;
   private final Founder founder;
+  private final UpToDate upToDate;
   private final Consumer<EpochParts> parts;
   private final Optional<Departure> departure;
   private final Optional<Takeover> takeover;
@@ -67,9 +68,6 @@ public final class EpochSwitch implements EpochSink {
 
   private boolean endsAdded;
 
-  /** Until a node has reached a quorum, all that it knows may come from an old backup. */
-  private volatile boolean wasConnected;
-
   /** Creates the switch; {@code parts} moves the node's other parts into an epoch. */
   public EpochSwitch(
       NodeContext node,
@@ -83,6 +81,7 @@ public final class EpochSwitch implements EpochSink {
     this.guard = guard;
     this.change = change;
     this.founder = new Founder(node, guard, loop.timers());
+    this.upToDate = new UpToDate(node, loop, change);
     this.parts = parts;
     departure = node.inventory.map(stored -> new Departure(node, loop, stored));
     takeover = node.inventory.map(stored -> new Takeover(node, loop, stored, change::attestLane));
@@ -125,6 +124,7 @@ public final class EpochSwitch implements EpochSink {
     repeatEnd(current.membership(), FIRST_REPEAT_NANOS);
     loop.step(new Input.Started());
     departure.ifPresent(Departure::onEpochBegun);
+    upToDate.onEpochBegun();
   }
 
   private void reportVoting(Membership membership) {
@@ -230,7 +230,7 @@ public final class EpochSwitch implements EpochSink {
             end ->
                 loop.call(
                     (replica, now) -> {
-                      founder.check(end, replica::knows);
+                      founder.requireEndInChain(end, replica::knows);
                       return replica.onEnd(now, end, latest, node.peers.present());
                     }));
   }
@@ -246,10 +246,11 @@ public final class EpochSwitch implements EpochSink {
       supporters.add(from);
     }
     if (message instanceof EpochMessage.Ends ends) {
-      founder.check(from, ends);
+      founder.compareFirstEnds(from, ends);
+      upToDate.onEnds(from, ends);
       node.ends.onEnds(from, ends);
     } else if (message instanceof EpochMessage.EndsRequest request) {
-      node.ends.onRequest(from, request, () -> showStart(from));
+      node.ends.onRequest(from, request, () -> showProgress(from, request));
     } else if (message instanceof EpochMessage.Ready ready && PayloadReceipt.isIn(ready)) {
       PayloadReceipt.of(ready).ifPresent(receipt -> onReceipt(from, receipt));
     } else if (message instanceof EpochMessage.Ready ready) {
@@ -258,9 +259,12 @@ public final class EpochSwitch implements EpochSink {
     }
   }
 
-  /** A founder that has lost its storage learns from this certificate that the network exists. */
-  private void showStart(PeerId to) {
-    if (epochs.latest().equals(Epoch.FIRST) && hasCertified()) {
+  /**
+   * Shows how far the latest epoch is to a peer that knows all ends. A founder that has lost its
+   * storage learns from this that the network exists, and an observer learns how far to catch up.
+   */
+  private void showProgress(PeerId to, EpochMessage.EndsRequest request) {
+    if (request.from().equals(epochs.latest()) && hasCertified()) {
       QuorumCertificate highQc = loop.status().record().highQc();
       node.outbound.send(Recipients.only(to), new Certificates(highQc, Optional.empty()));
     }
@@ -283,8 +287,8 @@ public final class EpochSwitch implements EpochSink {
   public void onPeer(PeerId peer, boolean present) {
     change.onPeer(peer, present);
     founder.onPeer(peer, present);
+    upToDate.onPeer(peer);
     if (present) {
-      wasConnected |= node.connection.isConnected();
       departure.ifPresent(former -> former.onPresent(peer));
     }
     if (present && !hasCertified()) {
@@ -318,19 +322,24 @@ public final class EpochSwitch implements EpochSink {
 
   /** Returns the status. Any thread. */
   public EpochStatus status() {
+    // First, so that the rest is at least as recent as the confirmation.
+    Optional<Epoch> confirmed = upToDate.confirmedEpoch();
     QuorumCertificate highQc = loop.status().record().highQc();
     EpochParts current = epochs.parts(highQc.epoch());
     Optional<EpochStatus.Change> due = change.status();
     return new Status(
         current.membership(),
         due,
-        neededFor(current.membership(), highQc, due),
+        neededFor(current.membership(), highQc, due, confirmed),
         current.isSupported(),
         node.reports.decidedByCommitVotes());
   }
 
   private Optional<String> neededFor(
-      Membership current, QuorumCertificate highQc, Optional<EpochStatus.Change> due) {
+      Membership current,
+      QuorumCertificate highQc,
+      Optional<EpochStatus.Change> due,
+      Optional<Epoch> confirmed) {
     PublicKey self = node.components.self();
     if (current.committee().indexOf(self).isPresent()) {
       return Optional.of("it is a member");
@@ -344,8 +353,13 @@ public final class EpochSwitch implements EpochSink {
     if (highQc.signers().size() == 0) {
       return Optional.of("the current members have not certified a block yet");
     }
-    if (!wasConnected && !node.connection.isConnected()) {
-      return Optional.of("it has not reached a quorum of the members since it started");
+    if (!node.connection.isConnected()) {
+      return Optional.of("it is not connected to a quorum of the members");
+    }
+    if (!confirmed.equals(Optional.of(current.epoch()))) {
+      return Optional.of(
+          "it is waiting for a quorum of the members to confirm that it is up to date;"
+              + " members of releases without epochs do not answer");
     }
     return departure.flatMap(former -> former.obstacle(current.epoch()));
   }

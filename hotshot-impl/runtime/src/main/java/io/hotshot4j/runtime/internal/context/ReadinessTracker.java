@@ -161,7 +161,7 @@ public final class ReadinessTracker {
    * yet, and each failed view can leave one more undecided: faulty leaders cause those, and they
    * are no lag.
    */
-  private static long decidedByNetwork(ReplicaStatus status) {
+  public static long decidedByNetwork(ReplicaStatus status) {
     long decided = status.decided().height().value();
     long certified = status.certifiedHeight().value();
     long views = status.record().highQc().view().value() - status.decided().view().value();

@@ -78,17 +78,34 @@ public final class EpochTable implements KnownEpochs {
     listeners.add(listener);
   }
 
-  /** Reads the ends from the recovered storage. */
-  public void load() throws IOException, DecodeException {
+  /**
+   * Reads the ends from the recovered storage.
+   *
+   * @return the end that was stored by {@link #keepConflicting}, if any
+   */
+  public Optional<EpochEnd> load() throws IOException, DecodeException {
     for (Bytes encoded : storage.ends()) {
       EpochEnd end = EpochEnd.decode(encoded);
       Membership latest = epochs.latest();
+      if (end.epoch().equals(Epoch.FIRST)
+          && epochs.end(Epoch.FIRST).filter(own -> !own.block().equals(end.block())).isPresent()) {
+        return Optional.of(end);
+      }
       if (!end.epoch().equals(latest.epoch())) {
         throw new DecodeException("the stored " + end + " does not follow " + latest);
       }
       checkpoint.ifPresent(trusted -> trusted.require(end.block()));
       publish(end);
     }
+    return Optional.empty();
+  }
+
+  /**
+   * Stores a second, verified end of the first epoch after this node's own ends. It does not join
+   * the history. Unlike the safety record, it survives a rejoin.
+   */
+  public void keepConflicting(EpochEnd end) throws IOException {
+    storage.keepEnd(end.encoded());
   }
 
   /**

@@ -15,6 +15,7 @@ import io.hotshot4j.runtime.internal.loop.Timers;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Piece;
 import io.hotshot4j.transport.PeerId;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -85,7 +86,7 @@ public final class Founder {
    * @param isKnown whether the replica has the block with a commitment
    * @throws HotShotException if this node is on a second chain
    */
-  public void check(EpochEnd end, Predicate<Hash> isKnown) {
+  public void requireEndInChain(EpochEnd end, Predicate<Hash> isKnown) {
     if (isAlone && guard.maySignIn(Epoch.FIRST) && !isKnown.test(end.block().commitment())) {
       throw secondChain(end);
     }
@@ -116,11 +117,12 @@ public final class Founder {
   }
 
   /**
-   * Compares a peer's end of the first epoch with this node's, if it has one.
+   * Compares a peer's end of the first epoch with this node's, if it has one. A conflicting end is
+   * stored, so that the node does not start on this storage again.
    *
    * @throws HotShotException if this node is on a second chain
    */
-  public void check(PeerId from, EpochMessage.Ends ends) {
+  public void compareFirstEnds(PeerId from, EpochMessage.Ends ends) {
     Optional<EpochEnd> other =
         ends.pieces().stream()
             .findFirst()
@@ -129,21 +131,49 @@ public final class Founder {
             .filter(end -> ownEnd().filter(own -> !own.block().equals(end.block())).isPresent())
             .filter(end -> node.epochs.proves(first, end));
     if (other.isPresent()) {
-      throw secondChain(other.get());
+      HotShotException stop = secondChain(other.get());
+      try {
+        node.epochs.keepConflicting(other.get());
+      } catch (IOException e) {
+        stop.addSuppressed(e);
+      }
+      throw stop;
     }
     if (ends.latest().compareTo(node.epochs.latest()) > 0 && !node.peers.isPresent(from)) {
       ask(from); // It is connected only to exchange ends, and its own may not follow these.
     }
   }
 
-  /** Returns the end that this storage made. After a rejoin, the floor is above view 1. */
+  /**
+   * Returns this node's end of the first epoch, unless other members have vouched for its chain.
+   */
   private Optional<EpochEnd> ownEnd() {
-    return isAlone && guard.hasRecord() && !guard.record().floor().isAfter(View.GENESIS.next())
+    return isAlone && guard.hasRecord() && !hasRejoinedThroughReports()
         ? node.epochs.history().end(Epoch.FIRST)
         : Optional.empty();
   }
 
-  private static HotShotException secondChain(EpochEnd end) {
+  /**
+   * A rejoin leaves a floor above view 1, among the views of the epoch in which it took place. A
+   * member that is in every quorum of that epoch cannot have had reports, so it was forced.
+   */
+  private boolean hasRejoinedThroughReports() {
+    View floor = guard.record().floor();
+    if (!floor.isAfter(View.GENESIS.next())) {
+      return false;
+    }
+    Membership then = first;
+    // The record is carried into the next epoch with a floor of at most one above the ending block.
+    while (then.epoch().compareTo(guard.record().epoch()) < 0
+        && then.epoch().compareTo(node.epochs.latest()) < 0
+        && floor.isAfter(node.epochs.endView(then.epoch()).next())) {
+      then = node.epochs.history().membership(then.epoch().next()).orElseThrow();
+    }
+    Committee committee = then.committee();
+    return committee.indexOf(node.components.self()).stream().noneMatch(committee::isInEveryQuorum);
+  }
+
+  static HotShotException secondChain(EpochEnd end) {
     return new HotShotException(
         "This node is on a second chain. Its key has ended the first epoch with "
             + end.block()

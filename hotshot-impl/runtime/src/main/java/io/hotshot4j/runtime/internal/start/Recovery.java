@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
@@ -68,7 +69,10 @@ public final class Recovery {
       }
       RecoveredState state = storage.recover();
       state.notes().forEach(node.reports::warn);
-      node.epochs.load();
+      Optional<EpochEnd> conflicting = node.epochs.load();
+      if (conflicting.isPresent()) {
+        throw Founder.secondChain(conflicting.get());
+      }
       BlockHeight last = state.lastDecided().orElse(BlockHeight.GENESIS);
       if (components.forcesRejoin()) {
         BlockLog log = new BlockLog(storage, genesis.block());

@@ -51,6 +51,7 @@ public final class SimProcess {
   private final SimDisk disk;
   private final SimWriting writing;
   private final SimTransport transport;
+  private boolean forcesRejoin;
 
   private static final class Unwatched implements SimTransport.Outgoing {
     @Override
@@ -79,6 +80,11 @@ public final class SimProcess {
     scheduling = new SimScheduling(universe, dice.split(), clock, MOST_THREAD_DELAY);
   }
 
+  /** Sets whether the node is forced to rejoin when it starts. */
+  public void setForcedRejoin(boolean forced) {
+    forcesRejoin = forced;
+  }
+
   /** Starts a node. This blocks, so it needs {@link SimScheduling#onHostThread}. */
   public HotShotNode start(
       Genesis genesis,
@@ -96,6 +102,7 @@ public final class SimProcess {
     return NodeRuntime.start(
         new NodeComponents(genesis, crypto, transport, storage, application, options)
             .withVoting(new Voting(Voting.DEFAULT.broadcastLimit(), true))
+            .withForcedRejoin(forcesRejoin)
             .withEpochSettings(epochs),
         scheduling);
   }

@@ -1,0 +1,151 @@
+package io.hotshot4j.runtime.internal.boundary;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.context.ReadinessTracker;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.transport.PeerId;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Establishes that a node outside the committee knows the state of the network, and not just that
+ * of an old backup. A quorum of the members must have answered, on their current connections, that
+ * they know of no later epoch. Each sends its highest certificate before its answer, and the node
+ * must then apply the blocks that this makes final, because one of them may name it. On the replica
+ * thread unless stated otherwise.
+ */
+final class UpToDate {
+  private static final long TICK_NANOS = 100_000_000L;
+  private static final long FIRST_PAUSE_NANOS = 600_000_000L;
+  private static final long LONGEST_PAUSE_NANOS = 16_000_000_000L;
+
+  private final NodeContext node;
+  private final ReplicaLoop loop;
+  private final DueChange change;
+
+  /** The stakes of the current members. Empty if this node is one of them. */
+  private final Map<PeerId, Long> stakes = new LinkedHashMap<>();
+
+  /** The stakes of the members that have answered. */
+  private final Map<PeerId, Long> answered = new HashMap<>();
+
+  /** The height that the network had decided once a quorum had answered, if it is known. */
+  private long target = Long.MAX_VALUE;
+
+  private long askNanos;
+  private long pauseNanos;
+  private boolean ticking;
+  private volatile boolean isWanted;
+  private volatile Optional<Epoch> confirmed = Optional.empty();
+
+  UpToDate(NodeContext node, ReplicaLoop loop, DueChange change) {
+    this.node = node;
+    this.loop = loop;
+    this.change = change;
+  }
+
+  /**
+   * Returns the epoch in which this node is up to date. In the first epoch, the members may run a
+   * release without epochs, so they are not asked before this is called. Any thread.
+   */
+  Optional<Epoch> confirmedEpoch() {
+    if (!isWanted) {
+      isWanted = true;
+      loop.execute(this::wake);
+    }
+    return confirmed;
+  }
+
+  /** The replica of an epoch has started. */
+  void onEpochBegun() {
+    stakes.clear();
+    answered.clear();
+    if (!node.isMember()) {
+      for (Member member : node.epochs.current().membership().committee().members()) {
+        stakes.put(member.key().toPeerId(), member.stake());
+      }
+    }
+    askAgain();
+  }
+
+  /** A peer has connected or disconnected, so this node may have missed its messages. */
+  void onPeer(PeerId peer) {
+    if (stakes.containsKey(peer)) {
+      answered.remove(peer);
+      askAgain();
+    }
+  }
+
+  /** Counts the answer of a member that has no end to add to this node's. */
+  void onEnds(PeerId from, EpochMessage.Ends ends) {
+    Long stake = stakes.get(from);
+    if (stake != null
+        && ends.pieces().isEmpty()
+        && ends.latest().equals(node.epochs.current().epoch())) {
+      answered.put(from, stake);
+    }
+  }
+
+  private void askAgain() {
+    if (!hasQuorum()) {
+      confirmed = Optional.empty();
+      target = Long.MAX_VALUE;
+    }
+    askNanos = node.scheduling.nanoTime();
+    pauseNanos = FIRST_PAUSE_NANOS;
+    wake();
+  }
+
+  private boolean hasQuorum() {
+    return answered.values().stream().mapToLong(Long::longValue).sum()
+        >= node.epochs.current().membership().committee().quorum();
+  }
+
+  private void wake() {
+    boolean mayAsk = isWanted || !node.epochs.current().epoch().equals(Epoch.FIRST);
+    if (!ticking && mayAsk && !stakes.isEmpty()) {
+      ticking = true;
+      loop.timers().set(node.scheduling.nanoTime() + TICK_NANOS, this::tick);
+    }
+  }
+
+  private void tick() {
+    ticking = false;
+    Epoch epoch = node.epochs.current().epoch();
+    if (!epoch.equals(node.epochs.latest()) || !node.connection.isConnected()) {
+      return; // The next epoch or the next peer starts this again.
+    }
+    if (!hasQuorum()) {
+      ask();
+    } else if (loop.knowsCertifiedBlock()) {
+      target = Math.min(target, ReadinessTracker.decidedByNetwork(loop.status()));
+    }
+    if (change.appliedHeight() >= target) {
+      loop.execute(() -> confirm(epoch));
+    } else {
+      wake();
+    }
+  }
+
+  private void ask() {
+    long now = node.scheduling.nanoTime();
+    if (now - askNanos >= 0) {
+      askNanos = now + pauseNanos;
+      pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE_NANOS);
+      stakes.keySet().stream()
+          .filter(peer -> node.peers.isPresent(peer) && !answered.containsKey(peer))
+          .forEach(node.ends::ask);
+    }
+  }
+
+  private void confirm(Epoch epoch) {
+    if (change.appliedHeight() >= target) { // Otherwise the quorum has been lost in the meantime.
+      confirmed = Optional.of(epoch);
+    }
+  }
+}
