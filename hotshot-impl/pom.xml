@@ -22,12 +22,15 @@
     <module>engine-api</module>
     <module>light</module>
     <module>micrometer</module>
+    <module>node</module>
     <module>query</module>
     <module>runtime</module>
+    <module>settlement</module>
     <module>spring</module>
     <module>starter</module>
     <module>state</module>
     <module>storage</module>
+    <module>support</module>
     <module>vid</module>
 
     <module>transport/cdn</module>
@@ -50,6 +53,7 @@
         <module>testing/checks</module>
         <module>testing/explore</module>
         <module>testing/fuzz</module>
+        <module>testing/process</module>
       </modules>
     </profile>
   </profiles>

@@ -19,16 +19,15 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-client</artifactId>
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-light</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-      <optional>${copied}</optional>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -85,39 +84,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Hosts have a Jackson of their own: decision 23. -->
-      <id>publish</id>
-      <activation><property><name>publish</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-shade-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>package</phase>
-                <goals><goal>shade</goal></goals>
-                <configuration>
-                  <artifactSet>
-                    <includes>
-                      <include>com.fasterxml.jackson.core:jackson-core</include>
-                    </includes>
-                  </artifactSet>
-                  <relocations>
-                    <relocation>
-                      <pattern>com.fasterxml.jackson.core</pattern>
-                      <shadedPattern>io.hotshot4j.engine.internal.jackson</shadedPattern>
-                    </relocation>
-                  </relocations>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

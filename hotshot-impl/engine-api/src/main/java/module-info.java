@@ -3,11 +3,9 @@ module io.hotshot4j.engine {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
   requires io.hotshot4j.client;
+  requires io.hotshot4j.support;
   requires org.bouncycastle.provider;
   requires org.slf4j;
-
-  // The published jar has a copy of its own.
-  requires static com.fasterxml.jackson.core;
 
   exports io.hotshot4j.engine;
 }

@@ -7,6 +7,8 @@ module io.hotshot4j.state {
   requires transitive java.sql;
   requires transitive io.hotshot4j.storage;
   requires io.hotshot4j.transport.memory;
+  requires io.hotshot4j.support;
+  requires transitive io.hotshot4j.node;
   requires org.slf4j;
 
   exports io.hotshot4j.state;

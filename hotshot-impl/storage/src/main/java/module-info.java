@@ -3,6 +3,7 @@
 module io.hotshot4j.storage {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
+  requires io.hotshot4j.support;
   requires org.slf4j;
 
   exports io.hotshot4j.storage;

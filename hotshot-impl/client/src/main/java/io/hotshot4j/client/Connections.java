@@ -1,7 +1,7 @@
 package io.hotshot4j.client;
 
-import io.hotshot4j.client.internal.http.BoundedBody;
-import io.hotshot4j.client.internal.http.ClientThreads;
+import io.hotshot4j.support.internal.http.BoundedBody;
+import io.hotshot4j.support.internal.http.ClientThreads;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;

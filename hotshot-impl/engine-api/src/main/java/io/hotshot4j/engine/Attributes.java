@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.engine.internal.rpc.Json;
+import io.hotshot4j.support.internal.json.Json;
 import java.util.List;
 import java.util.Map;
 

@@ -8,7 +8,8 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.engine.EngineApi.Status;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -26,7 +27,7 @@ final class BlockChecker {
     this.onAccepted = onAccepted;
   }
 
-  Verdict validate(ProposedBlock proposed, Proposer proposer) throws RpcException {
+  Verdict validate(ProposedBlock proposed, Proposer proposer) throws JsonException {
     Block block = proposed.block();
     if (isDecided(block)) {
       return accept(block.header().stateCommitment());
@@ -66,7 +67,7 @@ final class BlockChecker {
   }
 
   /** INVALID counts only if the client repeats it once it is known to be on this chain. */
-  private Verdict execute(Carried proposed) throws RpcException {
+  private Verdict execute(Carried proposed) throws JsonException {
     Optional<Status> first = firstAttempt(proposed);
     Status status = first.isPresent() && first.get().isValid() ? first.get() : retry(proposed);
     if (status.isInvalid() && first.filter(Status::isInvalid).isEmpty()) {
@@ -84,11 +85,11 @@ final class BlockChecker {
     return accept(proposed.block().hash());
   }
 
-  private Optional<Status> firstAttempt(Carried proposed) throws RpcException {
+  private Optional<Status> firstAttempt(Carried proposed) throws JsonException {
     try {
       return Optional.of(parts.follower().execute(proposed));
-    } catch (RpcException e) {
-      if (e.isTimeout()) {
+    } catch (JsonException e) {
+      if (e instanceof RpcException failure && failure.isTimeout()) {
         parts.worker().resynchronize();
         throw e; // A second attempt would hold up the next view's block as well.
       }
@@ -96,7 +97,7 @@ final class BlockChecker {
     }
   }
 
-  private Status retry(Carried proposed) throws RpcException {
+  private Status retry(Carried proposed) throws JsonException {
     parts.worker().resynchronize();
     return parts.follower().executeWithAncestors(proposed);
   }

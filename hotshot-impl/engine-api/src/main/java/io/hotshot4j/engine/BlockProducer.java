@@ -7,7 +7,8 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -128,16 +129,16 @@ final class BlockProducer {
           rules.attributes(place, rules.timestamp(parent, place, clock.instant().getEpochSecond()));
     }
 
-    Bytes start() throws RpcException {
+    Bytes start() throws JsonException {
       try {
         return parts.client().startBuilding(parent.id(), attributes);
-      } catch (RpcException e) {
+      } catch (JsonException e) {
         parts.worker().resynchronize();
         return parts.client().startBuilding(parent.id(), attributes);
       }
     }
 
-    BlockDraft fetch(Bytes id) throws RpcException {
+    BlockDraft fetch(Bytes id) throws JsonException {
       Fork fork = parts.rules().forks().at(attributes.timestamp());
       ExecutionBlock block = parts.api().getPayload(id, attributes.beaconRoot(), fork);
       Optional<String> violation = parts.rules().violation(block, parent, place);

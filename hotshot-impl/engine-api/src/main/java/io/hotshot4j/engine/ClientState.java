@@ -5,8 +5,9 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.engine.EngineApi.ForkChoice;
 import io.hotshot4j.engine.EngineApi.Status;
-import io.hotshot4j.engine.internal.rpc.Json;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,7 +57,7 @@ final class ClientState {
   }
 
   /** Checks the client's chain and methods, and returns its genesis. */
-  Tip identify(long nowSeconds) throws RpcException {
+  Tip identify(long nowSeconds) throws JsonException {
     Fork fork = forks.at(nowSeconds);
     List<String> missing = api.missingMethods(fork);
     Tip first = api.genesis();
@@ -79,7 +80,7 @@ final class ClientState {
    * Finds out where the client is, and returns the number of its latest block. It may not have
    * executed that block, so its position counts only if it answers VALID to it.
    */
-  long locate() throws RpcException {
+  long locate() throws JsonException {
     BlockId latest = api.block("latest").orElse(genesis);
     BlockId finalized = marked("finalized", marks().finalized());
     BlockId safe = marked("safe", marks().safe());
@@ -92,7 +93,7 @@ final class ClientState {
   }
 
   /** A transient error looks like a missing label, and must not move the label back. */
-  private BlockId marked(String label, BlockId lastKnown) throws RpcException {
+  private BlockId marked(String label, BlockId lastKnown) throws JsonException {
     Optional<BlockId> first = api.marked(label);
     return first.isPresent() ? first.get() : api.marked(label).orElse(lastKnown);
   }
@@ -105,7 +106,7 @@ final class ClientState {
   }
 
   /** Has the client execute a block. */
-  Status execute(ExecutionBlock block) throws RpcException {
+  Status execute(ExecutionBlock block) throws JsonException {
     return api.newPayload(block, forks.at(block.timestamp()));
   }
 
@@ -113,7 +114,7 @@ final class ClientState {
    * Executes a block whose parent is certified and executed. Some clients execute only on top of
    * their head.
    */
-  Status executeOnParent(ExecutionBlock block) throws RpcException {
+  Status executeOnParent(ExecutionBlock block) throws JsonException {
     Status status = execute(block);
     BlockId parent = new BlockId(block.number() - 1, block.parentHash());
     boolean movesHead =
@@ -125,7 +126,7 @@ final class ClientState {
   }
 
   /** Returns whether the client is ahead of the node, and has a block as safe already. */
-  boolean hasPassed(Carried decided) throws RpcException {
+  boolean hasPassed(Carried decided) throws JsonException {
     if (decided.number() > confirmed.safe().number()) {
       return false;
     }
@@ -145,7 +146,7 @@ final class ClientState {
    *
    * @param finalized the block to finalize, unless a higher one is finalized already
    */
-  Status advance(BlockId safe, BlockId finalized) throws RpcException {
+  Status advance(BlockId safe, BlockId finalized) throws JsonException {
     ForkChoice floor = marks();
     if (safe.number() < floor.safe().number()) {
       return EXECUTED;
@@ -172,7 +173,7 @@ final class ClientState {
   }
 
   /** Starts to build on the safe block, and returns the payload's ID. */
-  Bytes startBuilding(BlockId parent, Attributes attributes) throws RpcException {
+  Bytes startBuilding(BlockId parent, Attributes attributes) throws JsonException {
     if (!parent.equals(marks().safe())) {
       throw new RpcException("the client is ahead of the node, at " + marks().safe());
     }
@@ -183,7 +184,7 @@ final class ClientState {
     return api.startBuilding(choice, attributes);
   }
 
-  private Status choose(ForkChoice choice) throws RpcException {
+  private Status choose(ForkChoice choice) throws JsonException {
     Status status = api.choose(choice);
     if (status.isValid()) {
       confirmed = choice;

@@ -3,9 +3,10 @@ package io.hotshot4j.engine;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.engine.internal.rpc.Json;
-import io.hotshot4j.engine.internal.rpc.JsonRpc;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ final class EngineApi {
 
   /** A client's answer about a block. Only VALID means that it has executed the block. */
   record Status(String name, Optional<Hash> latestValid, String error) {
-    static Status of(Json json) throws RpcException {
+    static Status of(Json json) throws JsonException {
       Json latest = json.field("latestValidHash");
       Json error = json.field("validationError");
       return new Status(
@@ -51,7 +52,7 @@ final class EngineApi {
     }
 
     /** Reads the answer about a block. A VALID that names another block is no answer. */
-    static Status about(Hash block, Json json) throws RpcException {
+    static Status about(Hash block, Json json) throws JsonException {
       Status status = of(json);
       if (status.isValid() && !status.latestValid().orElse(block).equals(block)) {
         throw new RpcException(
@@ -81,7 +82,7 @@ final class EngineApi {
   }
 
   /** Returns the methods for a fork that the client does not have. */
-  List<String> missingMethods(Fork fork) throws RpcException {
+  List<String> missingMethods(Fork fork) throws JsonException {
     List<String> ours = Stream.of(Fork.values()).flatMap(EngineApi::methods).distinct().toList();
     List<String> missing = new ArrayList<>(methods(fork).toList());
     for (Json method : rpc.call("engine_exchangeCapabilities", ours).items()) {
@@ -94,13 +95,13 @@ final class EngineApi {
     return Stream.of(FORK_CHOICE, fork.getPayload(), fork.newPayload());
   }
 
-  Tip genesis() throws RpcException {
+  Tip genesis() throws JsonException {
     Json block = rpc.call("eth_getBlockByNumber", Json.quantity(0), false);
     return Tip.genesis(id(block), Math.min(block.field("timestamp").counter(), 1L << 50));
   }
 
   /** Returns the client's block with a number or a tag such as "latest", if it has one. */
-  Optional<BlockId> block(String numberOrTag) throws RpcException {
+  Optional<BlockId> block(String numberOrTag) throws JsonException {
     Json block = rpc.call("eth_getBlockByNumber", numberOrTag, false);
     if (block.isNull() && numberOrTag.equals("latest")) {
       // Taking this for an empty chain would move the client's finalized block back.
@@ -112,7 +113,7 @@ final class EngineApi {
   /**
    * Returns the "safe" or "finalized" block. Before a fork choice, most clients answer an error.
    */
-  Optional<BlockId> marked(String tag) throws RpcException {
+  Optional<BlockId> marked(String tag) throws JsonException {
     try {
       return block(tag);
     } catch (RpcException e) {
@@ -123,11 +124,11 @@ final class EngineApi {
     }
   }
 
-  private static BlockId id(Json block) throws RpcException {
+  private static BlockId id(Json block) throws JsonException {
     return new BlockId(block.field("number").counter(), block.field("hash").hash());
   }
 
-  Status newPayload(ExecutionBlock block, Fork fork) throws RpcException {
+  Status newPayload(ExecutionBlock block, Fork fork) throws JsonException {
     List<Object> parameters = new ArrayList<>();
     parameters.add(block.fields().toJson(block.transactions()));
     parameters.add(block.blobHashes());
@@ -139,7 +140,7 @@ final class EngineApi {
   }
 
   /** Sets the fork choice. A client that lacks one of the blocks has not executed it. */
-  Status choose(ForkChoice choice) throws RpcException {
+  Status choose(ForkChoice choice) throws JsonException {
     try {
       return Status.about(choice.head().hash(), update(choice, null).field("payloadStatus"));
     } catch (RpcException e) {
@@ -154,7 +155,7 @@ final class EngineApi {
   }
 
   /** Starts to build on the head, and returns the payload's ID. */
-  Bytes startBuilding(ForkChoice choice, Attributes attributes) throws RpcException {
+  Bytes startBuilding(ForkChoice choice, Attributes attributes) throws JsonException {
     Json result = update(choice, attributes.toJson());
     Status status = Status.of(result.field("payloadStatus"));
     if (!status.isValid() || result.field("payloadId").isNull()) {
@@ -164,12 +165,12 @@ final class EngineApi {
     return result.field("payloadId").bytes(PAYLOAD_ID_LENGTH);
   }
 
-  private Json update(ForkChoice choice, @Nullable Object attributes) throws RpcException {
+  private Json update(ForkChoice choice, @Nullable Object attributes) throws JsonException {
     return rpc.call(FORK_CHOICE, choice.toJson(), attributes);
   }
 
   /** Fetches a built block. Call it once for an ID: a second answer may lack the requests. */
-  ExecutionBlock getPayload(Bytes id, Hash beaconRoot, Fork fork) throws RpcException {
+  ExecutionBlock getPayload(Bytes id, Hash beaconRoot, Fork fork) throws JsonException {
     Json result = rpc.call(fork.getPayload(), id);
     Json payload = result.field("executionPayload");
     try {

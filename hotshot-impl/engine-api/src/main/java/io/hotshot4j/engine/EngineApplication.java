@@ -19,11 +19,11 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.client.internal.http.ClientThreads;
 import io.hotshot4j.engine.internal.relay.Relay;
-import io.hotshot4j.engine.internal.rpc.RpcException;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.support.internal.http.ClientThreads;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -303,7 +303,7 @@ public final class EngineApplication implements Application, AutoCloseable {
     var unused = worker.call(() -> worker.ensure(this::settle));
   }
 
-  private void settle() throws RpcException {
+  private void settle() throws JsonException {
     long height = settled.get();
     if (height > 0 && height <= follower.height().value()) {
       settled.compareAndSet(height, 0);
@@ -374,7 +374,7 @@ public final class EngineApplication implements Application, AutoCloseable {
       client.identify(clock.instant().getEpochSecond());
     } catch (ClientState.Refusal e) {
       throw e.reason();
-    } catch (RpcException e) {
+    } catch (JsonException e) {
       LOG.debug("starting without the execution client: {}", e.getMessage());
     }
     follower.record(lastDecided, Optional.empty());

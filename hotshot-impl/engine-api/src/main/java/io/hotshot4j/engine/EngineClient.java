@@ -1,9 +1,9 @@
 package io.hotshot4j.engine;
 
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.engine.internal.rpc.Http;
-import io.hotshot4j.engine.internal.rpc.JsonRpc;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,7 +100,7 @@ public final class EngineClient implements AutoCloseable {
   public Hash genesisHash() {
     try {
       return api.genesis().id().hash();
-    } catch (RpcException e) {
+    } catch (JsonException e) {
       throw new EngineException(String.valueOf(e.getMessage()), e);
     }
   }

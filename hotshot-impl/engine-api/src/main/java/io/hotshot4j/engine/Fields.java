@@ -5,8 +5,9 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.engine.internal.rpc.Json;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,7 +118,7 @@ record Fields(
   }
 
   /** Reads an {@code ExecutionPayloadV3}, which does not contain its beacon root. */
-  static Fields fromJson(Json json, Hash beaconRoot) throws RpcException {
+  static Fields fromJson(Json json, Hash beaconRoot) throws JsonException {
     if (!json.field("withdrawals").items().isEmpty()) {
       throw new RpcException("the client has built a block with withdrawals");
     }

@@ -3,7 +3,8 @@ package io.hotshot4j.engine;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.engine.EngineApi.Status;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -89,7 +90,7 @@ final class Follower {
   }
 
   /** Executes the block that was just recorded, if necessary, and makes it safe. */
-  void announce(Carried decided) throws RpcException {
+  void announce(Carried decided) throws JsonException {
     Carried validated = executed.remove(decided.block().hash());
     Status status =
         validated != null && decided.number() > client.confirmed().safe().number()
@@ -99,7 +100,7 @@ final class Follower {
   }
 
   /** Finalizes the latest execution block up to a recorded height. */
-  void settle(BlockHeight settledHeight) throws RpcException {
+  void settle(BlockHeight settledHeight) throws JsonException {
     Optional<BlockId> block = chain.upTo(settledHeight).map(found -> found.block().id());
     if (settled.isPresent() && block.isPresent() && block.get().number() > settled.get().number()) {
       settled = block;
@@ -113,7 +114,7 @@ final class Follower {
   /**
    * Identifies the client, finds out where it is, and sends it the decided blocks that it lacks.
    */
-  void synchronize() throws RpcException {
+  void synchronize() throws JsonException {
     Tip genesis = client.identify(clock.instant().getEpochSecond());
     if (tip == null) {
       tip = chain.upTo(height).map(Carried::tip).orElse(genesis);
@@ -142,7 +143,7 @@ final class Follower {
   }
 
   /** Executes a decided block and makes it safe. */
-  private Status send(Carried decided, boolean hasParent) throws RpcException {
+  private Status send(Carried decided, boolean hasParent) throws JsonException {
     if (!client.hasPassed(decided)) {
       Status status =
           hasParent ? client.executeOnParent(decided.block()) : client.execute(decided.block());
@@ -153,7 +154,7 @@ final class Follower {
     return advance(decided.block().id());
   }
 
-  private Status advance(BlockId safe) throws RpcException {
+  private Status advance(BlockId safe) throws JsonException {
     return client.advance(safe, settled.filter(l1 -> l1.number() < safe.number()).orElse(safe));
   }
 
@@ -161,7 +162,7 @@ final class Follower {
    * The client is identified and has the parent, so a rejection shows that it has diverged. One is
    * not enough, because some clients answer INVALID to a fault of their own.
    */
-  private void requireExecuted(Status status, Carried decided) throws RpcException {
+  private void requireExecuted(Status status, Carried decided) throws JsonException {
     if (status.isInvalid()) {
       if (rejected.equals(Optional.of(decided.block().id()))) {
         throw client.diverged(decided, client.rejection(status), Optional.empty());
@@ -173,7 +174,7 @@ final class Follower {
     require(status, decided);
   }
 
-  private static void require(Status status, Carried block) throws RpcException {
+  private static void require(Status status, Carried block) throws JsonException {
     if (!status.isValid()) {
       throw new RpcException(
           "the client answers %s for %s%s"
@@ -187,12 +188,12 @@ final class Follower {
   }
 
   /** Executes a proposed block. */
-  Status execute(Carried proposed) throws RpcException {
+  Status execute(Carried proposed) throws JsonException {
     return remember(proposed, client.execute(proposed.block()));
   }
 
   /** Executes a proposed block after its undecided ancestors, on a synchronized client. */
-  Status executeWithAncestors(Carried proposed) throws RpcException {
+  Status executeWithAncestors(Carried proposed) throws JsonException {
     Deque<Carried> ancestors = new ArrayDeque<>();
     long decided = Objects.requireNonNull(tip).id().number();
     for (Carried at = executed.get(proposed.block().parentHash());

@@ -1,7 +1,8 @@
 package io.hotshot4j.engine;
 
-import io.hotshot4j.engine.internal.rpc.Json;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -57,13 +58,13 @@ public final class ForkSchedule {
       return parse(
           Json.parseFields(
               "the file", text.getBytes(StandardCharsets.UTF_8), "config", "timestamp"));
-    } catch (RpcException | IllegalArgumentException e) {
+    } catch (JsonException | IllegalArgumentException e) {
       throw new EngineException(
           "cannot use the execution genesis " + genesis + ": " + e.getMessage(), e);
     }
   }
 
-  private static ForkSchedule parse(Json genesis) throws RpcException {
+  private static ForkSchedule parse(Json genesis) throws JsonException {
     Json config = genesis.field("config");
     Map<String, Long> times = new HashMap<>();
     for (String key : config.keys()) {
@@ -89,7 +90,7 @@ public final class ForkSchedule {
         times.getOrDefault("praguetime", NEVER), times.getOrDefault("osakatime", NEVER));
   }
 
-  private static long seconds(Json timestamp) throws RpcException {
+  private static long seconds(Json timestamp) throws JsonException {
     if (timestamp.isNull()) {
       return 0;
     }

@@ -2,7 +2,7 @@ package io.hotshot4j.engine;
 
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -41,11 +41,11 @@ final class Worker {
   private long loggedNanos;
 
   interface Step {
-    void run() throws RpcException;
+    void run() throws JsonException;
   }
 
   interface Task<T> {
-    T run() throws RpcException;
+    T run() throws JsonException;
   }
 
   /** The executor has one thread, and discards tasks once it is shut down. */
@@ -87,7 +87,7 @@ final class Worker {
         started -> {
           try {
             return task.run();
-          } catch (RpcException e) {
+          } catch (JsonException e) {
             failures.incrementAndGet();
             throw new EngineException(String.valueOf(e.getMessage()), e);
           } catch (ClientState.Refusal e) {
@@ -114,7 +114,7 @@ final class Worker {
     if (trouble.isEmpty()) {
       try {
         step.run();
-      } catch (RpcException e) {
+      } catch (JsonException e) {
         failures.incrementAndGet();
         LOG.debug("synchronizing the execution client: {}", e.getMessage());
         synchronize();
@@ -144,7 +144,7 @@ final class Worker {
       usable.complete(null);
     } catch (ClientState.Refusal e) {
       stop(e.reason());
-    } catch (RpcException | HotShotException | UncheckedIOException e) {
+    } catch (JsonException | HotShotException | UncheckedIOException e) {
       failures.incrementAndGet();
       report("the execution client is unavailable: " + e.getMessage());
       if (!retrying) {

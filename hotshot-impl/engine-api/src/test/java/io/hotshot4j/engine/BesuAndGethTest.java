@@ -10,8 +10,9 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.engine.internal.relay.RawTransactions;
-import io.hotshot4j.engine.internal.rpc.Json;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class BesuAndGethTest {
   }
 
   @Test
-  void besusRawFormIsUsedOnlyIfItMatchesTheHash() throws RpcException {
+  void besusRawFormIsUsedOnlyIfItMatchesTheHash() throws JsonException {
     Bytes raw = Bytes.ofHex("04c3010203");
     String listed =
         "{\"type\": \"0x4\", \"hash\": \"" + RawTransactions.hash(raw) + "\", \"raw\": ";
@@ -73,7 +74,7 @@ class BesuAndGethTest {
     assertTrue(message.contains("'" + name + "'"), message);
   }
 
-  private static Json json(String text) throws RpcException {
+  private static Json json(String text) throws JsonException {
     return Json.parse("a transaction", text.getBytes(UTF_8));
   }
 }

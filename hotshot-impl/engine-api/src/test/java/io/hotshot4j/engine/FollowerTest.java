@@ -19,13 +19,14 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.engine.internal.rpc.RpcException;
 import io.hotshot4j.engine.scripted.Answer;
 import io.hotshot4j.engine.scripted.Call;
 import io.hotshot4j.engine.scripted.Hook;
 import io.hotshot4j.engine.scripted.Quirk;
 import io.hotshot4j.engine.scripted.ScriptedClient;
 import io.hotshot4j.engine.scripted.Setup;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -63,7 +64,7 @@ class FollowerTest {
   }
 
   @BeforeEach
-  void start() throws RpcException {
+  void start() throws JsonException {
     restartAt(0, false);
     follower.synchronize();
   }
@@ -77,7 +78,7 @@ class FollowerTest {
   }
 
   @Test
-  void safeAndFinalizedStayWhileAClientThatIsAheadAnswersSyncing() throws RpcException {
+  void safeAndFinalizedStayWhileAClientThatIsAheadAnswersSyncing() throws JsonException {
     decideChain(3);
     restartAt(1, false);
     var lapse = client.once(Call::setsHead, Hook.status("SYNCING"));
@@ -89,7 +90,7 @@ class FollowerTest {
   }
 
   @Test
-  void theReportedSafeBlockStaysDuringSynchronization() throws RpcException {
+  void theReportedSafeBlockStaysDuringSynchronization() throws JsonException {
     decideChain(2);
     AtomicLong reported = new AtomicLong();
     var unused =
@@ -102,7 +103,7 @@ class FollowerTest {
   }
 
   @Test
-  void errorsForBothLabelsMoveNeitherBack() throws RpcException {
+  void errorsForBothLabelsMoveNeitherBack() throws JsonException {
     decideChain(2);
     restartAt(1, false);
     Hook error = (call, usual) -> Answer.error(call, -32603, "Internal error");
@@ -118,7 +119,7 @@ class FollowerTest {
   }
 
   @Test
-  void finalizedFollowsSettlementAndSurvivesARestart() throws RpcException {
+  void finalizedFollowsSettlementAndSurvivesARestart() throws JsonException {
     restartAt(0, true);
     decideChain(3);
     assertLabels(3, 0);
@@ -132,7 +133,7 @@ class FollowerTest {
   }
 
   @Test
-  void onlyARepeatedInvalidIsADivergence() throws RpcException {
+  void onlyARepeatedInvalidIsADivergence() throws JsonException {
     decideChain(1);
     for (int lapses = 0; lapses < 2; lapses++) {
       client.wipe();
@@ -149,7 +150,7 @@ class FollowerTest {
   }
 
   @Test
-  void aClientThatHasFinalizedAnotherBranchIsNamedWithBothHashes() throws RpcException {
+  void aClientThatHasFinalizedAnotherBranchIsNamedWithBothHashes() throws JsonException {
     decideChain(1);
     Carried ours = child(first);
     store(ours);
@@ -163,7 +164,7 @@ class FollowerTest {
   }
 
   @Test
-  void anAbandonedBlockIsDroppedOnAnIdleChain() throws RpcException {
+  void anAbandonedBlockIsDroppedOnAnIdleChain() throws JsonException {
     Carried abandoned = child(first);
     follower.execute(abandoned);
     assertTrue(follower.find(abandoned.block().hash()).isPresent());
@@ -174,7 +175,7 @@ class FollowerTest {
   }
 
   @Test
-  void aFaultyLeadersBranchOnAnUndecidedBlockIsNeverSafeAndCanBeAbandoned() throws RpcException {
+  void aFaultyLeadersBranchOnAnUndecidedBlockIsNeverSafeAndCanBeAbandoned() throws JsonException {
     BlockId tip = decideChain(1);
     Carried certified = child(tip);
     assertTrue(follower.execute(certified).isValid());
@@ -205,7 +206,7 @@ class FollowerTest {
     follower.record(new BlockHeight(height), Optional.empty());
   }
 
-  private BlockId decideChain(int length) throws RpcException {
+  private BlockId decideChain(int length) throws JsonException {
     BlockId tip = first;
     while (tip.number() < length) {
       Carried next = child(tip);
@@ -225,7 +226,7 @@ class FollowerTest {
   }
 
   /** Builds a new block on the leader's client. Its HotShot height is its number. */
-  private Carried child(BlockId parent) throws RpcException {
+  private Carried child(BlockId parent) throws JsonException {
     View view = new View(++views);
     EngineApi api = toLeader.api();
     Bytes id =

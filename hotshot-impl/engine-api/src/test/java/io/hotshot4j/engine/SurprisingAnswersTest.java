@@ -13,7 +13,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.engine.internal.rpc.RpcException;
 import io.hotshot4j.engine.scripted.Answer;
 import io.hotshot4j.engine.scripted.Call;
 import io.hotshot4j.engine.scripted.Hook;
@@ -21,6 +20,7 @@ import io.hotshot4j.engine.scripted.Quirk;
 import io.hotshot4j.engine.scripted.ScriptedClient;
 import io.hotshot4j.engine.scripted.Setup;
 import io.hotshot4j.engine.scripted.Transactions;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +101,7 @@ class SurprisingAnswersTest {
   }
 
   @Test
-  void aTimestampAheadOfTheHeaderIsRejectedAlthoughTheClientAcceptsIt() throws RpcException {
+  void aTimestampAheadOfTheHeaderIsRejectedAlthoughTheClientAcceptsIt() throws JsonException {
     DrivenMember member = members.start(ETHEREUMJS);
     ProposedBlock ahead = member.build(3_000_000_000L);
     assertTrue(member.connection.api().newPayload(executionOf(ahead), Fork.PRAGUE).isValid());

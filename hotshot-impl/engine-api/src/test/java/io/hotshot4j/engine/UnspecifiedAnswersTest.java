@@ -14,13 +14,14 @@ import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.engine.internal.rpc.RpcException;
 import io.hotshot4j.engine.scripted.Answer;
 import io.hotshot4j.engine.scripted.Call;
 import io.hotshot4j.engine.scripted.Hook;
 import io.hotshot4j.engine.scripted.Quirk;
 import io.hotshot4j.engine.scripted.Setup;
 import io.hotshot4j.engine.scripted.Transactions;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +40,8 @@ class UnspecifiedAnswersTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aLatestBlockThatSyncingHasSetDoesNotCountAsExecuted(boolean isAlsoSafe) throws RpcException {
+  void aLatestBlockThatSyncingHasSetDoesNotCountAsExecuted(boolean isAlsoSafe)
+      throws JsonException {
     DrivenMember member = members.start(ETHEREUMJS);
     ExecutionBlock second = executionOf(foreign(2));
     member.connection.api().newPayload(second, Fork.PRAGUE);
@@ -188,7 +190,7 @@ class UnspecifiedAnswersTest {
   }
 
   @Test
-  void aBlockFromTheWrongVersionOfGetPayloadIsNeverValid() throws RpcException {
+  void aBlockFromTheWrongVersionOfGetPayloadIsNeverValid() throws JsonException {
     DrivenMember member = members.start(ETHEREUMJS);
     member.build(1);
     Bytes id =
@@ -202,7 +204,7 @@ class UnspecifiedAnswersTest {
   }
 
   @Test
-  void capabilitiesWithoutAVersionAreIgnored() throws RpcException {
+  void capabilitiesWithoutAVersionAreIgnored() throws JsonException {
     DrivenMember member = members.start(ETHEREUMJS);
     assertEquals(List.of(), member.connection.api().missingMethods(Fork.OSAKA));
 

@@ -7,12 +7,12 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.ethereum.AbiWriter;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.ethereum.EthereumCommittee;
-import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.ethereum.FinalizedState;
 import io.hotshot4j.examples.ethereum.StateCertificate;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ class GasTest {
   private static long[] sequence(Anvil chain, int members) throws IOException {
     List<EthereumKey> keys =
         IntStream.range(0, members)
-            .mapToObj(i -> EthereumKey.ofMember(Ed25519.insecureKeyPair(i)))
+            .mapToObj(i -> EthereumKey.ofMember(Ed25519.insecureKeyPair(i)::deriveSecret))
             .toList();
     SortedMap<EthereumAddress, Long> stakes = new TreeMap<>();
     keys.forEach(key -> stakes.put(key.address(), 1L));

@@ -12,6 +12,12 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
+import io.hotshot4j.support.internal.ethereum.Keccak;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -116,7 +122,8 @@ class FinalizedStateTest {
 
   @Test
   void nobodyClaimsTheAddressOfAnother() {
-    MemberAddress stolen = MemberAddress.of(MEMBERS.get(0));
+    MemberAddress stolen =
+        MemberAddress.of(MEMBERS.get(0).publicKey(), MEMBERS.get(0)::deriveSecret);
     DecodeException refusal =
         assertThrows(
             DecodeException.class,
@@ -133,7 +140,8 @@ class FinalizedStateTest {
 
   @Test
   void memberAddressIsReadAgain() throws DecodeException {
-    MemberAddress address = MemberAddress.of(MEMBERS.get(2));
+    MemberAddress address =
+        MemberAddress.of(MEMBERS.get(2).publicKey(), MEMBERS.get(2)::deriveSecret);
     assertEquals(address, MemberAddress.decode(address.encoded()));
     assertThrows(DecodeException.class, () -> MemberAddress.decode(Bytes.EMPTY));
   }
@@ -145,10 +153,13 @@ class FinalizedStateTest {
   }
 
   private static List<Optional<MemberAddress>> addresses() {
-    return MEMBERS.stream().map(MemberAddress::of).map(Optional::of).toList();
+    return MEMBERS.stream()
+        .map(pair -> MemberAddress.of(pair.publicKey(), pair::deriveSecret))
+        .map(Optional::of)
+        .toList();
   }
 
   private static EthereumSignature signature(KeyPair member, Hash genesis) {
-    return EthereumKey.ofMember(member).sign(STATE.signingHash(genesis));
+    return EthereumKey.ofMember(member::deriveSecret).sign(STATE.signingHash(genesis));
   }
 }

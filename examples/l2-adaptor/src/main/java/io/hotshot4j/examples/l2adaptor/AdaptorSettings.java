@@ -2,11 +2,11 @@ package io.hotshot4j.examples.l2adaptor;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.http.TrustedProxies;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.hotshot4j.examples.l2adaptor;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.ethereum.EthereumKey;
-import io.hotshot4j.examples.ethereum.EthereumTransaction;
-import io.hotshot4j.examples.ethereum.EthereumTransaction.Type;
-import io.hotshot4j.examples.ethereum.Mnemonic;
-import io.hotshot4j.examples.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
+import io.hotshot4j.support.internal.ethereum.EthereumTransaction.Type;
+import io.hotshot4j.support.internal.ethereum.Mnemonic;
+import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;

@@ -10,6 +10,11 @@ import java.util.List;
 enum Part {
   TRANSPORT("transport-spi", "transport", List.of(), List.of()),
   API("hotshot-api", "api..", List.of(TRANSPORT), List.of()),
+  SUPPORT(
+      "hotshot-impl/support",
+      "support..",
+      List.of(API),
+      List.of("com.fasterxml.jackson.core..", "org.bouncycastle..")),
   CORE(
       "hotshot-impl/core",
       "core..",
@@ -24,12 +29,12 @@ enum Part {
   CRYPTO(
       "hotshot-impl/crypto",
       "crypto..",
-      List.of(API, TRANSPORT),
+      List.of(API, TRANSPORT, SUPPORT),
       List.of("com.google.common..", "org.bouncycastle..", "org.slf4j..")),
   STORAGE(
       "hotshot-impl/storage",
       "storage..",
-      List.of(API, TRANSPORT),
+      List.of(API, TRANSPORT, SUPPORT),
       List.of("com.google.common..", "org.slf4j..")),
   TRANSPORT_MEMORY(
       "hotshot-impl/transport/memory",
@@ -46,7 +51,7 @@ enum Part {
   TRANSPORT_TCP(
       "hotshot-impl/transport/tcp",
       "transport.tcp..",
-      List.of(API, TRANSPORT, TRANSPORT_NETTY, VID),
+      List.of(API, TRANSPORT, TRANSPORT_NETTY, VID, SUPPORT),
       List.of("io.netty..", "org.slf4j..")),
   TRANSPORT_NATS(
       "hotshot-impl/transport/nats",
@@ -56,21 +61,31 @@ enum Part {
   LIGHT("hotshot-impl/light", "light..", List.of(API), List.of()),
   MICROMETER(
       "hotshot-impl/micrometer", "micrometer..", List.of(API), List.of("io.micrometer.core..")),
-  CLIENT("hotshot-impl/client", "client..", List.of(API, LIGHT, CRYPTO), List.of()),
+  CLIENT("hotshot-impl/client", "client..", List.of(API, LIGHT, CRYPTO, SUPPORT), List.of()),
   ENGINE(
       "hotshot-impl/engine-api",
       "engine..",
-      List.of(API, LIGHT, CLIENT),
-      List.of("com.fasterxml.jackson.core..", "org.bouncycastle.crypto.digests", "org.slf4j..")),
+      List.of(API, LIGHT, CLIENT, SUPPORT),
+      List.of("org.bouncycastle.crypto.digests", "org.slf4j..")),
   QUERY(
       "hotshot-impl/query",
       "query..",
-      List.of(API, LIGHT),
+      List.of(API, LIGHT, SUPPORT),
       List.of("com.google.common..", "com.zaxxer.hikari..", "org.sqlite..", "org.slf4j..")),
+  NODE(
+      "hotshot-impl/node",
+      "node..",
+      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, LIGHT, SUPPORT),
+      List.of("org.slf4j..")),
+  SETTLEMENT(
+      "hotshot-impl/settlement",
+      "settlement..",
+      List.of(API, TRANSPORT, CRYPTO, LIGHT, NODE, SUPPORT),
+      List.of("org.slf4j..")),
   STATE(
       "hotshot-impl/state",
       "state..",
-      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, TRANSPORT_MEMORY),
+      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, TRANSPORT_MEMORY, SUPPORT, NODE),
       List.of("org.slf4j..")),
   SPRING(
       "hotshot-impl/spring",

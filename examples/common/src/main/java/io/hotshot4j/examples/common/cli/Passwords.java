@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.common.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.text.UserText;
+import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

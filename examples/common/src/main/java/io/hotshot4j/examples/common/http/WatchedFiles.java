@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.common.http;
 
-import io.hotshot4j.examples.common.text.UserText;
+import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

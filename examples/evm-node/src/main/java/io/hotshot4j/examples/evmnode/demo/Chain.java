@@ -5,9 +5,9 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,7 +151,9 @@ public final class Chain {
           return Files.writeString(
               entry(number),
               "{\"key\": \"%s\", \"stake\": 1, \"ethereum\": \"0x%s\"}"
-                  .formatted(pair.publicKey(), MemberAddress.of(pair).encoded().toHex()));
+                  .formatted(
+                      pair.publicKey(),
+                      MemberAddress.of(pair.publicKey(), pair::deriveSecret).encoded().toHex()));
         });
     int port = space.port(number, Workspace.Port.API);
     Service node =

@@ -2,10 +2,10 @@ package io.hotshot4j.examples.evmnode.demo;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.examples.common.file.FileFaults;
-import io.hotshot4j.examples.common.text.UserText;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

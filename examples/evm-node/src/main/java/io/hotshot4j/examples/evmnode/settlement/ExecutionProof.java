@@ -5,9 +5,9 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.ethereum.AbiWriter;
 import io.hotshot4j.examples.ethereum.FinalizedState;
 import io.hotshot4j.examples.l2adaptor.writer.LightClient;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import java.io.IOException;
 
 /**

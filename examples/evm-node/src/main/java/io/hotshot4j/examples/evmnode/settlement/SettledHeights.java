@@ -2,11 +2,11 @@ package io.hotshot4j.examples.evmnode.settlement;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.l2adaptor.writer.LightClient;
 import io.hotshot4j.examples.l2adaptor.writer.Settlement;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;

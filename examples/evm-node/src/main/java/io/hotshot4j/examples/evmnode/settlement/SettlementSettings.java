@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
-import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

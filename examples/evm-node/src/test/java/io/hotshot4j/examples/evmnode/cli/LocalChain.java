@@ -11,11 +11,11 @@ import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.engine.scripted.ScriptedClient;
 import io.hotshot4j.engine.scripted.Setup;
-import io.hotshot4j.examples.ethereum.EthereumKey;
-import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -134,7 +134,9 @@ public final class LocalChain implements AutoCloseable {
       Files.writeString(
           entry(),
           "{\"key\": \"%s\", \"stake\": 1, \"ethereum\": \"0x%s\"}\n"
-              .formatted(key.publicKey(), MemberAddress.of(key).encoded().toHex()));
+              .formatted(
+                  key.publicKey(),
+                  MemberAddress.of(key.publicKey(), key::deriveSecret).encoded().toHex()));
     }
 
     public Path keyFile() {
@@ -150,7 +152,7 @@ public final class LocalChain implements AutoCloseable {
     }
 
     public Bytes address() {
-      return EthereumKey.ofMember(key).address().bytes();
+      return EthereumKey.ofMember(key::deriveSecret).address().bytes();
     }
 
     List<String> clientOptions() {

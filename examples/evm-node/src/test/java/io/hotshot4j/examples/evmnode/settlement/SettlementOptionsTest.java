@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.EvmNodeProgram;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Secret;
-import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.Mnemonic;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

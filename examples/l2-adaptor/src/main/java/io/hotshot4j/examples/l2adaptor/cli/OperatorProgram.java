@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.l2adaptor.writer.OperatorRole;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.text.Urls;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import picocli.CommandLine.ITypeConverter;

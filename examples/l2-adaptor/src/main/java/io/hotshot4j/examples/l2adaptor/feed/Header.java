@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;

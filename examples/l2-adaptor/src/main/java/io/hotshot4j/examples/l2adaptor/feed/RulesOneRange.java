@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
-import io.hotshot4j.examples.common.text.UserText;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.l2adaptor.chain.Derivation;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.l2adaptor.outbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.ethereum.EthereumTransaction;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;

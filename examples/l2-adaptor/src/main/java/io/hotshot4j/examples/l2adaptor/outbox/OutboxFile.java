@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.file.Directories;
-import io.hotshot4j.examples.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

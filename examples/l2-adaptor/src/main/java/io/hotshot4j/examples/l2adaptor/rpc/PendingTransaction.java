@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.ethereum.AccessEntry;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.ethereum.EthereumTransaction;
-import io.hotshot4j.examples.ethereum.EthereumTransaction.Type;
-import io.hotshot4j.examples.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.ethereum.AccessEntry;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
+import io.hotshot4j.support.internal.ethereum.EthereumTransaction.Type;
+import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 

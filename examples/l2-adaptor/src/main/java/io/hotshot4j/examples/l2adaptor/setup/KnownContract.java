@@ -2,11 +2,11 @@ package io.hotshot4j.examples.l2adaptor.setup;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.file.Directories;
-import io.hotshot4j.examples.common.text.UserText;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.io.IOException;
 import java.util.Optional;
 

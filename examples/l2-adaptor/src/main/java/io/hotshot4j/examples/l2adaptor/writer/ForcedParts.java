@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.ethereum.AbiWriter;
 import io.hotshot4j.examples.l2adaptor.Rules;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
 import io.hotshot4j.client.ClientException;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.Worker;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -13,15 +13,9 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.common.http.TrustedProxies;
-import io.hotshot4j.examples.ethereum.AbiWriter;
 import io.hotshot4j.examples.ethereum.BoundedHttp;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.ethereum.EthereumCommittee;
-import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.ethereum.FinalizedState;
 import io.hotshot4j.examples.ethereum.JsonRpcException;
-import io.hotshot4j.examples.ethereum.MemberAddress;
-import io.hotshot4j.examples.ethereum.Mnemonic;
 import io.hotshot4j.examples.ethereum.StateCertificate;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
@@ -36,6 +30,12 @@ import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.members.Seat;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerGateway;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
+import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -100,7 +100,8 @@ class ChangingMembersTest {
       StateCertificate certificate = new StateCertificate(genesis.hash(), forged, founders);
       for (int i = 0; i < 4; i++) {
         certificate.add(
-            EthereumKey.ofMember(hotshot.key(i)).sign(forged.signingHash(genesis.hash())));
+            EthereumKey.ofMember(hotshot.key(i)::deriveSecret)
+                .sign(forged.signingHash(genesis.hash())));
       }
       Bytes update =
           certificate
@@ -128,7 +129,8 @@ class ChangingMembersTest {
                 .map(
                     key ->
                         new Seat(
-                            new Member(key.publicKey(), 1), Optional.of(MemberAddress.of(key))))
+                            new Member(key.publicKey(), 1),
+                            Optional.of(MemberAddress.of(key.publicKey(), key::deriveSecret))))
                 .toList());
     Change change =
         new Change(

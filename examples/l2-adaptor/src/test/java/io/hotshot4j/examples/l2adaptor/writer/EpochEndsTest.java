@@ -24,20 +24,20 @@ import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.ethereum.AbiWriter;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.ethereum.EthereumCommittee;
-import io.hotshot4j.examples.ethereum.EthereumKey;
-import io.hotshot4j.examples.ethereum.EthereumSignature;
 import io.hotshot4j.examples.ethereum.FinalizedState;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.examples.ethereum.StateCertificate;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -90,7 +90,7 @@ class EpochEndsTest {
 
   private static EthereumCommittee committee(List<KeyPair> members) {
     SortedMap<EthereumAddress, Long> stakes = new TreeMap<>();
-    members.forEach(member -> stakes.put(EthereumKey.ofMember(member).address(), 1L));
+    members.forEach(member -> stakes.put(EthereumKey.ofMember(member::deriveSecret).address(), 1L));
     return new EthereumCommittee(stakes);
   }
 
@@ -98,7 +98,10 @@ class EpochEndsTest {
   void begin() throws IOException, DecodeException {
     Committee founders = Committee.ofEqualStake(Ed25519.publicKeys(MEMBERS.get(0)));
     List<Optional<MemberAddress>> addresses =
-        MEMBERS.get(0).stream().map(MemberAddress::of).map(Optional::of).toList();
+        MEMBERS.get(0).stream()
+            .map(pair -> MemberAddress.of(pair.publicKey(), pair::deriveSecret))
+            .map(Optional::of)
+            .toList();
     genesis =
         Genesis.of(founders).withApplication(EthereumCommittee.genesisOf(founders, addresses));
     epochs.add(Membership.of(genesis));
@@ -199,7 +202,10 @@ class EpochEndsTest {
 
   private String sign(KeyPair key, FinalizedState state) {
     return "0x"
-        + EthereumKey.ofMember(key).sign(state.signingHash(genesis.hash())).encoded().toHex();
+        + EthereumKey.ofMember(key::deriveSecret)
+            .sign(state.signingHash(genesis.hash()))
+            .encoded()
+            .toHex();
   }
 
   private Bytes call(String function, FinalizedState state) throws DecodeException {
@@ -327,7 +333,7 @@ class EpochEndsTest {
 
   @Test
   void problemsSayWhatToDo() {
-    String missing = EthereumKey.ofMember(MEMBERS.get(3).get(2)).address().toString();
+    String missing = EthereumKey.ofMember(MEMBERS.get(3).get(2)::deriveSecret).address().toString();
     assertProblem(
         batches("liar", "4", "8", "9", "gone"),
         4,

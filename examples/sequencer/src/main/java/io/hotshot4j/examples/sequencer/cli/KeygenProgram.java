@@ -9,7 +9,7 @@ import io.hotshot4j.examples.common.cli.Passwords;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.common.file.Directories;
-import io.hotshot4j.examples.ethereum.MemberAddress;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -105,7 +105,9 @@ public final class KeygenProgram implements Callable<Integer> {
 
   private static String entry(KeyPair pair) {
     return "{\"key\": \"%s\", \"stake\": 1, \"ethereum\": \"0x%s\"}"
-        .formatted(pair.publicKey(), MemberAddress.of(pair).encoded().toHex());
+        .formatted(
+            pair.publicKey(),
+            MemberAddress.of(pair.publicKey(), pair::deriveSecret).encoded().toHex());
   }
 
   private KeyPair make(Path target, Optional<char[]> password) throws KeyFileException {

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.handover;
 
-import io.hotshot4j.examples.ethereum.EthereumSignature;
 import io.hotshot4j.examples.ethereum.FinalizedState;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import java.util.List;
 
 /**

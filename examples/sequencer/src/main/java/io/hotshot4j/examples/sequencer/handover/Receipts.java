@@ -2,10 +2,10 @@ package io.hotshot4j.examples.sequencer.handover;
 
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.ethereum.EthereumCommittee;
-import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.sequencer.handover.Message.Receipt;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

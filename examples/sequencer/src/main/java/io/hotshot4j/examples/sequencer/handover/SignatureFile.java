@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.examples.common.file.Directories;
-import io.hotshot4j.examples.ethereum.EthereumSignature;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

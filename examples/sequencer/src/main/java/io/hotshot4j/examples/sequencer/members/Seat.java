@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.ethereum.MemberAddress;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

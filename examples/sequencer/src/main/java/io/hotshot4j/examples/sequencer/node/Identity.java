@@ -9,9 +9,9 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnClientOptions;
 import java.io.IOException;
@@ -103,7 +103,7 @@ record Identity(
     long chainId = genesis.map(Genesis::chainId).orElseGet(() -> settings.chainId().orElse(0));
     CdnClientOptions options =
         CdnClientOptions.of(server, Ed25519.signer(key), chainId)
-            .withMemberData(MemberAddress.of(key).encoded());
+            .withMemberData(MemberAddress.of(key.publicKey(), key::deriveSecret).encoded());
     if (genesis.isEmpty()) {
       // Who forgets all would found the network again if it came first after a restart of all.
       return hasStorage ? options : options.asObserver();

@@ -3,9 +3,9 @@ package io.hotshot4j.examples.sequencer.node;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.common.log.LogOutput;
-import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.sequencer.http.ApiServer;
 import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -68,7 +68,7 @@ public final class Sequencer implements AutoCloseable {
               new RunState(waitingForNetwork(), System::nanoTime),
               PoolLimits.defaults(),
               settings.retrieval(),
-              EthereumKey.ofMember(identity.key()));
+              EthereumKey.ofMember(identity.key()::deriveSecret));
       payloads =
           state
               .filter(directory -> settings.queryServer().isEmpty())

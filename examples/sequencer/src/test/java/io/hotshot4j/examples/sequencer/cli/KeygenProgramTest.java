@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
-import io.hotshot4j.examples.ethereum.EthereumCommittee;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

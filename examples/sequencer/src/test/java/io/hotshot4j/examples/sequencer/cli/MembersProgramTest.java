@@ -12,13 +12,13 @@ import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.common.cli.LogLevel;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
-import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.examples.sequencer.members.SampleMembers;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.examples.sequencer.process.Eventually;
 import io.hotshot4j.query.internal.db.Retention;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
@@ -204,7 +204,11 @@ class MembersProgramTest {
                 "--key-password-file",
                 password.toString()));
     assertContains(
-        "add     " + NEWCOMER + "  stake 5  " + MemberAddress.of(key(1)).address(), shown);
+        "add     "
+            + NEWCOMER
+            + "  stake 5  "
+            + MemberAddress.of(key(1).publicKey(), key(1)::deriveSecret).address(),
+        shown);
     assertContains("remove  " + FOUNDER, shown);
     assertContains("may leave:        no: it is a member", status(founder));
 

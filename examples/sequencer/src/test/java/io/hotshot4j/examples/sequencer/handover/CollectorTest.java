@@ -10,15 +10,15 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.ethereum.EthereumCommittee;
-import io.hotshot4j.examples.ethereum.EthereumKey;
-import io.hotshot4j.examples.ethereum.EthereumSignature;
 import io.hotshot4j.examples.ethereum.FinalizedState;
 import io.hotshot4j.examples.ethereum.StateCertificate;
 import io.hotshot4j.examples.sequencer.handover.Message.Receipt;
 import io.hotshot4j.examples.sequencer.handover.Message.Signatures;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,12 +104,12 @@ class CollectorTest {
   }
 
   private static EthereumKey key(int number) {
-    return EthereumKey.ofMember(Ed25519.insecureKeyPair(number));
+    return EthereumKey.ofMember(Ed25519.insecureKeyPair(number)::deriveSecret);
   }
 
   private static EthereumCommittee committee(List<KeyPair> members) {
     SortedMap<EthereumAddress, Long> stakes = new TreeMap<>();
-    members.forEach(member -> stakes.put(EthereumKey.ofMember(member).address(), 1L));
+    members.forEach(member -> stakes.put(EthereumKey.ofMember(member::deriveSecret).address(), 1L));
     return new EthereumCommittee(stakes);
   }
 

@@ -10,8 +10,8 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.ethereum.EthereumKey;
-import io.hotshot4j.examples.ethereum.EthereumSignature;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import java.util.List;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
@@ -27,7 +27,9 @@ import net.jqwik.api.constraints.Size;
 class MessageProperties {
   private static final List<EthereumSignature> SIGNATURES =
       IntStream.range(0, 3)
-          .mapToObj(seed -> EthereumKey.ofMember(Ed25519.insecureKeyPair(seed)).sign(Hash.ZERO))
+          .mapToObj(
+              seed ->
+                  EthereumKey.ofMember(Ed25519.insecureKeyPair(seed)::deriveSecret).sign(Hash.ZERO))
           .toList();
 
   @Provide

@@ -11,10 +11,10 @@ import io.hotshot4j.examples.common.http.Access;
 import io.hotshot4j.examples.common.http.ApiSettings;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
-import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.examples.sequencer.node.MemberAddresses;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.URI;
@@ -35,7 +35,9 @@ final class ApiFixture implements AutoCloseable {
           new MemberAddresses()
               .of(
                   SampleChain.GENESIS.committee(),
-                  SampleChain.KEYS.stream().map(key -> MemberAddress.of(key).encoded()).toList()));
+                  SampleChain.KEYS.stream()
+                      .map(key -> MemberAddress.of(key.publicKey(), key::deriveSecret).encoded())
+                      .toList()));
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
 

@@ -19,7 +19,6 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.sequencer.handover.EndSignatures;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import io.hotshot4j.examples.sequencer.live.Activity;
@@ -27,6 +26,7 @@ import io.hotshot4j.examples.sequencer.members.Change;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
 import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collections;
@@ -229,7 +229,7 @@ final class FakeGateway implements NodeGateway {
 
   @Override
   public EthereumKey ethereumKey() {
-    return EthereumKey.ofMember(Ed25519.insecureKeyPair(member.orElse(99)));
+    return EthereumKey.ofMember(Ed25519.insecureKeyPair(member.orElse(99))::deriveSecret);
   }
 
   @Override

@@ -12,15 +12,15 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.ethereum.EthereumCommittee;
-import io.hotshot4j.examples.ethereum.EthereumSignature;
 import io.hotshot4j.examples.ethereum.FinalizedState;
-import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.examples.ethereum.StateCertificate;
 import io.hotshot4j.examples.sequencer.handover.EndSignatures;
 import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.members.Seat;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -74,7 +74,8 @@ class StateSignatureApiTest {
                 .map(
                     key ->
                         new Seat(
-                            new Member(key.publicKey(), 1), Optional.of(MemberAddress.of(key))))
+                            new Member(key.publicKey(), 1),
+                            Optional.of(MemberAddress.of(key.publicKey(), key::deriveSecret))))
                 .toList());
     try (ApiFixture api = new ApiFixture(ApiFixture.WITH_ADDRESSES)) {
       assertTrue(api.get(EPOCH + 1).path("end").isNull());

@@ -8,8 +8,8 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.ethereum.EthereumCommittee;
-import io.hotshot4j.examples.ethereum.MemberAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,9 @@ public final class SampleMembers {
         unused ->
             new Seat(
                 new Member(key(seed).publicKey(), 1),
-                seed < 250 ? Optional.of(MemberAddress.of(key(seed))) : Optional.empty()));
+                seed < 250
+                    ? Optional.of(MemberAddress.of(key(seed).publicKey(), key(seed)::deriveSecret))
+                    : Optional.empty()));
   }
 
   /** Returns the seats with these seeds. */

@@ -7,9 +7,9 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.ethereum.EthereumAddress;
-import io.hotshot4j.examples.ethereum.EthereumCommittee;
-import io.hotshot4j.examples.ethereum.MemberAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -22,21 +22,27 @@ class MemberAddressesTest {
 
   @Test
   void onlyProvenAddressesCount() throws Exception {
-    Bytes second = MemberAddress.of(keys.get(1)).encoded();
+    Bytes second = MemberAddress.of(keys.get(1).publicKey(), keys.get(1)::deriveSecret).encoded();
     Bytes application =
         new MemberAddresses()
             .of(
                 committee,
                 List.of(
-                    MemberAddress.of(keys.get(0)).encoded(),
+                    MemberAddress.of(keys.get(0).publicKey(), keys.get(0)::deriveSecret).encoded(),
                     second,
                     second,
                     Bytes.ofUtf8("something else"),
                     Bytes.EMPTY));
     EthereumCommittee known =
         EthereumCommittee.of(Genesis.of(committee).withApplication(application)).orElseThrow();
-    assertEquals(1, known.stakeOf(MemberAddress.of(keys.get(0)).address()));
-    assertEquals(1, known.stakeOf(MemberAddress.of(keys.get(1)).address()));
+    assertEquals(
+        1,
+        known.stakeOf(
+            MemberAddress.of(keys.get(0).publicKey(), keys.get(0)::deriveSecret).address()));
+    assertEquals(
+        1,
+        known.stakeOf(
+            MemberAddress.of(keys.get(1).publicKey(), keys.get(1)::deriveSecret).address()));
     assertEquals(3, known.stakeOf(EthereumAddress.ZERO));
   }
 

@@ -8,9 +8,9 @@ import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.micrometer.HotShotMeters;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -30,7 +30,7 @@ class MonitoringTest {
           new RunState("waiting", () -> 0),
           PoolLimits.defaults(),
           true,
-          EthereumKey.ofMember(Ed25519.insecureKeyPair(0)));
+          EthereumKey.ofMember(Ed25519.insecureKeyPair(0)::deriveSecret));
 
   private static final Pattern METER = Pattern.compile("\\b(?:hotshot|jvm|process)_[a-z_]+\\b");
 

@@ -17,8 +17,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.ethereum.EthereumKey;
 import io.hotshot4j.examples.sequencer.node.Submissions.Stored;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -42,7 +42,7 @@ class SequencerGatewayTest {
         new RunState("waiting for the CDN server", () -> TimeUnit.SECONDS.toNanos(seconds)),
         limits,
         true,
-        EthereumKey.ofMember(Ed25519.insecureKeyPair(0)));
+        EthereumKey.ofMember(Ed25519.insecureKeyPair(0)::deriveSecret));
   }
 
   private void start() {

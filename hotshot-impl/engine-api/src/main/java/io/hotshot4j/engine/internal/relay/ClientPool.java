@@ -2,9 +2,10 @@ package io.hotshot4j.engine.internal.relay;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.engine.internal.rpc.Json;
-import io.hotshot4j.engine.internal.rpc.JsonRpc;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,17 +38,17 @@ final class ClientPool {
   }
 
   /** Adds a transaction. It is no failure if the client rejects it or has it already. */
-  void add(Bytes raw) throws RpcException {
+  void add(Bytes raw) throws JsonException {
     try {
       rpc.call("eth_sendRawTransaction", raw);
-    } catch (RpcException e) {
+    } catch (JsonException e) {
       requireAnswer(e);
       LOG.debug("the execution client did not take a transaction: {}", e.getMessage());
     }
   }
 
   /** Passes on the pending transactions that the receiver does not know. */
-  void poll(Receiver receiver) throws RpcException {
+  void poll(Receiver receiver) throws JsonException {
     try {
       if (!subscribed) {
         subscribe();
@@ -57,7 +58,7 @@ final class ClientPool {
       } else {
         scan(receiver);
       }
-    } catch (RpcException e) {
+    } catch (JsonException e) {
       subscribed = false; // After a restart, the filter's ID may be that of another user's filter.
       throw e;
     }
@@ -68,10 +69,10 @@ final class ClientPool {
     listed = false;
   }
 
-  private void subscribe() throws RpcException {
+  private void subscribe() throws JsonException {
     try {
       filter = rpc.call("eth_newPendingTransactionFilter").text();
-    } catch (RpcException e) {
+    } catch (JsonException e) {
       requireAnswer(e);
       filter = null;
     }
@@ -79,11 +80,11 @@ final class ClientPool {
     rescan(); // A filter does not report what is in the pool already.
   }
 
-  private void scan(Receiver receiver) throws RpcException {
+  private void scan(Receiver receiver) throws JsonException {
     listed = true;
     try {
       list(receiver);
-    } catch (RpcException e) {
+    } catch (JsonException e) {
       if (filter == null) {
         requireAnswer(e);
         throw new RpcException(
@@ -95,11 +96,11 @@ final class ClientPool {
     }
   }
 
-  private void changes(String id, Receiver receiver) throws RpcException {
+  private void changes(String id, Receiver receiver) throws JsonException {
     List<Json> hashes;
     try {
       hashes = rpc.call("eth_getFilterChanges", id).items();
-    } catch (RpcException e) {
+    } catch (JsonException e) {
       requireAnswer(e);
       subscribe(); // The filter has expired, or the client has restarted.
       return;
@@ -109,14 +110,14 @@ final class ClientPool {
     }
   }
 
-  private void fetch(Hash hash, Receiver receiver) throws RpcException {
+  private void fetch(Hash hash, Receiver receiver) throws JsonException {
     if (receiver.knows(hash)) {
       return;
     }
     Json transaction;
     try {
       transaction = rpc.call("eth_getTransactionByHash", hash);
-    } catch (RpcException e) {
+    } catch (JsonException e) {
       requireAnswer(e);
       rescan(); // While Geth builds its index, a transaction that has left the pool is an error.
       return;
@@ -126,11 +127,11 @@ final class ClientPool {
     }
   }
 
-  private void list(Receiver receiver) throws RpcException {
+  private void list(Receiver receiver) throws JsonException {
     Json content;
     try {
       content = rpc.call("txpool_content");
-    } catch (RpcException e) {
+    } catch (JsonException e) {
       requireAnswer(e);
       for (Json entry : listOnBesu(e)) {
         fetch(entry.field("hash").hash(), receiver);
@@ -150,10 +151,10 @@ final class ClientPool {
   }
 
   /** Besu lacks txpool_content. For any other client, the error of that call is the useful one. */
-  private List<Json> listOnBesu(RpcException original) throws RpcException {
+  private List<Json> listOnBesu(JsonException original) throws JsonException {
     try {
       return rpc.call("txpool_besuTransactions").items();
-    } catch (RpcException e) {
+    } catch (JsonException e) {
       requireAnswer(e);
       throw original;
     }
@@ -162,15 +163,15 @@ final class ClientPool {
   private static void encode(Hash hash, Json transaction, Receiver receiver) {
     try {
       receiver.accept(hash, Optional.of(RawTransactions.encode(transaction)));
-    } catch (RpcException e) {
+    } catch (JsonException e) {
       LOG.debug("transaction {} waits until this member leads: {}", hash, e.getMessage());
       receiver.accept(hash, Optional.empty());
     }
   }
 
   /** Rethrows a failure unless it is an error that the client has returned. */
-  private static void requireAnswer(RpcException failure) throws RpcException {
-    if (failure.code().isEmpty()) {
+  private static void requireAnswer(JsonException failure) throws JsonException {
+    if (!(failure instanceof RpcException answer && answer.code().isPresent())) {
       throw failure;
     }
   }

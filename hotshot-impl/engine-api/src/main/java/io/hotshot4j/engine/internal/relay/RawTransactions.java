@@ -5,8 +5,9 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.engine.internal.rpc.Json;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.util.ArrayList;
 import java.util.List;
 import org.bouncycastle.crypto.digests.KeccakDigest;
@@ -65,9 +66,9 @@ public final class RawTransactions {
    * Encodes a transaction that a client has listed. No method that returns the bytes of a pending
    * transaction is common to all clients.
    *
-   * @throws RpcException if it has blobs, is of an unknown type, or does not match its hash
+   * @throws JsonException if it has blobs, is of an unknown type, or does not match its hash
    */
-  public static Bytes encode(Json transaction) throws RpcException {
+  public static Bytes encode(Json transaction) throws JsonException {
     long type = transaction.field("type").isNull() ? LEGACY : transaction.field("type").counter();
     if (type == BLOB || type > SET_CODE) {
       throw new RpcException("transactions of type " + type + " are not relayed");
@@ -84,7 +85,7 @@ public final class RawTransactions {
     return raw;
   }
 
-  private static Bytes fromFields(Json transaction, long type) throws RpcException {
+  private static Bytes fromFields(Json transaction, long type) throws JsonException {
     List<Bytes> fields = new ArrayList<>();
     if (type != LEGACY) {
       addNumbers(fields, transaction, "chainId");
@@ -111,7 +112,7 @@ public final class RawTransactions {
         : new CanonicalWriter(1 + list.length()).u8((int) type).raw(list).toBytes();
   }
 
-  private static Bytes accessList(Json list) throws RpcException {
+  private static Bytes accessList(Json list) throws JsonException {
     List<Bytes> entries = new ArrayList<>();
     for (Json entry : list.isNull() ? List.<Json>of() : list.items()) {
       List<Bytes> keys = entry.field("storageKeys").byteArrays().stream().map(Rlp::string).toList();
@@ -120,7 +121,7 @@ public final class RawTransactions {
     return Rlp.list(entries);
   }
 
-  private static Bytes authorizations(Json list) throws RpcException {
+  private static Bytes authorizations(Json list) throws JsonException {
     List<Bytes> entries = new ArrayList<>();
     for (Json entry : list.items()) {
       List<Bytes> fields = new ArrayList<>();
@@ -134,13 +135,13 @@ public final class RawTransactions {
   }
 
   private static void addSignature(List<Bytes> fields, Json signed, boolean typed)
-      throws RpcException {
+      throws JsonException {
     addNumbers(
         fields, signed, typed && !signed.field("yParity").isNull() ? "yParity" : "v", "r", "s");
   }
 
   private static void addNumbers(List<Bytes> fields, Json object, String... names)
-      throws RpcException {
+      throws JsonException {
     for (String name : names) {
       fields.add(Rlp.number(object.field(name).quantity()));
     }

@@ -2,8 +2,8 @@ package io.hotshot4j.engine.internal.relay;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.engine.internal.rpc.JsonRpc;
-import io.hotshot4j.engine.internal.rpc.RpcException;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +94,7 @@ public final class Relay {
     }
   }
 
-  private void poll(ClientPool.Receiver receiver) throws RpcException {
+  private void poll(ClientPool.Receiver receiver) throws JsonException {
     long now = nanoTime.getAsLong();
     if (now - rescannedNanos >= RESCAN_NANOS && missed.getAndSet(false)) {
       rescannedNanos = now;
@@ -156,7 +156,7 @@ public final class Relay {
   }
 
   private interface Call {
-    void run() throws RpcException;
+    void run() throws JsonException;
   }
 
   private void call(Call call) {
@@ -165,7 +165,7 @@ public final class Relay {
     }
     try {
       call.run();
-    } catch (RpcException e) {
+    } catch (JsonException e) {
       if (!failing && !thread.isShutdown()) {
         LOG.warn("cannot relay transactions: {}", e.getMessage());
       }

@@ -9,9 +9,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.engine.internal.rpc.Json;
-import io.hotshot4j.engine.internal.rpc.RpcException;
 import io.hotshot4j.engine.scripted.Transactions;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class RawTransactionsTest {
     return raw;
   }
 
-  private static Bytes encode(Bytes raw, Consumer<ObjectNode> edit) throws RpcException {
+  private static Bytes encode(Bytes raw, Consumer<ObjectNode> edit) throws JsonException {
     ObjectNode listed = Transactions.toJson(raw);
     edit.accept(listed);
     return RawTransactions.encode(Json.parse("it", listed.toString().getBytes(UTF_8)));

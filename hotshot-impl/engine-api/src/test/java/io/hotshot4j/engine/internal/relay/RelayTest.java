@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.engine.internal.rpc.Http;
-import io.hotshot4j.engine.internal.rpc.JsonRpc;
-import io.hotshot4j.engine.internal.rpc.RpcException;
 import io.hotshot4j.engine.scripted.Answer;
 import io.hotshot4j.engine.scripted.Hook;
 import io.hotshot4j.engine.scripted.ScriptedClient;
 import io.hotshot4j.engine.scripted.Transactions;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

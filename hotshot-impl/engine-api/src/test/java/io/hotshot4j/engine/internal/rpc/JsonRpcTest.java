@@ -10,6 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.engine.scripted.Answer;
 import io.hotshot4j.engine.scripted.Hook;
 import io.hotshot4j.engine.scripted.ScriptedClient;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -29,11 +34,11 @@ class JsonRpcTest {
     client.close();
   }
 
-  private Json call(URI url, Duration timeout) throws RpcException {
+  private Json call(URI url, Duration timeout) throws JsonException {
     return new JsonRpc(http, url, Optional.empty(), timeout).call("eth_chainId");
   }
 
-  private Json call() throws RpcException {
+  private Json call() throws JsonException {
     return call(client.ethUrl(), Duration.ofMinutes(1));
   }
 
@@ -51,7 +56,7 @@ class JsonRpcTest {
   }
 
   @Test
-  void nonsenseIsAFailureWithoutACode() throws RpcException {
+  void nonsenseIsAFailureWithoutACode() throws JsonException {
     Map.of(
             "", "exactly one JSON value",
             "<html>", "not valid JSON",
@@ -99,7 +104,7 @@ class JsonRpcTest {
   }
 
   @Test
-  void aBrokenConnectionFailsOneCall() throws RpcException {
+  void aBrokenConnectionFailsOneCall() throws JsonException {
     failure((call, usual) -> Answer.none(), "the connection failed");
     failure((call, usual) -> usual.get().cutShort(), "the connection failed");
 

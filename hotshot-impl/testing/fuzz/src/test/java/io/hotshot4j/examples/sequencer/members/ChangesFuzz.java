@@ -13,8 +13,8 @@ import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.ethereum.MemberAddress;
 import io.hotshot4j.fuzz.Laws;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +92,9 @@ public final class ChangesFuzz {
     KeyPair pair = Ed25519.insecureKeyPair(seed);
     return new Seat(
         new Member(pair.publicKey(), 1 + seed),
-        hasAddress ? Optional.of(MemberAddress.of(pair)) : Optional.empty());
+        hasAddress
+            ? Optional.of(MemberAddress.of(pair.publicKey(), pair::deriveSecret))
+            : Optional.empty());
   }
 
   private static Block child(Block parent, Bytes part) {

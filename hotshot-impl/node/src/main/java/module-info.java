@@ -1,0 +1,13 @@
+/** A complete node for any application, built on the public API of the engine. */
+module io.hotshot4j.node {
+  requires static transitive org.jspecify;
+  requires transitive io.hotshot4j.crypto;
+  requires transitive io.hotshot4j.runtime;
+  requires transitive io.hotshot4j.storage;
+  requires io.hotshot4j.light;
+  requires io.hotshot4j.support;
+  requires org.bouncycastle.provider;
+  requires org.slf4j;
+
+  exports io.hotshot4j.node;
+}

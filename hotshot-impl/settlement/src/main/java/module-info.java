@@ -1,0 +1,10 @@
+/** Settles a network's decisions on Ethereum. */
+module io.hotshot4j.settlement {
+  requires static transitive org.jspecify;
+  requires transitive io.hotshot4j.node;
+  requires io.hotshot4j.light;
+  requires io.hotshot4j.support;
+  requires java.net.http;
+  requires org.bouncycastle.provider;
+  requires org.slf4j;
+}

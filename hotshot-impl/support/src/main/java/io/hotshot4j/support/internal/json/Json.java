@@ -1,0 +1,296 @@
+package io.hotshot4j.support.internal.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A parsed JSON value, read with Ethereum's conventions for numbers and bytes. An accessor for the
+ * wrong type throws an exception that names the field.
+ */
+public final class Json {
+  private static final int MAX_EXCERPT = 400;
+  private static final Pattern QUANTITY = Pattern.compile("0x[0-9a-fA-F]{1,64}");
+  private static final int MAX_VALUES = 1_000_000;
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder()
+          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+          .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
+          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(32).build())
+          .build();
+
+  private final String name;
+  private final @Nullable Object value;
+
+  private Json(String name, @Nullable Object value) {
+    this.name = name;
+    this.value = value;
+  }
+
+  /** Parses a document, which messages call by this name. */
+  public static Json parse(String name, byte[] document) throws JsonException {
+    return parse(name, document, key -> true);
+  }
+
+  /** Parses a large document, and keeps only these fields of its top level. */
+  public static Json parseFields(String name, byte[] document, String... fields)
+      throws JsonException {
+    return parse(name, document, List.of(fields)::contains);
+  }
+
+  private static Json parse(String name, byte[] document, Predicate<String> keeps)
+      throws JsonException {
+    try (JsonParser parser = FACTORY.createParser(document)) {
+      if (parser.nextToken() != null) {
+        Json parsed = new Json(name, new Reader(parser).read(keeps));
+        if (parser.nextToken() == null) {
+          return parsed;
+        }
+      }
+    } catch (JsonProcessingException e) {
+      JsonLocation at = e instanceof StreamConstraintsException ? null : e.getLocation();
+      throw new JsonException(
+          at == null
+              ? name + " is too large or too deeply nested"
+              : name + " is not valid JSON at line " + at.getLineNr());
+    } catch (IOException e) {
+      throw new JsonException(name + " is not valid JSON text");
+    }
+    throw new JsonException(name + " must be exactly one JSON value");
+  }
+
+  /** Builds maps, lists and scalars, up to a number that bounds their memory. */
+  private static final class Reader {
+    private final JsonParser parser;
+    private int values;
+
+    Reader(JsonParser parser) {
+      this.parser = parser;
+    }
+
+    @Nullable Object read(Predicate<String> keeps) throws IOException {
+      if (++values > MAX_VALUES) {
+        throw new StreamConstraintsException("too many values");
+      }
+      return switch (parser.currentToken()) {
+        case START_OBJECT -> object(keeps);
+        case START_ARRAY -> array();
+        case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValue();
+        case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+        default -> parser.getValueAsString();
+      };
+    }
+
+    private Object object(Predicate<String> keeps) throws IOException {
+      Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+      for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+        parser.nextToken();
+        if (keeps.test(key)) {
+          fields.put(key, read(any -> true));
+        } else {
+          parser.skipChildren();
+        }
+      }
+      return fields;
+    }
+
+    private Object array() throws IOException {
+      List<@Nullable Object> items = new ArrayList<>();
+      while (parser.nextToken() != JsonToken.END_ARRAY) {
+        items.add(read(any -> true));
+      }
+      return items;
+    }
+  }
+
+  /** Encodes maps, lists, strings, booleans, longs, bytes and hashes. */
+  public static byte[] write(Object value) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream(1024);
+    try (JsonGenerator generator = FACTORY.createGenerator(out)) {
+      write(generator, value);
+    }
+    return out.toByteArray();
+  }
+
+  private static void write(JsonGenerator out, @Nullable Object value) throws IOException {
+    if (value instanceof Map<?, ?> fields) {
+      out.writeStartObject();
+      for (Map.Entry<?, ?> field : fields.entrySet()) {
+        out.writeFieldName(String.valueOf(field.getKey()));
+        write(out, field.getValue());
+      }
+      out.writeEndObject();
+    } else if (value instanceof List<?> items) {
+      out.writeStartArray();
+      for (Object item : items) {
+        write(out, item);
+      }
+      out.writeEndArray();
+    } else if (value instanceof Bytes bytes) {
+      out.writeString("0x" + bytes.toHex());
+    } else {
+      out.writeObject(value instanceof Hash ? value.toString() : value);
+    }
+  }
+
+  /** Returns an unsigned number as JSON-RPC writes it. */
+  public static String quantity(long unsigned) {
+    return "0x" + Long.toHexString(unsigned);
+  }
+
+  /** Returns a short form of a server's text without control characters, for a message. */
+  public static String excerpt(String text) {
+    String start = text.length() > MAX_EXCERPT ? text.substring(0, MAX_EXCERPT) + "..." : text;
+    return start.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+", " ").strip();
+  }
+
+  /** Returns whether the value is null or missing. */
+  public boolean isNull() {
+    return value == null;
+  }
+
+  /** Returns whether the value is a string. */
+  public boolean isText() {
+    return value instanceof String;
+  }
+
+  /** Returns whether the value is an object with this field, which may be null. */
+  public boolean has(String key) {
+    return value instanceof Map<?, ?> fields && fields.containsKey(key);
+  }
+
+  /** Returns a field of this object; a missing field is null. */
+  public Json field(String key) throws JsonException {
+    return new Json("'" + excerpt(key) + "'", object().get(key));
+  }
+
+  /** Returns a field of this object like {@link #field}, under the name of this value. */
+  public Json unwrap(String key) throws JsonException {
+    return new Json(name, object().get(key));
+  }
+
+  /** Returns the names of this object's fields. */
+  public List<String> keys() throws JsonException {
+    return object().keySet().stream().map(String::valueOf).toList();
+  }
+
+  /** Returns the values of this object's fields. */
+  public List<Json> values() throws JsonException {
+    return object().values().stream().map(each -> new Json(name, each)).toList();
+  }
+
+  private Map<?, ?> object() throws JsonException {
+    if (value instanceof Map<?, ?> fields) {
+      return fields;
+    }
+    throw expected("an object");
+  }
+
+  /** Returns the items of this array. */
+  public List<Json> items() throws JsonException {
+    if (value instanceof List<?> items) {
+      return items.stream().map(each -> new Json(name, each)).toList();
+    }
+    throw expected("an array");
+  }
+
+  /** Returns this string. */
+  public String text() throws JsonException {
+    if (value instanceof String text) {
+      return text;
+    }
+    throw expected("a string");
+  }
+
+  /** Returns this JSON number. */
+  public long integer() throws JsonException {
+    if (value instanceof Integer || value instanceof Long) {
+      return ((Number) value).longValue();
+    }
+    throw expected("a whole number below 2^63");
+  }
+
+  /** Returns this hexadecimal number of up to 256 bits. */
+  public BigInteger quantity() throws JsonException {
+    if (value instanceof String text && QUANTITY.matcher(text).matches()) {
+      return new BigInteger(text.substring(2), 16);
+    }
+    throw expected("a hexadecimal number");
+  }
+
+  /** Returns this hexadecimal number, which must fit a signed long. */
+  public long counter() throws JsonException {
+    BigInteger number = quantity();
+    if (number.bitLength() < Long.SIZE) {
+      return number.longValue();
+    }
+    throw expected("a number below 2^63");
+  }
+
+  /** Returns these hexadecimal bytes. */
+  public Bytes bytes() throws JsonException {
+    try {
+      if (value instanceof String text && text.startsWith("0x")) {
+        return Bytes.ofHex(text);
+      }
+    } catch (IllegalArgumentException e) {
+      // Reported below.
+    }
+    throw expected("hexadecimal bytes");
+  }
+
+  /** Returns these hexadecimal bytes, which must have a length. */
+  public Bytes bytes(int length) throws JsonException {
+    Bytes bytes = bytes();
+    if (bytes.length() == length) {
+      return bytes;
+    }
+    throw expected(length + " bytes");
+  }
+
+  /** Returns this array of hexadecimal bytes. */
+  public List<Bytes> byteArrays() throws JsonException {
+    List<Bytes> all = new ArrayList<>();
+    for (Json item : items()) {
+      all.add(item.bytes());
+    }
+    return all;
+  }
+
+  /** Returns this hash. */
+  public Hash hash() throws JsonException {
+    return Hash.of(bytes(Hash.LENGTH).toByteArray());
+  }
+
+  private JsonException expected(String what) {
+    String found =
+        value instanceof Map ? "an object" : value instanceof List ? "an array" : "" + value;
+    return new JsonException(
+        value == null
+            ? name + " is missing"
+            : name
+                + " must be "
+                + what
+                + ", but is "
+                + (isText() ? "the string " : "")
+                + excerpt(found));
+  }
+}

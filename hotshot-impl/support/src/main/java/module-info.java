@@ -1,0 +1,39 @@
+/** Code that the other modules share. It has no public API. */
+@SuppressWarnings("module") // Its users are compiled later.
+module io.hotshot4j.support {
+  requires static transitive org.jspecify;
+  requires transitive io.hotshot4j.api;
+  requires static transitive java.net.http;
+  requires static org.bouncycastle.provider;
+  // The published jar contains its own copy.
+  requires static com.fasterxml.jackson.core;
+
+  exports io.hotshot4j.support.internal.ethereum to
+      io.hotshot4j.engine,
+      io.hotshot4j.node,
+      io.hotshot4j.settlement;
+  exports io.hotshot4j.support.internal.file to
+      io.hotshot4j.crypto,
+      io.hotshot4j.engine,
+      io.hotshot4j.node,
+      io.hotshot4j.query,
+      io.hotshot4j.settlement,
+      io.hotshot4j.storage,
+      io.hotshot4j.transport.tcp;
+  exports io.hotshot4j.support.internal.http to
+      io.hotshot4j.client,
+      io.hotshot4j.engine,
+      io.hotshot4j.settlement;
+  exports io.hotshot4j.support.internal.json to
+      io.hotshot4j.client,
+      io.hotshot4j.engine,
+      io.hotshot4j.node,
+      io.hotshot4j.settlement,
+      io.hotshot4j.storage;
+  exports io.hotshot4j.support.internal.text to
+      io.hotshot4j.crypto,
+      io.hotshot4j.engine,
+      io.hotshot4j.node,
+      io.hotshot4j.storage,
+      io.hotshot4j.transport.tcp;
+}
