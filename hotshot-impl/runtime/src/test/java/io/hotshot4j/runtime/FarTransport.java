@@ -1,9 +1,9 @@
 package io.hotshot4j.runtime;
 
 import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
-import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 import java.nio.ByteBuffer;
@@ -13,20 +13,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Of a node that is far from all others: every answer takes the time of a round trip. */
-final class FarTransport implements Transport {
-  private final Transport near;
+/** Delays every received frame by a round trip, as for a node far from all others. */
+final class FarTransport extends ForwardingTransport {
   private final long roundTripMillis;
   private final ScheduledExecutorService line = Executors.newSingleThreadScheduledExecutor();
 
   FarTransport(Transport near, long roundTripMillis) {
-    this.near = near;
+    super(near);
     this.roundTripMillis = roundTripMillis;
   }
 
   @Override
   public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
-    return near.start(
+    return super.start(
         topics,
         new InboundHandler() {
           @Override
@@ -44,33 +43,8 @@ final class FarTransport implements Transport {
   }
 
   @Override
-  public SendResult send(PeerId to, ByteBuffer frame) {
-    return near.send(to, frame);
-  }
-
-  @Override
-  public SendResult broadcast(Topic topic, ByteBuffer frame) {
-    return near.broadcast(topic, frame);
-  }
-
-  @Override
-  public void subscribe(Set<Topic> topics) {
-    near.subscribe(topics);
-  }
-
-  @Override
-  public void onEpochEnd(ByteBuffer end) {
-    near.onEpochEnd(end);
-  }
-
-  @Override
-  public int maxFrameLength() {
-    return near.maxFrameLength();
-  }
-
-  @Override
   public void close() {
-    near.close();
+    super.close();
     line.shutdownNow();
   }
 }

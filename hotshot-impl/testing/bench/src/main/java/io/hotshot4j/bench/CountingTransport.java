@@ -1,6 +1,7 @@
 package io.hotshot4j.bench;
 
 import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
@@ -12,17 +13,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the bytes of the frames that go through a transport, a broadcast once. */
-final class CountingTransport implements Transport {
+final class CountingTransport extends ForwardingTransport {
   final LongAdder bytes = new LongAdder();
-  private final Transport transport;
 
   CountingTransport(Transport transport) {
-    this.transport = transport;
+    super(transport);
   }
 
   @Override
   public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
-    return transport.start(
+    return super.start(
         topics,
         new InboundHandler() {
           @Override
@@ -41,32 +41,12 @@ final class CountingTransport implements Transport {
   @Override
   public SendResult send(PeerId to, ByteBuffer frame) {
     bytes.add(frame.remaining());
-    return transport.send(to, frame);
+    return super.send(to, frame);
   }
 
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
     bytes.add(frame.remaining());
-    return transport.broadcast(topic, frame);
-  }
-
-  @Override
-  public void subscribe(Set<Topic> topics) {
-    transport.subscribe(topics);
-  }
-
-  @Override
-  public void onEpochEnd(ByteBuffer end) {
-    transport.onEpochEnd(end);
-  }
-
-  @Override
-  public int maxFrameLength() {
-    return transport.maxFrameLength();
-  }
-
-  @Override
-  public void close() {
-    transport.close();
+    return super.broadcast(topic, frame);
   }
 }

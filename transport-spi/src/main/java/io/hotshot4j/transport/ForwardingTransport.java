@@ -1,0 +1,78 @@
+package io.hotshot4j.transport;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** Forwards all calls to another transport. Extend it to count, filter or add frames. */
+public abstract class ForwardingTransport implements ReportingTransport {
+  private final Transport transport;
+
+  /** Wraps a transport and takes ownership of it. */
+  protected ForwardingTransport(Transport transport) {
+    this.transport = transport;
+  }
+
+  @Override
+  public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
+    return transport.start(topics, handler);
+  }
+
+  @Override
+  public SendResult send(PeerId to, ByteBuffer frame) {
+    return transport.send(to, frame);
+  }
+
+  @Override
+  public SendResult broadcast(Topic topic, ByteBuffer frame) {
+    return transport.broadcast(topic, frame);
+  }
+
+  @Override
+  public int maxFrameLength() {
+    return transport.maxFrameLength();
+  }
+
+  @Override
+  public long unsentBytes() {
+    return transport.unsentBytes();
+  }
+
+  @Override
+  public void subscribe(Set<Topic> topics) {
+    transport.subscribe(topics);
+  }
+
+  @Override
+  public void onEpochEnd(ByteBuffer end) {
+    transport.onEpochEnd(end);
+  }
+
+  @Override
+  public void onMembersNamed(Set<PeerId> members) {
+    transport.onMembersNamed(members);
+  }
+
+  @Override
+  public Duration discoveryTime() {
+    return transport.discoveryTime();
+  }
+
+  /** If the wrapped transport does not report, the listener is told once that nothing is wrong. */
+  @Override
+  public void reportTo(Consumer<Optional<String>> listener) {
+    if (transport instanceof ReportingTransport reporting) {
+      reporting.reportTo(listener);
+    } else {
+      listener.accept(Optional.empty());
+    }
+  }
+
+  @Override
+  public void close() {
+    transport.close();
+  }
+}
