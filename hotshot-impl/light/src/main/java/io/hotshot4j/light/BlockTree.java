@@ -1,6 +1,9 @@
 package io.hotshot4j.light;
 
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +66,25 @@ public final class BlockTree {
           peaks.size() + " subtrees do not make up a tree of " + size + " entries");
     }
     return new BlockTree(size, peaks);
+  }
+
+  /** Reads what {@link #encoded} returned. */
+  public static BlockTree decode(Bytes encoded) throws DecodeException {
+    CanonicalReader reader = new CanonicalReader(encoded);
+    long size = reader.counter("the block count");
+    List<Hash> peaks = new ArrayList<>();
+    for (int i = Long.bitCount(size); i > 0; i--) {
+      peaks.add(reader.hash());
+    }
+    reader.end();
+    return new BlockTree(size, peaks);
+  }
+
+  /** Returns the size, followed by the peaks. */
+  public Bytes encoded() {
+    CanonicalWriter writer = new CanonicalWriter(8 + Hash.LENGTH * peaks.size()).i64(size);
+    peaks.forEach(writer::hash);
+    return writer.toBytes();
   }
 
   /** Returns the Merkle leaf hash of a block. */

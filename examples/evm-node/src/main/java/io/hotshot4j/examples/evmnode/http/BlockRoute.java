@@ -10,7 +10,7 @@ import io.hotshot4j.examples.common.http.Throttle;
 import io.hotshot4j.examples.evmnode.http.ExecutionIndex.Found;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.http.Parameters;
-import io.hotshot4j.query.internal.db.ChainReader;
+import io.hotshot4j.query.ChainReader;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;

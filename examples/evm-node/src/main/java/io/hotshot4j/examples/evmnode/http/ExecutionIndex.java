@@ -3,10 +3,10 @@ package io.hotshot4j.examples.evmnode.http;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.engine.ExecutionBlock;
 import io.hotshot4j.query.ArchivedBlock;
+import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.query.LatestReader;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.TransactionPlace;
-import io.hotshot4j.query.internal.db.ChainReader;
-import io.hotshot4j.query.internal.db.LatestReader;
 import java.util.Optional;
 
 /** Finds execution blocks in the query database, which is ordered by HotShot height. */

@@ -9,7 +9,7 @@ import io.hotshot4j.engine.ExecutionBlock;
 import io.hotshot4j.examples.evmnode.settlement.SettlementService;
 import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.node.Execution;
-import io.hotshot4j.query.internal.db.ChainReader;
+import io.hotshot4j.query.ChainReader;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
 import java.util.Optional;

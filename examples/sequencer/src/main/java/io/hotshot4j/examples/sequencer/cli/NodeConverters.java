@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Durations;
 import io.hotshot4j.examples.sequencer.text.JsonFields;
-import io.hotshot4j.query.internal.db.Retention;
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.NodeBuilder;
 import java.time.Duration;
 import java.util.Locale;

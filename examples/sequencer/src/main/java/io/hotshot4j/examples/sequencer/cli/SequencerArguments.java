@@ -8,7 +8,7 @@ import io.hotshot4j.examples.common.cli.Storage;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.light.Checkpoint;
-import io.hotshot4j.query.internal.db.Retention;
+import io.hotshot4j.query.Retention;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

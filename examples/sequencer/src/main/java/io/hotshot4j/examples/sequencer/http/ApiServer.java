@@ -7,7 +7,7 @@ import io.hotshot4j.examples.common.http.HttpBounds;
 import io.hotshot4j.examples.common.http.PortFault;
 import io.hotshot4j.examples.common.http.ReaderTimeout;
 import io.hotshot4j.examples.common.http.Throttle;
-import io.hotshot4j.query.internal.db.ChainReader;
+import io.hotshot4j.query.ChainReader;
 import io.javalin.Javalin;
 import io.javalin.http.HandlerType;
 import io.javalin.router.Endpoint;

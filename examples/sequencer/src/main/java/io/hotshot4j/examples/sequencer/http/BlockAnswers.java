@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.NamespaceProof;
 import io.hotshot4j.query.ArchivedBlock;
-import io.hotshot4j.query.internal.db.NamespaceReader;
+import io.hotshot4j.query.NamespaceReader;
 import java.util.List;
 import java.util.Optional;
 

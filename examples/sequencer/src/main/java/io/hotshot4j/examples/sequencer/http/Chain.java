@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.query.ArchivedBlock;
-import io.hotshot4j.query.internal.db.ChainReader;
+import io.hotshot4j.query.ChainReader;
 import io.javalin.http.Context;
 import java.util.Optional;
 

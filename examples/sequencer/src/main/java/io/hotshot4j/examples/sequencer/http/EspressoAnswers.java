@@ -6,7 +6,7 @@ import io.hotshot4j.light.NamespaceEntry;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.query.ArchivedBlock;
-import io.hotshot4j.query.internal.db.NamespaceReader;
+import io.hotshot4j.query.NamespaceReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import io.hotshot4j.query.internal.db.ChainReader;
+import io.hotshot4j.query.ChainReader;
 import io.javalin.config.RoutesConfig;
 
 /** How the API of a node that executes blocks differs from a sequencer's. */

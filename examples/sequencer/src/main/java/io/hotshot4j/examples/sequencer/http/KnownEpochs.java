@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.query.internal.db.ChainReader;
+import io.hotshot4j.query.ChainReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;

@@ -10,7 +10,7 @@ import io.hotshot4j.examples.common.http.Throttle;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.light.RangeProof;
 import io.hotshot4j.query.ArchivedBlock;
-import io.hotshot4j.query.internal.db.NamespaceReader;
+import io.hotshot4j.query.NamespaceReader;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;

@@ -13,7 +13,7 @@ import io.hotshot4j.examples.common.http.Preferences;
 import io.hotshot4j.examples.common.http.SubmitTokens;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.light.NamespacedTransaction;
-import io.hotshot4j.query.internal.db.ChainReader;
+import io.hotshot4j.query.ChainReader;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.NotFoundResponse;
 import java.nio.ByteBuffer;

@@ -3,7 +3,6 @@ package io.hotshot4j.examples.sequencer.node;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -28,7 +27,7 @@ public final class BlockTreeFile {
   /** Returns the tree, or empty if the file is missing or unreadable. */
   public static Optional<BlockTree> read(Path directory) {
     try (InputStream in = Files.newInputStream(directory.resolve(NAME))) {
-      return Optional.of(ForgettingSequencer.read(Bytes.wrap(in.readNBytes(MAX_BYTES))));
+      return Optional.of(BlockTree.decode(Bytes.wrap(in.readNBytes(MAX_BYTES))));
     } catch (IOException | DecodeException e) {
       return Optional.empty(); // The database warns about the proofs that it then lacks.
     }
@@ -44,7 +43,7 @@ public final class BlockTreeFile {
     Path next = directory.resolve(NAME + ".new");
     Files.write(
         next,
-        ForgettingSequencer.encode(tree).toByteArray(),
+        tree.encoded().toByteArray(),
         StandardOpenOption.CREATE,
         StandardOpenOption.TRUNCATE_EXISTING,
         StandardOpenOption.SYNC);

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.sequencer.http.ExecutionApi;
 import io.hotshot4j.examples.sequencer.members.Roster;
-import io.hotshot4j.query.internal.db.ChainReader;
+import io.hotshot4j.query.ChainReader;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -13,7 +13,6 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.members.StoredMembers;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import io.hotshot4j.query.internal.db.Housekeeping;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.runtime.StoredRecords;
@@ -95,7 +94,7 @@ final class Reclaim {
           && StoredRecords.proof(found.get().proof()).isAbout(block.commitment())) {
         Bytes snapshot =
             new StoredMembers(storage, database.reader()::headerAt)
-                .snapshot(block, ForgettingSequencer.encode(tree), epochs(storage));
+                .snapshot(block, tree.encoded(), epochs(storage));
         storage.keepSnapshot(StoredRecords.encodeSnapshot(found.get(), snapshot));
         return true;
       }

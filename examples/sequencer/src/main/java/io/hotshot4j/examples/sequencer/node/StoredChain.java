@@ -8,9 +8,8 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.query.internal.app.ForgettingSequencer;
-import io.hotshot4j.query.internal.db.DecidedLog;
 import io.hotshot4j.runtime.StoredRecords;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +59,7 @@ final class StoredChain implements DecidedLog {
     try {
       return file.isEmpty()
           ? Optional.empty()
-          : Optional.of(ForgettingSequencer.read(Bytes.wrap(Files.readAllBytes(file.get()))));
+          : Optional.of(BlockTree.decode(Bytes.wrap(Files.readAllBytes(file.get()))));
     } catch (IOException | DecodeException e) {
       LOG.debug("no usable block tree in {}: {}", file, e.toString());
       return Optional.empty();
@@ -71,7 +70,7 @@ final class StoredChain implements DecidedLog {
   public void save(BlockTree tree) {
     try {
       if (file.isPresent()) {
-        Files.write(file.get(), ForgettingSequencer.encode(tree).toByteArray());
+        Files.write(file.get(), tree.encoded().toByteArray());
       }
     } catch (IOException e) {
       LOG.debug("cannot save the block tree in {}: {}", file, e.toString());

@@ -17,7 +17,6 @@ import io.hotshot4j.examples.sequencer.members.MembersSnapshot;
 import io.hotshot4j.examples.sequencer.node.ExecutedChain;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.PayloadVerifier;
-import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.VidScheme;
@@ -86,9 +85,7 @@ final class ChainCheck {
   void expect(Bytes encoded) throws DecodeException {
     StoredRecords.Snapshot stored = StoredRecords.snapshot(encoded);
     MembersSnapshot.verify(stored.block(), stored.state(), epochs);
-    snapshot =
-        new Snapshot(
-            stored.block(), ForgettingSequencer.read(MembersSnapshot.tree(stored.state())));
+    snapshot = new Snapshot(stored.block(), BlockTree.decode(MembersSnapshot.tree(stored.state())));
   }
 
   /** What is wrong with a block by itself. */

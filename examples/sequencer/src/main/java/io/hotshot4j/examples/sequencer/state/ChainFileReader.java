@@ -13,7 +13,6 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -193,7 +192,7 @@ final class ChainFileReader {
   /** The block tree near the first block; unverified. */
   Optional<BlockTree> tree() {
     try {
-      return tree == null ? Optional.empty() : Optional.of(ForgettingSequencer.read(tree));
+      return tree == null ? Optional.empty() : Optional.of(BlockTree.decode(tree));
     } catch (DecodeException e) {
       throw damaged("cannot decode the block tree: " + e.getMessage());
     }

@@ -9,7 +9,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -43,7 +42,7 @@ final class ChainFileWriter {
   /** Earlier releases use only the last snapshot record, so they skip the tree. */
   void snapshot(Bytes snapshot, Optional<BlockTree> earlier) throws IOException {
     if (earlier.isPresent()) {
-      record(ChainFile.SNAPSHOT, List.of(ForgettingSequencer.encode(earlier.get())));
+      record(ChainFile.SNAPSHOT, List.of(earlier.get().encoded()));
     }
     record(ChainFile.SNAPSHOT, List.of(snapshot));
   }

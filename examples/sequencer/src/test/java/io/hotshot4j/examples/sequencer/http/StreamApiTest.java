@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
-import io.hotshot4j.query.internal.db.Retention;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;

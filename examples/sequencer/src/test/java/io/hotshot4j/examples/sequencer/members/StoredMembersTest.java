@@ -14,7 +14,6 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.query.internal.app.ForgettingSequencer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -130,7 +129,7 @@ class StoredMembersTest {
   void anUnchangedNetworkKeepsItsSnapshotsAndReadsOneBlockAtTheStart() {
     node.next();
     node.next();
-    assertEquals(ForgettingSequencer.encode(node.treeBelow(2)), node.snapshot());
+    assertEquals(node.treeBelow(2).encoded(), node.snapshot());
     node.restart(2);
     assertEquals(1, node.reads);
   }
@@ -140,7 +139,7 @@ class StoredMembersTest {
     node.carry(approved(node.membership(), 1, roster(0, 5)));
     node.decide(node.fallback());
     assertThrows(CompletionException.class, node::snapshot);
-    assertFalse(node.newcomer().restores(ForgettingSequencer.encode(node.treeBelow(2))));
+    assertFalse(node.newcomer().restores(node.treeBelow(2).encoded()));
   }
 
   @Test

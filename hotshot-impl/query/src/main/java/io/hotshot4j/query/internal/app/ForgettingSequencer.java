@@ -4,13 +4,9 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.CanonicalReader;
-import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.light.BlockTree;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -35,14 +31,14 @@ public final class ForgettingSequencer extends SequencerApplication implements S
       return CompletableFuture.failedStage(
           new IllegalStateException("block " + at.height() + " repeats its parent's state"));
     }
-    return CompletableFuture.completedStage(encode(tree));
+    return CompletableFuture.completedStage(tree.encoded());
   }
 
   @Override
   public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
     BlockTree tree;
     try {
-      tree = read(snapshot);
+      tree = BlockTree.decode(snapshot);
     } catch (DecodeException e) {
       return CompletableFuture.failedStage(e);
     }
@@ -58,25 +54,5 @@ public final class ForgettingSequencer extends SequencerApplication implements S
   private Hash rootAfter(BlockTree restored) {
     resumeFrom(restored);
     return restored.root();
-  }
-
-  /** The snapshot that holds a tree. */
-  public static Bytes encode(BlockTree tree) {
-    CanonicalWriter writer = new CanonicalWriter(8 + Hash.LENGTH * tree.peaks().size());
-    writer.i64(tree.size());
-    tree.peaks().forEach(writer::hash);
-    return writer.toBytes();
-  }
-
-  /** The tree that a snapshot holds. */
-  public static BlockTree read(Bytes snapshot) throws DecodeException {
-    CanonicalReader reader = new CanonicalReader(snapshot);
-    long size = reader.counter("the block count");
-    List<Hash> peaks = new ArrayList<>();
-    for (int i = Long.bitCount(size); i > 0; i--) {
-      peaks.add(reader.hash());
-    }
-    reader.end();
-    return BlockTree.ofPeaks(size, peaks);
   }
 }

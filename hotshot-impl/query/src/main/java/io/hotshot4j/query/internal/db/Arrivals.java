@@ -1,6 +1,7 @@
 package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.query.ChainReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

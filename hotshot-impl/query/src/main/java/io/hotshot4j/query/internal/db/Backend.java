@@ -1,6 +1,7 @@
 package io.hotshot4j.query.internal.db;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.hotshot4j.query.PayloadLog;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -183,7 +183,7 @@ public final class Backfill {
     }
     long oldest = state.oldest() - blocks.size();
     Pruning.keepOldest(connection, oldest);
-    SecondHashes.rewind(connection, oldest);
+    SqlSecondHashes.rewind(connection, oldest);
     Schema.putSetting(connection, FILLED_FROM, Long.toString(oldest));
     return State.read(connection);
   }

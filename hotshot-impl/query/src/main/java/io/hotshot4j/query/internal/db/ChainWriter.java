@@ -59,7 +59,9 @@ final class ChainWriter {
         connection.prepareStatement("SELECT header FROM blocks WHERE height = ?")) {
       select.setLong(1, height);
       try (ResultSet rows = select.executeQuery()) {
-        return rows.next() ? Optional.of(ChainReader.decode(rows.getBytes(1))) : Optional.empty();
+        return rows.next()
+            ? Optional.of(SqlChainReader.decode(rows.getBytes(1)))
+            : Optional.empty();
       }
     }
   }

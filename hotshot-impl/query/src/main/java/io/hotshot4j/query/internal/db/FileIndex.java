@@ -130,7 +130,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
   }
 
   @Override
-  public Optional<TransactionPlace> find(ChainReader chain, Hash hash) {
+  public Optional<TransactionPlace> find(SqlChainReader chain, Hash hash) {
     try {
       return index.find(hash);
     } catch (IOException e) {

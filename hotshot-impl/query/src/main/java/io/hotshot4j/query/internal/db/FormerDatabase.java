@@ -40,7 +40,7 @@ final class FormerDatabase {
   }
 
   /** Deletes it if the present database goes as far as the log did and lacks no payload. */
-  void replacedBy(long height, ChainReader reader) {
+  void replacedBy(long height, SqlChainReader reader) {
     if (there && height >= target && reader.firstMissing(0, target + 1).isEmpty()) {
       there = false;
       for (String name : FILES) {

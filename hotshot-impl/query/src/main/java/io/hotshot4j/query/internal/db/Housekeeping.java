@@ -1,6 +1,8 @@
 package io.hotshot4j.query.internal.db;
 
+import io.hotshot4j.query.PayloadLog;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.internal.db.QueryDatabase.Forgetting;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -65,7 +67,8 @@ public final class Housekeeping {
     Map<Long, Long> known = timestamps;
     Map<Long, Long> used = new HashMap<>();
     long from =
-        retention.from(oldest, height, at -> used.computeIfAbsent(at, key -> timestamp(known, at)));
+        Cutoff.of(
+            retention, oldest, height, at -> used.computeIfAbsent(at, key -> timestamp(known, at)));
     used.values().removeIf(millis -> millis == 0); // Missing now, but perhaps not later.
     timestamps = used;
     return from;

@@ -1,6 +1,7 @@
 package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.query.DecidedLog;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

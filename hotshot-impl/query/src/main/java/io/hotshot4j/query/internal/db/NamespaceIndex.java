@@ -34,7 +34,7 @@ final class NamespaceIndex {
       select.setLong(2, until);
       try (ResultSet rows = select.executeQuery()) {
         while (rows.next()) {
-          NamespaceTable table = NamespaceReader.decode(Bytes.wrap(rows.getBytes(2)));
+          NamespaceTable table = SqlNamespaceReader.decode(Bytes.wrap(rows.getBytes(2)));
           execute(connection, DELETE, rows.getLong(1), table);
         }
       }

@@ -1,5 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
+import io.hotshot4j.query.NamespaceReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -22,7 +23,7 @@ final class NamespaceIndexer implements AutoCloseable {
 
   private static final long LEAST_PAUSE = TimeUnit.MILLISECONDS.toNanos(1);
 
-  private final NamespaceReader reader;
+  private final SqlNamespaceReader reader;
   private final LongSupplier oldest;
   private final Writer writer;
   private final CountDownLatch closing = new CountDownLatch(1);
@@ -40,7 +41,7 @@ final class NamespaceIndexer implements AutoCloseable {
     void write(List<NamespaceReader.Indexed> blocks, long from);
   }
 
-  NamespaceIndexer(NamespaceReader reader, LongSupplier oldest, Writer writer) {
+  NamespaceIndexer(SqlNamespaceReader reader, LongSupplier oldest, Writer writer) {
     this.reader = reader;
     this.oldest = oldest;
     this.writer = writer;

@@ -7,7 +7,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.query.PayloadLog;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.Totals;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -90,7 +92,7 @@ final class PayloadStore {
           PayloadState.of(block.header(), payload).ordinal(),
           height);
       store(connection, height, payload, true);
-      SecondHashes.rewind(connection, height);
+      SqlSecondHashes.rewind(connection, height);
     }
   }
 
@@ -130,7 +132,7 @@ final class PayloadStore {
   void forget(Connection connection, long from, long until) throws SQLException {
     byHash.forget(connection, from, until, Transaction::hash);
     Function<Transaction, Hash> second = secondHash;
-    if (second != null && SecondHashes.next(connection).isPresent()) {
+    if (second != null && SqlSecondHashes.next(connection).isPresent()) {
       bySecondHash.forget(connection, from, until, second);
     }
   }
@@ -164,14 +166,14 @@ final class PayloadStore {
   private record Row(Optional<Bytes> content, Hash leaf, boolean isHeld) {}
 
   /** Returns the encoded payload of a block, unless the block or its payload is not stored. */
-  Optional<Bytes> read(ChainReader chain, long height) {
+  Optional<Bytes> read(SqlChainReader chain, long height) {
     return chain
         .first(
             SELECT,
             statement -> statement.setLong(1, height),
             row ->
                 new Row(
-                    ChainReader.bytes(row, 1),
+                    SqlChainReader.bytes(row, 1),
                     Hash.of(row.getBytes(2)),
                     row.getInt(3) == PayloadState.HELD.ordinal()))
         .flatMap(
@@ -192,7 +194,7 @@ final class PayloadStore {
   }
 
   /** Returns the highest block below a height whose payload only the log has. */
-  static Optional<Long> lastInLog(ChainReader chain, long until) {
+  static Optional<Long> lastInLog(SqlChainReader chain, long until) {
     return chain.first(
         LAST_IN_LOG,
         statement -> {

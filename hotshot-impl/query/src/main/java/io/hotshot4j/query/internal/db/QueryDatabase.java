@@ -11,9 +11,12 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTable;
+import io.hotshot4j.query.DecidedLog.Entry;
+import io.hotshot4j.query.NamespaceReader;
+import io.hotshot4j.query.PayloadLog;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.internal.app.BlockArchive;
-import io.hotshot4j.query.internal.db.DecidedLog.Entry;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,8 +37,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The chain for queries, in an embedded database or on a server. Fed in the order of the chain,
  * each block in one transaction of the database, on a thread of its own; reads are in {@link
- * ChainReader}. Several sequencers of a network may feed one database on a server: each writes what
- * is not there yet and checks the rest.
+ * SqlChainReader}. Several sequencers of a network may feed one database on a server: each writes
+ * what is not there yet and checks the rest.
  */
 public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(QueryDatabase.class);
@@ -49,7 +52,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private final Optional<FormerDatabase> former;
   private final WriterThread writer;
   private final Arrivals arrivals = new Arrivals();
-  private final ChainReader reader;
+  private final SqlChainReader reader;
   private volatile long height;
 
   /** Above genesis. */
@@ -63,7 +66,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private volatile boolean hasOpened;
 
   /** Guarded by this. */
-  private @Nullable SecondHashes secondHashes;
+  private @Nullable SqlSecondHashes secondHashes;
 
   private QueryDatabase(Backend backend) {
     Dialect dialect = backend.atOnce().dialect();
@@ -77,7 +80,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     this.writer =
         new WriterThread(place, backend.server().isPresent(), () -> prepare(backend.server()));
     this.reader =
-        new ChainReader(
+        new SqlChainReader(
             this::toRead,
             dialect,
             () -> oldest,
@@ -252,14 +255,14 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   }
 
   /** Reads of the chain. */
-  public ChainReader reader() {
+  public SqlChainReader reader() {
     return reader;
   }
 
-  private synchronized SecondHashes secondHashes(Function<Transaction, Hash> definition) {
+  private synchronized SqlSecondHashes secondHashes(Function<Transaction, Hash> definition) {
     if (secondHashes == null) {
       payloads.defineSecondHash(definition);
-      secondHashes = SecondHashes.start(this, definition);
+      secondHashes = SqlSecondHashes.start(this, definition);
     }
     return secondHashes;
   }
@@ -468,7 +471,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   public void close() {
     indexer.close();
     synchronized (this) {
-      Optional.ofNullable(secondHashes).ifPresent(SecondHashes::close);
+      Optional.ofNullable(secondHashes).ifPresent(SqlSecondHashes::close);
     }
     writer.close();
     payloads.close();

@@ -1,5 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
+import io.hotshot4j.query.Totals;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -67,7 +68,9 @@ final class RunningTotals {
         select.setLong(3, end);
         try (ResultSet rows = select.executeQuery()) {
           rows.next();
-          sum = sum.plus(rows.getLong(1), rows.getLong(2));
+          sum =
+              new Totals(
+                  sum.transactions() + rows.getLong(1), sum.payloadBytes() + rows.getLong(2));
         }
         end >>= BITS;
       }

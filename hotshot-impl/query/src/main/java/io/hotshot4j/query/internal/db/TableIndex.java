@@ -37,7 +37,7 @@ final class TableIndex implements TransactionIndex {
   }
 
   @Override
-  public Optional<TransactionPlace> find(ChainReader chain, Hash hash) {
+  public Optional<TransactionPlace> find(SqlChainReader chain, Hash hash) {
     return chain.first(
         SELECT,
         statement -> statement.setBytes(1, key(hash)),

@@ -15,7 +15,7 @@ import java.util.function.Function;
  * The writer calls the rest, and a change takes effect with its connection's transaction.
  */
 interface TransactionIndex {
-  Optional<TransactionPlace> find(ChainReader chain, Hash hash);
+  Optional<TransactionPlace> find(SqlChainReader chain, Hash hash);
 
   /**
    * Adds the hashes of a block, and returns how many of them have their place there now.

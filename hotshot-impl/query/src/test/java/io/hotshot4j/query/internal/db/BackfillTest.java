@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.ArchivedBlock;
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.TransactionPlace;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ class BackfillTest {
   }
 
   private static void assertServes(QueryDatabase database, long oldest, long provable) {
-    ChainReader reader = database.reader();
+    SqlChainReader reader = database.reader();
     assertEquals(oldest, reader.oldest());
     assertEquals(provable, reader.provableFrom());
     assertEquals(LAST - oldest + 1, reader.totals(LAST).transactions());

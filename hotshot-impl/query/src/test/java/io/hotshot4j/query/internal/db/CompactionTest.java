@@ -5,6 +5,7 @@ import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,6 +11,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.query.SyncState;
+import io.hotshot4j.query.Totals;
 import io.hotshot4j.query.TransactionPlace;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +43,7 @@ class MissingPayloadsTest {
     try (QueryDatabase database = open()) {
       DecidedBlock block = chain.next(transaction(1, "a"));
       addHeader(database, block);
-      ChainReader reader = database.reader();
+      SqlChainReader reader = database.reader();
       assertEquals(block.block(), reader.blockAt(1).orElseThrow().block());
       assertEquals(block.proof(), reader.blockAt(1).orElseThrow().proof().orElseThrow());
       assertEquals(Optional.empty(), reader.blockAt(1).orElseThrow().payload());

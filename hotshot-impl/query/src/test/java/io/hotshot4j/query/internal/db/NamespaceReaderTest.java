@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.query.NamespaceReader;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -68,7 +70,7 @@ class NamespaceReaderTest {
   void whatABlockLacksIsKnownWithoutItsPayload() throws SQLException {
     execute("DELETE FROM payloads");
     requireAll();
-    NamespaceReader reader = database.reader().namespaces();
+    SqlNamespaceReader reader = database.reader().namespaces();
     NamespaceReader.Indexed first = reader.read(1, 2).get(0);
     assertEquals(List.of(), reader.transactions(first, 3));
     assertThrows(QueryException.class, () -> reader.transactions(first, 5));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.light.BlockProof;
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.TransactionPlace;
 import io.hotshot4j.query.internal.app.ForgettingSequencer;
@@ -43,18 +44,18 @@ class RetentionTest {
 
   @Test
   void theLatestBlocksAreKept() {
-    assertEquals(901, Retention.ofBlocks(100).from(1, 1_000, height -> 0));
-    assertEquals(950, Retention.ofBlocks(100).from(950, 1_000, height -> 0));
-    assertEquals(1, Retention.ofBlocks(100).from(1, 50, height -> 0));
-    assertEquals(1, Retention.ALL.from(1, 1_000, height -> 0));
+    assertEquals(901, Cutoff.of(Retention.ofBlocks(100), 1, 1_000, height -> 0));
+    assertEquals(950, Cutoff.of(Retention.ofBlocks(100), 950, 1_000, height -> 0));
+    assertEquals(1, Cutoff.of(Retention.ofBlocks(100), 1, 50, height -> 0));
+    assertEquals(1, Cutoff.of(Retention.ALL, 1, 1_000, height -> 0));
   }
 
   /** By the chain's own time: one block a second. */
   @Test
   void blocksOfTheLastHourAreKept() {
     Retention hour = Retention.ofAge(Duration.ofHours(1));
-    assertEquals(6_400, hour.from(1, 10_000, height -> height * 1_000));
-    assertEquals(1, hour.from(1, 3_000, height -> height * 1_000));
+    assertEquals(6_400, Cutoff.of(hour, 1, 10_000, height -> height * 1_000));
+    assertEquals(1, Cutoff.of(hour, 1, 3_000, height -> height * 1_000));
   }
 
   /** One block a second, and then the leaders' clocks are ahead for one block, or for good. */
@@ -67,9 +68,9 @@ class RetentionTest {
       long jump = Duration.ofDays(days).toMillis();
       LongUnaryOperator onward = height -> height * 1_000 + (height < jumpsAt ? 0 : jump);
       LongUnaryOperator stuck = height -> onward.applyAsLong(Math.min(height, jumpsAt));
-      assertEquals(kept, month.from(1, jumpsAt, onward));
-      assertEquals(kept + 777, month.from(1, jumpsAt + 777, onward));
-      assertEquals(kept, month.from(1, jumpsAt + 777, stuck));
+      assertEquals(kept, Cutoff.of(month, 1, jumpsAt, onward));
+      assertEquals(kept + 777, Cutoff.of(month, 1, jumpsAt + 777, onward));
+      assertEquals(kept, Cutoff.of(month, 1, jumpsAt + 777, stuck));
     }
   }
 
@@ -82,9 +83,9 @@ class RetentionTest {
           return height * 1_000;
         };
     Retention month = Retention.ofAge(Duration.ofDays(30));
-    month.from(1, 1_000_000_000, seconds);
+    Cutoff.of(month, 1, 1_000_000_000, seconds);
     int first = asked.size();
-    month.from(1, 1_000_000_064, seconds);
+    Cutoff.of(month, 1, 1_000_000_064, seconds);
     assertTrue(first < 2_100 && asked.size() - first < 30, first + ", then " + asked.size());
   }
 

@@ -7,6 +7,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.ArchivedBlock;
+import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.SampleChain;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,7 @@ final class SampleLog implements DecidedLog {
 
   /** Requires the same answers as from a database that got each block once. */
   void requireAllIn(QueryDatabase database) {
-    ChainReader reader = database.reader();
+    SqlChainReader reader = database.reader();
     try (QueryDatabase alone = QueryDatabase.inMemory()) {
       alone.bind(SampleChain.GENESIS);
       assertEquals(blocks.size(), reader.height());

@@ -8,7 +8,9 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.query.SecondHashes;
 import io.hotshot4j.query.TransactionPlace;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -32,7 +34,7 @@ class SecondHashesTest {
   }
 
   private static SecondHashes.Answer find(QueryDatabase database, Hash hash) {
-    SecondHashes hashes = database.reader().bySecondHash(SecondHashesTest::second);
+    SqlSecondHashes hashes = database.reader().bySecondHash(SecondHashesTest::second);
     SecondHashes.Answer answer = hashes.find(hash);
     while (answer instanceof SecondHashes.Indexing) {
       answer = hashes.find(hash);
@@ -66,7 +68,7 @@ class SecondHashesTest {
     }
     try (QueryDatabase database = kind.open(directory)) {
       database.bind(GENESIS);
-      assertEquals(Optional.of(3L), database.housekeeping().read(SecondHashes::next));
+      assertEquals(Optional.of(3L), database.housekeeping().read(SqlSecondHashes::next));
       assertEquals(at(2, 0), find(database, second(A)));
       add(database);
       database.retain(Retention.ofBlocks(1));
@@ -84,7 +86,7 @@ class SecondHashesTest {
     try (QueryDatabase database = QueryDatabase.inMemory()) {
       database.bind(GENESIS);
       add(database, A);
-      SecondHashes hashes = database.reader().bySecondHash(transaction -> slow.join());
+      SqlSecondHashes hashes = database.reader().bySecondHash(transaction -> slow.join());
       assertEquals(new SecondHashes.Indexing(1), hashes.find(Hash.ZERO));
       slow.complete(Hash.ZERO);
       assertEquals(at(1, 0), find(database, Hash.ZERO));

@@ -11,6 +11,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.query.PostgresServer;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Relay;
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
 import java.util.List;
 import java.util.Optional;

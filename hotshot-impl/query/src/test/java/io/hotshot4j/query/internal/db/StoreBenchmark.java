@@ -4,6 +4,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.query.PayloadLog;
 import io.hotshot4j.query.SampleChain;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;

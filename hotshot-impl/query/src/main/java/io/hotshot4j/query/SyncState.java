@@ -1,14 +1,14 @@
-package io.hotshot4j.query.internal.db;
+package io.hotshot4j.query;
 
 import java.util.List;
 
 /**
  * Which payloads of decided blocks are missing.
  *
- * @param missing how many
- * @param lowest heights of the lowest of them, ascending
+ * @param missing their number
+ * @param lowest the lowest of their heights, ascending
  */
 public record SyncState(long missing, List<Long> lowest) {
-  /** Most heights that are named. */
+  /** The greatest length of {@link #lowest}. */
   public static final int NAMED = 100;
 }

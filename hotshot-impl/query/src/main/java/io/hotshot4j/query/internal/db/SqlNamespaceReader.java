@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.light.NamespaceTree;
+import io.hotshot4j.query.NamespaceReader;
 import io.hotshot4j.query.QueryException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,13 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Reads which namespaces blocks have, without their payloads. Where an earlier version wrote a
- * block this is made of the payload, once.
- *
- * <p>Threads: any.
- */
-public final class NamespaceReader {
+/** Reads namespace tables, and stores those that an earlier release did not write. */
+public final class SqlNamespaceReader implements NamespaceReader {
   /** Blocks are read in parts that take about as much memory. */
   private static final int PART_BYTES = 4 << 20;
 
@@ -33,7 +29,7 @@ public final class NamespaceReader {
           + " LEFT JOIN namespaces ON namespaces.height = blocks.height"
           + " WHERE blocks.height >= ? AND blocks.height < ? ORDER BY blocks.height";
 
-  private final ChainReader chain;
+  private final SqlChainReader chain;
   private final Consumer<Map<Long, NamespaceTable>> completion;
 
   /**
@@ -41,31 +37,17 @@ public final class NamespaceReader {
    *
    * @param completion keeps what was missing
    */
-  NamespaceReader(ChainReader chain, Consumer<Map<Long, NamespaceTable>> completion) {
+  SqlNamespaceReader(SqlChainReader chain, Consumer<Map<Long, NamespaceTable>> completion) {
     this.chain = chain;
     this.completion = completion;
-  }
-
-  /**
-   * A block and its namespaces.
-   *
-   * @param block leaf and header
-   * @param table its namespaces; absent if its payload is missing, or if there is none
-   * @param bytesRead what was read to find them
-   */
-  public record Indexed(Block block, Optional<NamespaceTable> table, int bytesRead) {
-    /** Its height. */
-    public long height() {
-      return block.height().value();
-    }
   }
 
   private record Row(Block block, PayloadState state, Optional<Bytes> entries) {
     static Row read(ResultSet row) throws SQLException {
       return new Row(
-          ChainReader.decode(row.getBytes(1)),
+          SqlChainReader.decode(row.getBytes(1)),
           PayloadState.values()[row.getInt(2)],
-          ChainReader.bytes(row, 3));
+          SqlChainReader.bytes(row, 3));
     }
 
     boolean isIncomplete() {
@@ -79,11 +61,7 @@ public final class NamespaceReader {
     }
   }
 
-  /**
-   * The blocks from a height on, as many as fit into some memory, but at least one if it is there.
-   *
-   * @param until the height behind the last one
-   */
+  @Override
   public List<Indexed> read(long from, long until) {
     int[] bytes = {0};
     List<Row> rows =
@@ -107,7 +85,9 @@ public final class NamespaceReader {
               row.block(),
               row.state() == PayloadState.HELD
                   ? Optional.of(
-                      row.entries().map(NamespaceReader::decode).orElseGet(() -> made.get(height)))
+                      row.entries()
+                          .map(SqlNamespaceReader::decode)
+                          .orElseGet(() -> made.get(height)))
                   : Optional.empty(),
               row.bytes()));
     }
@@ -117,7 +97,7 @@ public final class NamespaceReader {
     return blocks;
   }
 
-  /** The transactions of a namespace that a block has; its payload is read if there are some. */
+  @Override
   public List<Transaction> transactions(Indexed block, long namespace) {
     return block
         .table()
@@ -128,7 +108,7 @@ public final class NamespaceReader {
                     .transactions()
                     .subList(run.first(), run.first() + run.count())
                     .stream()
-                    .map(NamespaceReader::detached)
+                    .map(SqlNamespaceReader::detached)
                     .toList())
         .orElse(List.of());
   }

@@ -12,8 +12,10 @@ import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.query.ArchivedBlock;
-import io.hotshot4j.query.BlockReader;
+import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.SyncState;
+import io.hotshot4j.query.Totals;
 import io.hotshot4j.query.TransactionPlace;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -33,11 +35,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads of the chain, by any thread. What was never decided is absent; a {@link QueryException}
- * means that the database itself failed.
- */
-public final class ChainReader implements BlockReader {
+/** Reads the chain from the tables. */
+public final class SqlChainReader implements ChainReader {
   private static final String HEIGHT_BY_PAYLOAD =
       "SELECT MIN(height) FROM blocks WHERE payload_commitment = ? AND payload_state = ?";
 
@@ -45,12 +44,12 @@ public final class ChainReader implements BlockReader {
   private final Dialect dialect;
   private final LongSupplier oldest;
   private final Arrivals arrivals;
-  private final NamespaceReader namespaces;
-  private final LatestReader latest;
+  private final SqlNamespaceReader namespaces;
+  private final SqlLatestReader latest;
   private final PayloadStore payloads;
-  private final Function<Function<Transaction, Hash>, SecondHashes> secondHashes;
+  private final Function<Function<Transaction, Hash>, SqlSecondHashes> secondHashes;
 
-  ChainReader(
+  SqlChainReader(
       Connections database,
       Dialect dialect,
       LongSupplier oldest,
@@ -58,60 +57,44 @@ public final class ChainReader implements BlockReader {
       Consumer<Map<Long, NamespaceTable>> completion,
       BooleanSupplier isIndexed,
       PayloadStore payloads,
-      Function<Function<Transaction, Hash>, SecondHashes> secondHashes) {
+      Function<Function<Transaction, Hash>, SqlSecondHashes> secondHashes) {
     this.payloads = payloads;
     this.secondHashes = secondHashes;
     this.database = database;
     this.dialect = dialect;
     this.oldest = oldest;
     this.arrivals = arrivals;
-    this.namespaces = new NamespaceReader(this, completion);
-    this.latest = new LatestReader(this, isIndexed);
+    this.namespaces = new SqlNamespaceReader(this, completion);
+    this.latest = new SqlLatestReader(this, isIndexed);
   }
 
-  /**
-   * Completes when there is a block at a height, on the thread that writes; fails with a {@link
-   * java.util.concurrent.TimeoutException} if there is none in time.
-   */
+  @Override
   public CompletableFuture<Void> arrival(long height, Duration most) {
     return arrivals.await(height, most, this::height);
   }
 
-  /**
-   * Tells of every block and every payload that comes from now on.
-   *
-   * @param listener runs on the thread that writes, and must be quick
-   */
+  @Override
   public void onChange(Runnable listener) {
     arrivals.listen(listener);
   }
 
-  /** Receives the transactions of decided blocks. */
-  public interface Listener {
-    /** Runs on the thread that writes, and must be quick. The list is in the block's order. */
-    void onTransactions(long height, List<Transaction> transactions);
-  }
-
-  /**
-   * Reports each payload with transactions from now on, once it can be queried. A payload may be
-   * reported more than once, and one that arrives after its header is reported out of order.
-   */
+  @Override
   public void onTransactions(Listener listener) {
     arrivals.listen(listener);
   }
 
-  /** Returns the look-up by a second hash of transactions. Every call must define the same hash. */
-  public SecondHashes bySecondHash(Function<Transaction, Hash> definition) {
+  @Override
+  public SqlSecondHashes bySecondHash(Function<Transaction, Hash> definition) {
     return secondHashes.apply(definition);
   }
 
-  /** Reads of what blocks have of a namespace. */
-  public NamespaceReader namespaces() {
+  @Override
+  public SqlNamespaceReader namespaces() {
     return namespaces;
   }
 
-  /** Reads from the end of the chain. */
-  public LatestReader latest() {
+  @Override
+  public SqlLatestReader latest() {
     return latest;
   }
 
@@ -125,7 +108,7 @@ public final class ChainReader implements BlockReader {
     return number("SELECT MAX(height) FROM blocks", statement -> {}).orElse(0L);
   }
 
-  /** Leaf and header at a height. */
+  @Override
   public Optional<Block> headerAt(long height) {
     return first(
         "SELECT header FROM blocks WHERE height = ?",
@@ -160,7 +143,7 @@ public final class ChainReader implements BlockReader {
         statement -> statement.setBytes(1, leaf.toByteArray()));
   }
 
-  /** Height of the first block with a payload commitment, of those whose payload is held if any. */
+  @Override
   public Optional<Long> heightOfPayload(Hash commitment) {
     return Stream.of(PayloadState.HELD, PayloadState.MISSING, PayloadState.VOID)
         .flatMap(state -> heightOfPayload(commitment, state).stream())
@@ -176,7 +159,7 @@ public final class ChainReader implements BlockReader {
         });
   }
 
-  /** The lowest height from one up to another, exclusive, whose payload is missing. */
+  @Override
   public Optional<Long> firstMissing(long from, long until) {
     return number(
         "SELECT MIN(height) FROM missing_payloads WHERE height >= ? AND height < ?",
@@ -186,7 +169,7 @@ public final class ChainReader implements BlockReader {
         });
   }
 
-  /** Which payloads are missing. */
+  @Override
   public SyncState syncState() {
     long missing = number("SELECT COUNT(*) FROM missing_payloads", statement -> {}).orElse(0L);
     return new SyncState(missing, missingPayloads(SyncState.NAMED));
@@ -205,10 +188,7 @@ public final class ChainReader implements BlockReader {
     return payloads.byHash.find(this, hash);
   }
 
-  /**
-   * The lowest height for which the block tree is complete. It is above the oldest block while the
-   * blocks below a snapshot are being restored, or if their tree is lost.
-   */
+  @Override
   public long provableFrom() {
     return first(
             "SELECT content FROM settings WHERE name = ?",
@@ -222,12 +202,12 @@ public final class ChainReader implements BlockReader {
     return height >= provableFrom() && headerAt(height).isPresent();
   }
 
-  /** The tree over the blocks below a height; there is a block at that height. */
+  @Override
   public BlockTree treeBelow(long height) {
     return BlockTree.of(height, this::node);
   }
 
-  /** That a block lies below a higher one; there are blocks at both heights. */
+  @Override
   public BlockProof proofOf(long height, long below) {
     return new BlockProof(BlockTree.path(height, below, this::node));
   }
@@ -249,7 +229,7 @@ public final class ChainReader implements BlockReader {
                     "node " + level + "/" + index + " of the block tree is missing"));
   }
 
-  /** Sums over the chain up to and including a height; none below genesis. */
+  @Override
   public Totals totals(long height) {
     try (Connection connection = database.getConnection()) {
       return RunningTotals.upTo(connection, height);
@@ -272,7 +252,7 @@ public final class ChainReader implements BlockReader {
   }
 
   private Optional<Long> number(String sql, Parameters parameters) {
-    return first(sql, parameters, ChainReader::number).flatMap(value -> value);
+    return first(sql, parameters, SqlChainReader::number).flatMap(value -> value);
   }
 
   <T> Optional<T> first(String sql, Parameters parameters, Row<T> mapping) {

@@ -1,23 +1,18 @@
 package io.hotshot4j.query.internal.db;
 
-import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.query.LatestReader;
+import io.hotshot4j.query.NamespaceReader;
 import io.hotshot4j.query.TransactionPlace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/**
- * Reads the chain from its end, as people look at it. What that costs depends on how much is asked
- * for, not on how long the chain is.
- *
- * <p>Threads: any.
- */
-public final class LatestReader {
+/** Reads the chain backwards from the tables. */
+public final class SqlLatestReader implements LatestReader {
   /** A page of transactions ends when so much was read for it. */
   private static final int ENOUGH_READ = 32 << 20;
 
@@ -39,23 +34,15 @@ public final class LatestReader {
           + " FROM each WHERE each.namespace IS NOT NULL AND number < ?)"
           + " SELECT COUNT(namespace) FROM each";
 
-  private final ChainReader chain;
+  private final SqlChainReader chain;
   private final BooleanSupplier isIndexed;
 
-  LatestReader(ChainReader chain, BooleanSupplier isIndexed) {
+  SqlLatestReader(SqlChainReader chain, BooleanSupplier isIndexed) {
     this.chain = chain;
     this.isIndexed = isIndexed;
   }
 
-  /**
-   * What a list says of a block.
-   *
-   * @param block leaf and header
-   * @param isVoid whether what its leader committed to is no payload, so that it has none
-   */
-  public record Line(Block block, boolean isVoid) {}
-
-  /** The block at a height and those below it, at most so many. */
+  @Override
   public List<Line> blocks(long from, int most) {
     return chain.all(
         BLOCKS,
@@ -65,58 +52,28 @@ public final class LatestReader {
         },
         row ->
             new Line(
-                ChainReader.decode(row.getBytes(1)), row.getInt(2) == PayloadState.VOID.ordinal()));
+                SqlChainReader.decode(row.getBytes(1)),
+                row.getInt(2) == PayloadState.VOID.ordinal()));
   }
 
-  /**
-   * A transaction without what it says.
-   *
-   * @param hash of it
-   * @param namespace it belongs to
-   * @param bytes of its payload
-   * @param index in its block
-   * @param block leaf and header
-   */
-  public record Listed(Hash hash, long namespace, int bytes, int index, Block block) {}
-
-  /**
-   * Some transactions, the latest first.
-   *
-   * @param transactions of the page
-   * @param next where the next page begins; absent behind the last one
-   */
-  public record Page(List<Listed> transactions, Optional<TransactionPlace> next) {}
-
-  /** Which transactions are asked for. */
-  public sealed interface Which {}
-
-  /** All of them. */
-  public record All() implements Which {}
-
-  /** Those of a block. */
-  public record OfBlock(long height) implements Which {}
-
-  /** Those of a namespace. */
-  public record OfNamespace(long namespace) implements Which {}
-
-  /** Whether blocks of an earlier version can be found by namespace yet. */
+  @Override
   public boolean isIndexed() {
     return isIndexed.getAsBoolean();
   }
 
-  /** How many namespaces have transactions, as far as a limit. */
+  @Override
   public long namespaces(int limit) {
     return chain
         .all(COUNT_NAMESPACES, statement -> statement.setInt(1, limit), row -> row.getLong(1))
         .get(0);
   }
 
-  /** The height of the latest block that has transactions of a namespace. */
+  @Override
   public Optional<Long> latestOf(long namespace) {
     return heights(new OfNamespace(namespace), Long.MAX_VALUE, 1).stream().findFirst();
   }
 
-  /** The transaction at a place and those before it, at most so many. */
+  @Override
   public Page transactions(TransactionPlace from, int most, Which which) {
     List<Listed> found = new ArrayList<>();
     long read = 0;

@@ -1,4 +1,4 @@
-package io.hotshot4j.query.internal.db;
+package io.hotshot4j.query;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.CommitProof;

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.SecondHashes;
 import io.hotshot4j.query.TransactionPlace;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,13 +24,9 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Finds transactions by a hash that the caller defines. That hash may be expensive, so the index is
- * built only after the first look-up, in the background and from the oldest block. Its progress is
- * in the database: a restart, or another sequencer, continues the work. Thread-safe.
- */
-public final class SecondHashes {
-  private static final Logger LOG = LoggerFactory.getLogger(SecondHashes.class);
+/** Builds and reads the index of second hashes, on a thread of its own. */
+public final class SqlSecondHashes implements SecondHashes {
+  private static final Logger LOG = LoggerFactory.getLogger(SqlSecondHashes.class);
 
   /** The lowest height that is not indexed; absent until the first look-up. */
   private static final String NEXT = "second_hashes_next";
@@ -42,18 +39,6 @@ public final class SecondHashes {
   private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final long WAIT_BLOCKS = 2_048;
-
-  /** The result of a look-up. */
-  public sealed interface Answer {}
-
-  /** The first stored transaction with the hash is at this place. */
-  public record Found(TransactionPlace place) implements Answer {}
-
-  /** No stored transaction has the hash. */
-  public record Unknown() implements Answer {}
-
-  /** No block below height {@code next} has the hash, and the others are not indexed yet. */
-  public record Indexing(long next) implements Answer {}
 
   private final QueryDatabase database;
   private final Function<Transaction, Hash> definition;
@@ -68,18 +53,18 @@ public final class SecondHashes {
   /** Used by the thread only. */
   private boolean isFailing;
 
-  private SecondHashes(QueryDatabase database, Function<Transaction, Hash> definition) {
+  private SqlSecondHashes(QueryDatabase database, Function<Transaction, Hash> definition) {
     this.database = database;
     this.definition = definition;
   }
 
-  static SecondHashes start(QueryDatabase database, Function<Transaction, Hash> definition) {
-    SecondHashes hashes = new SecondHashes(database, definition);
+  static SqlSecondHashes start(QueryDatabase database, Function<Transaction, Hash> definition) {
+    SqlSecondHashes hashes = new SqlSecondHashes(database, definition);
     hashes.thread.schedule(hashes::follow, IDLE_NANOS, TimeUnit.NANOSECONDS);
     return hashes;
   }
 
-  /** Looks a hash up. Blocks for up to half a second if the index is slightly behind. */
+  @Override
   public Answer find(Hash hash) {
     isWanted = true;
     long height = database.reader().height();
@@ -144,7 +129,7 @@ public final class SecondHashes {
 
   private record Progress(Extent extent, boolean hasBegun, long next) {
     static Progress read(Connection connection) throws SQLException {
-      Optional<Long> stored = SecondHashes.next(connection);
+      Optional<Long> stored = SqlSecondHashes.next(connection);
       Extent extent = Extent.read(connection);
       return new Progress(extent, stored.isPresent(), Math.max(extent.oldest(), stored.orElse(0L)));
     }

@@ -1,4 +1,4 @@
-package io.hotshot4j.query.internal.db;
+package io.hotshot4j.query;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;

@@ -1,21 +1,17 @@
-package io.hotshot4j.query.internal.db;
+package io.hotshot4j.query;
 
 /**
- * What the chain holds up to a height.
+ * Sums over the chain up to a height.
  *
  * @param transactions distinct transactions, each in the first block that has it
  * @param payloadBytes bytes of the encoded payloads
  */
 public record Totals(long transactions, long payloadBytes) {
-  /** Of an empty chain. */
+  /** The sums of an empty chain. */
   public static final Totals NONE = new Totals(0, 0);
 
-  /** What this holds beyond another. */
+  /** Returns the difference. */
   public Totals minus(Totals other) {
     return new Totals(transactions - other.transactions, payloadBytes - other.payloadBytes);
-  }
-
-  Totals plus(long moreTransactions, long moreBytes) {
-    return new Totals(transactions + moreTransactions, payloadBytes + moreBytes);
   }
 }

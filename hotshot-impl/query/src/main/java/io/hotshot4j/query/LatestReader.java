@@ -1,0 +1,66 @@
+package io.hotshot4j.query;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Hash;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Lists blocks and transactions, the latest first, at a cost that does not depend on the length of
+ * the chain. Thread-safe. Only this library implements the interface, and may add methods to it.
+ */
+public interface LatestReader {
+  /**
+   * A block in a list.
+   *
+   * @param block leaf and header
+   * @param isVoid whether its leader committed to an invalid payload, which counts as empty
+   */
+  record Line(Block block, boolean isVoid) {}
+
+  /** Returns up to {@code most} blocks, from a height downwards. */
+  List<Line> blocks(long from, int most);
+
+  /**
+   * A transaction in a list, without its content.
+   *
+   * @param hash the transaction's hash
+   * @param namespace its namespace
+   * @param bytes the length of its content
+   * @param index its position in the block
+   * @param block leaf and header
+   */
+  record Listed(Hash hash, long namespace, int bytes, int index, Block block) {}
+
+  /**
+   * A page of transactions.
+   *
+   * @param transactions the latest first
+   * @param next where the next page begins; empty on the last page
+   */
+  record Page(List<Listed> transactions, Optional<TransactionPlace> next) {}
+
+  /** A filter for transactions. */
+  sealed interface Which {}
+
+  /** Selects all transactions. */
+  record All() implements Which {}
+
+  /** Selects those of a block. */
+  record OfBlock(long height) implements Which {}
+
+  /** Selects those of a namespace. */
+  record OfNamespace(long namespace) implements Which {}
+
+  /** Returns whether the blocks that an earlier release stored are indexed by namespace yet. */
+  boolean isIndexed();
+
+  /** Counts the namespaces that have transactions, up to a limit. */
+  long namespaces(int limit);
+
+  /** Returns the height of the latest block that has transactions of a namespace. */
+  Optional<Long> latestOf(long namespace);
+
+  /** Returns up to {@code most} transactions, from a position backwards. */
+  Page transactions(TransactionPlace from, int most, Which which);
+}
