@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
@@ -116,10 +117,7 @@ final class EngineApi {
   Optional<BlockId> marked(String tag) throws JsonException {
     try {
       return block(tag);
-    } catch (RpcException e) {
-      if (e.code().isEmpty()) {
-        throw e;
-      }
+    } catch (RpcErrorException e) {
       return Optional.empty();
     }
   }
@@ -143,11 +141,11 @@ final class EngineApi {
   Status choose(ForkChoice choice) throws JsonException {
     try {
       return Status.about(choice.head().hash(), update(choice, null).field("payloadStatus"));
-    } catch (RpcException e) {
-      if (e.code().orElse(0) == TOO_DEEP_REORG) {
+    } catch (RpcErrorException e) {
+      if (e.code() == TOO_DEEP_REORG) {
         throw new RpcException(e.getMessage() + "; start Geth with --engine.maxreorgdepth=0");
       }
-      if (e.code().orElse(0) != INVALID_FORK_CHOICE) {
+      if (e.code() != INVALID_FORK_CHOICE) {
         throw e;
       }
       return new Status("an invalid fork choice state", Optional.empty(), "");

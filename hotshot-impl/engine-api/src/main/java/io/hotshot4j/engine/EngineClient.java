@@ -9,23 +9,33 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The connection to one execution client. It connects on demand, and again after a failure. */
 public final class EngineClient implements AutoCloseable {
-  private final Http http = new Http();
+  /** Holds the largest block in hexadecimal, with its blobs. */
+  private static final int MAX_RESPONSE_BYTES = 32 << 20;
+
+  private final Http http = Http.withoutProxy("hotshot-engine-http", MAX_RESPONSE_BYTES);
   private final EngineApi api;
   private final Optional<JsonRpc> eth;
 
   private EngineClient(Builder builder) {
     JwtSecret secret = builder.secret;
-    JsonRpc engine =
-        new JsonRpc(
-            http,
-            builder.engineUrl,
+    JsonRpc.Access engine =
+        access(
             Optional.of(() -> secret.token(Instant.now().getEpochSecond())),
-            builder.timeout);
-    this.api = new EngineApi(engine);
-    this.eth = builder.ethUrl.map(url -> new JsonRpc(http, url, Optional.empty(), builder.timeout));
+            "both sides have the same JWT secret, that their clocks agree");
+    JsonRpc.Access open = access(Optional.empty(), "this is not the Engine API's port");
+    this.api = new EngineApi(new JsonRpc(http, builder.engineUrl, builder.timeout, engine));
+    this.eth = builder.ethUrl.map(url -> new JsonRpc(http, url, builder.timeout, open));
+  }
+
+  private static JsonRpc.Access access(Optional<Supplier<String>> tokens, String check) {
+    return new JsonRpc.Access(
+        tokens,
+        "; check that the execution client is running and listens there",
+        "; check that " + check + ", and that the client allows this host name");
   }
 
   /**

@@ -20,6 +20,7 @@ import io.hotshot4j.engine.scripted.Quirk;
 import io.hotshot4j.engine.scripted.ScriptedClient;
 import io.hotshot4j.engine.scripted.Setup;
 import io.hotshot4j.engine.scripted.Transactions;
+import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +59,21 @@ class SurprisingAnswersTest {
           EngineException.class,
           "401; check that both sides have the same JWT secret",
           connection::genesisHash);
+    }
+  }
+
+  @Test
+  void aPlainText401WithoutATokenPointsToThePort() {
+    try (var client = ScriptedClient.start();
+        var connection =
+            EngineClient.builder(client.engineUrl(), JwtSecret.of(Bytes.wrap(new byte[32])))
+                .ethUrl(client.engineUrl())
+                .timeout(Expect.PATIENCE)
+                .build()) {
+      assertFails(
+          RpcException.class,
+          "not the Engine API's port, and that the client allows this host name",
+          () -> connection.eth().orElseThrow().call("eth_chainId"));
     }
   }
 

@@ -3,6 +3,7 @@ package io.hotshot4j.engine.internal.relay;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
@@ -171,7 +172,7 @@ final class ClientPool {
 
   /** Rethrows a failure unless it is an error that the client has returned. */
   private static void requireAnswer(JsonException failure) throws JsonException {
-    if (!(failure instanceof RpcException answer && answer.code().isPresent())) {
+    if (!(failure instanceof RpcErrorException)) {
       throw failure;
     }
   }

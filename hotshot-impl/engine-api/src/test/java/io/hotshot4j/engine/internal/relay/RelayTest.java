@@ -36,9 +36,8 @@ class RelayTest {
   private static final Bytes C = Transactions.transfer(3);
 
   private final ScriptedClient client = ScriptedClient.start();
-  private final Http http = new Http();
-  private final JsonRpc rpc =
-      new JsonRpc(http, client.ethUrl(), Optional.empty(), Duration.ofMinutes(1));
+  private final Http http = new Http("relay-test", JsonRpc.MAX_RESPONSE_BYTES);
+  private final JsonRpc rpc = new JsonRpc(http, client.ethUrl(), Duration.ofMinutes(1));
   private final AtomicLong nanos = new AtomicLong();
   private final ManualThread thread = new ManualThread();
   private final Relay relay = new Relay(rpc, thread, nanos::get, Duration.ofSeconds(1));

@@ -1,7 +1,10 @@
 package io.hotshot4j.support.internal.http;
 
+import io.hotshot4j.support.internal.http.RpcException.Kind;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.net.ConnectException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -17,40 +20,86 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** An HTTP client that limits the size and duration of a response, and can be closed. */
+/**
+ * An HTTP client for slow or hostile servers. It limits a response's size and the time until its
+ * last byte, whereas the JDK's request timeout ends at the headers. Thread-safe.
+ *
+ * <p>A library must close it. A program need not, because its threads are daemons.
+ */
 public final class Http implements AutoCloseable {
-  /** Holds the largest block in hexadecimal, with its blobs. */
-  private static final int MAX_RESPONSE_BYTES = 32 << 20;
+  /** The status of a successful request. */
+  public static final int OK = 200;
 
-  private final ClientThreads own = new ClientThreads("hotshot-engine-http");
-  private final ExecutorService threads = Executors.newCachedThreadPool(own);
+  private final int maxBytes;
+  private final ClientThreads own;
+  private final ExecutorService threads;
+  private final HttpClient client;
   private final Set<Future<?>> pending = ConcurrentHashMap.newKeySet();
-  private final HttpClient client =
-      own.adopt(
-          HttpClient.newBuilder()
-              .executor(threads)
-              .version(HttpClient.Version.HTTP_1_1)
-              .proxy(HttpClient.Builder.NO_PROXY)
-              .build());
   private volatile boolean closed;
 
-  /** Starts the client's threads. */
-  public Http() {}
+  /** A response's status and complete body. */
+  public record Response(int status, byte[] body) {}
 
-  HttpResponse<byte[]> send(HttpRequest request, Duration timeout) throws RpcException {
+  /** Creates a client that follows the JVM's proxy settings. */
+  public Http(String threadName, int maxBytes) {
+    this(threadName, maxBytes, HttpClient.newBuilder());
+  }
+
+  private Http(String threadName, int maxBytes, HttpClient.Builder builder) {
+    this.maxBytes = maxBytes;
+    this.own = new ClientThreads(threadName);
+    this.threads = Executors.newCachedThreadPool(own);
+    // Handing each step of an exchange to a pool costs more than a call on loopback does.
+    this.client =
+        own.adopt(builder.executor(Runnable::run).version(HttpClient.Version.HTTP_1_1).build());
+  }
+
+  /** Creates a client that never uses a proxy. */
+  public static Http withoutProxy(String threadName, int maxBytes) {
+    return new Http(
+        threadName, maxBytes, HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY));
+  }
+
+  /** Starts a request for a path, which begins with a slash, below a base URL. */
+  public static HttpRequest.Builder request(URI base, String path) {
+    return HttpRequest.newBuilder(URI.create(base.toString().replaceFirst("/+$", "") + path));
+  }
+
+  /** Gets JSON from a node's API; throws with the node's message unless the status is 200. */
+  public Json getJson(URI node, String path, Duration timeout) throws RpcException {
+    Response response = send(request(node, path), timeout);
+    String problem = "HTTP status " + response.status();
     try {
-      return await(
-          client.sendAsync(request, BoundedBody.atMost(MAX_RESPONSE_BYTES, RpcException::new)),
-          timeout);
+      Json body = Json.parse("the response", response.body());
+      if (response.status() == OK) {
+        return body;
+      }
+      problem = Json.excerpt(body.field("message").text());
+    } catch (JsonException e) {
+      problem = response.status() == OK ? String.valueOf(e.getMessage()) : problem;
+    }
+    throw new RpcException(problem);
+  }
+
+  /** Sends a request and waits for the whole response, whatever its status. */
+  public Response send(HttpRequest.Builder builder, Duration timeout) throws RpcException {
+    HttpRequest request = builder.build();
+    HttpResponse.BodyHandler<byte[]> body =
+        BoundedBody.atMost(maxBytes, message -> new RpcException(message, Kind.TOO_LARGE));
+    try {
+      // On another thread, so that the timeout and close() also end a lookup of the host.
+      HttpResponse<byte[]> response =
+          await(threads.submit(() -> client.send(request, body)), timeout);
+      return new Response(response.statusCode(), response.body());
     } catch (CancellationException | RejectedExecutionException e) {
       throw closed();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw closed();
     } catch (TimeoutException e) {
-      throw RpcException.timeout("no response within " + timeout.toMillis() + " ms");
+      throw new RpcException("no response within " + timeout.toMillis() + " ms", Kind.TIMEOUT);
     } catch (ExecutionException e) {
-      throw closed ? closed() : new RpcException(describe(e.getCause() == null ? e : e.getCause()));
+      throw closed ? closed() : describe(e.getCause() == null ? e : e.getCause(), request.uri());
     }
   }
 
@@ -68,19 +117,25 @@ public final class Http implements AutoCloseable {
     }
   }
 
-  private static String describe(Throwable failure) {
+  private static RpcException describe(Throwable failure, URI url) {
     if (failure instanceof ConnectException) {
-      return "cannot connect; check that the execution client is running and listens there";
+      return new RpcException("cannot connect", Kind.UNREACHABLE);
     }
-    return failure instanceof RpcException
-        ? String.valueOf(failure.getMessage())
-        : "the connection failed: " + Json.excerpt(failure.toString());
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof RpcException known) {
+        return known;
+      }
+    }
+    // The JDK quotes an invalid response header, which may repeat the URL.
+    String text = new UrlSecrets(url).hide(failure.toString());
+    return new RpcException("the connection failed: " + Json.excerpt(text));
   }
 
   private static RpcException closed() {
     return new RpcException("the connection is closed");
   }
 
+  /** Aborts all requests and stops the client's threads. */
   @Override
   public void close() {
     closed = true;

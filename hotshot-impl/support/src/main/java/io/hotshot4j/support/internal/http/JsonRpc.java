@@ -5,120 +5,213 @@ import io.hotshot4j.support.internal.json.JsonException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One JSON-RPC endpoint. */
+/**
+ * One JSON-RPC endpoint. Hosted providers put an API key in the URL, so errors show only its
+ * scheme, host and port, even if the server quotes more. Thread-safe.
+ */
 public final class JsonRpc {
-  private static final int OK = 200;
+  /** The usual limit for a response, in bytes. */
+  public static final int MAX_RESPONSE_BYTES = 16 << 20;
+
   private static final int UNAUTHORIZED = 401;
   private static final int FORBIDDEN = 403;
 
   private final Http http;
   private final URI url;
-  private final Optional<Supplier<String>> tokens;
+  private final UrlSecrets secrets;
   private final Duration timeout;
+  private final Access access;
   private final AtomicLong ids = new AtomicLong();
 
+  /** A method and its parameters, which are values that {@link Json#write} encodes. */
+  public record Call(String method, @Nullable Object... parameters) {}
+
   /**
-   * Creates an endpoint.
+   * How to get access to a server, and what to advise a user who does not get it.
    *
    * @param tokens provides a bearer token for each request
+   * @param ifUnreachable ends the message if no connection can be made
+   * @param ifDenied ends the message for HTTP status 401 or 403
    */
-  public JsonRpc(Http http, URI url, Optional<Supplier<String>> tokens, Duration timeout) {
+  public record Access(Optional<Supplier<String>> tokens, String ifUnreachable, String ifDenied) {}
+
+  /** Creates an endpoint with an HTTP client that is never closed, which only a program may do. */
+  public JsonRpc(URI url, Duration timeout) {
+    this(new Http("hotshot-json-rpc", MAX_RESPONSE_BYTES), url, timeout);
+  }
+
+  /** Creates an endpoint that needs no token. */
+  public JsonRpc(Http http, URI url, Duration timeout) {
+    this(http, url, timeout, new Access(Optional.empty(), "", ""));
+  }
+
+  /** Creates an endpoint; the timeout applies to each request. */
+  public JsonRpc(Http http, URI url, Duration timeout, Access access) {
     this.http = http;
     this.url = url;
-    this.tokens = tokens;
+    this.secrets = new UrlSecrets(url);
     this.timeout = timeout;
+    this.access = access;
   }
 
-  /** Calls a method and returns its result, which may be null. */
+  /**
+   * Calls a method and returns its result, which may be null.
+   *
+   * @throws RpcErrorException if the server answers with an error
+   */
   public Json call(String method, @Nullable Object... parameters) throws RpcException {
     long id = ids.incrementAndGet();
-    long code;
-    String message;
     try {
-      Json response = exchange(id, method, Arrays.asList(parameters));
-      Json error = response.field("error");
-      if (error.isNull()) {
-        if (response.field("id").integer() != id) {
-          throw new RpcException("the response belongs to another request");
-        }
-        if (!response.has("result")) {
-          throw new RpcException("the response has neither a result nor an error");
-        }
-        return response.unwrap("result");
+      Json response = exchange(request(id, new Call(method, parameters)));
+      if (response.field("error").isNull() && response.field("id").integer() != id) {
+        throw new RpcException("the response belongs to another request");
       }
-      code = error.field("code").integer();
-      message = messageOf(error);
+      return result(method, response);
     } catch (JsonException e) {
-      String text = describe(method, String.valueOf(e.getMessage()));
-      throw e instanceof RpcException failure && failure.isTimeout()
-          ? RpcException.timeout(text)
-          : new RpcException(text);
+      throw describe(method, e);
     }
-    throw RpcException.error(
-        code, describe(method, "error " + code + ": " + Json.excerpt(message)));
   }
 
-  /** The messages of Geth and Besu are general, and the reason is in the data. */
-  private static String messageOf(Json error) throws JsonException {
+  /**
+   * Sends calls in one request, and returns their results in the same order.
+   *
+   * @throws RpcErrorException if any call has an error; the others may have been executed
+   */
+  public List<Json> call(List<Call> calls) throws RpcException {
+    long first = ids.getAndAdd(calls.size()) + 1;
+    List<Object> requests = new ArrayList<>();
+    calls.forEach(call -> requests.add(request(first + requests.size(), call)));
+    List<Json> results = new ArrayList<>();
+    try {
+      Map<Long, Json> responses = calls.isEmpty() ? Map.of() : byId(calls, exchange(requests));
+      for (Call call : calls) {
+        Json response = responses.get(first + results.size());
+        if (response == null) {
+          throw new RpcException("the response to the batch omits this call");
+        }
+        results.add(result(call.method(), response));
+      }
+      return results;
+    } catch (JsonException e) {
+      throw describe(calls.get(results.size()).method(), e);
+    }
+  }
+
+  /** A server may answer in another order, or refuse the whole batch with one error. */
+  private Map<Long, Json> byId(List<Call> calls, Json batch) throws JsonException {
+    if (batch.has("error")) {
+      throw error(calls.get(0).method(), batch.field("error"));
+    }
+    Map<Long, Json> responses = new HashMap<>();
+    for (Json response : batch.items()) {
+      if (!response.field("id").isNull()) {
+        responses.putIfAbsent(response.field("id").integer(), response);
+      }
+    }
+    return responses;
+  }
+
+  private static Object request(long id, Call call) {
+    List<?> parameters = Arrays.asList(call.parameters());
+    return Map.of("jsonrpc", "2.0", "id", id, "method", call.method(), "params", parameters);
+  }
+
+  private Json result(String method, Json response) throws JsonException {
+    if (!response.field("error").isNull()) {
+      throw error(method, response.field("error"));
+    }
+    if (!response.has("result")) {
+      throw new RpcException("the response has neither a result nor an error");
+    }
+    return response.unwrap("result");
+  }
+
+  /** Reads the {@code error} field of a response. */
+  public RpcErrorException error(String method, Json field) throws JsonException {
+    Json error = field.mapText(secrets::hide);
+    long code = error.field("code").integer();
+    String reason = error.field("message").isNull() ? "" : error.field("message").text();
+    // The messages of Geth and Besu are general, and the details are in the data.
     Json data = error.field("data");
-    Json reason = data.has("err") ? data.field("err") : data;
-    return (error.field("message").isNull() ? "" : error.field("message").text())
-        + (reason.isText() ? " (" + reason.text() + ")" : "");
+    Json details = data.has("err") ? data.field("err") : data;
+    String text = Json.excerpt(reason + (details.isText() ? " (" + details.text() + ")" : ""));
+    return new RpcErrorException(at(method) + "error " + code + ": " + text, code, reason, data);
   }
 
-  private Json exchange(long id, String method, Object parameters) throws JsonException {
-    byte[] body;
+  private Json exchange(Object request) throws JsonException {
+    Http.Response response;
     try {
-      body = Json.write(Map.of("jsonrpc", "2.0", "id", id, "method", method, "params", parameters));
+      response = post(Json.write(request));
+    } catch (RpcException e) {
+      throw e.isUnreachable() ? e.withMessage(e.getMessage() + access.ifUnreachable()) : e;
     } catch (IOException e) {
-      throw new IllegalArgumentException("cannot encode the parameters of " + method, e);
+      throw new IllegalArgumentException("cannot encode a JSON-RPC request", e);
     }
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(url)
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofByteArray(body));
-    tokens.ifPresent(token -> request.header("Authorization", "Bearer " + token.get()));
-    HttpResponse<byte[]> response = http.send(request.build(), timeout);
-    int status = response.statusCode();
-    if (status == UNAUTHORIZED || status == FORBIDDEN) {
-      throw new RpcException(
-          "access denied with HTTP status %d; check %sthat the client allows this host name"
-              .formatted(
-                  status,
-                  tokens.isPresent()
-                      ? "that both sides have the same JWT secret, that their clocks agree, and "
-                      : "that this is not the Engine API's port, and "));
-    }
+    int status = response.status();
+    boolean denied = status == UNAUTHORIZED || status == FORBIDDEN;
     try {
-      // Some clients send JSON-RPC errors with a status of 400.
+      // Servers send JSON-RPC errors with any status. Advice about access is more useful, though.
       Json parsed = Json.parse("the response", response.body());
-      if (status == OK || !parsed.field("error").isNull()) {
+      boolean isRpc = parsed.isArray() || !parsed.field("error").isNull();
+      if (status == Http.OK || (isRpc && (!denied || access.ifDenied().isEmpty()))) {
         return parsed;
       }
     } catch (JsonException e) {
-      if (status == OK) {
+      if (status == Http.OK) {
         throw e;
       }
     }
-    throw new RpcException("HTTP status " + status);
+    throw new RpcException(
+        denied
+            ? "access denied with HTTP status " + status + access.ifDenied()
+            : "HTTP status " + status);
   }
 
-  private String describe(String method, String problem) {
-    return method + " at " + this + ": " + problem;
+  /** Sends an encoded request, for a proxy. Pass errors in the response through {@link #error}. */
+  public Http.Response post(byte[] body) throws RpcException {
+    HttpRequest.Builder request;
+    try {
+      request = HttpRequest.newBuilder(url);
+    } catch (IllegalArgumentException e) {
+      // The JDK's message quotes the URL.
+      throw new RpcException("the URL must start with http:// or https:// and name a valid host");
+    }
+    request.header("Content-Type", "application/json");
+    access.tokens().ifPresent(token -> request.header("Authorization", "Bearer " + token.get()));
+    return http.send(request.POST(HttpRequest.BodyPublishers.ofByteArray(body)), timeout);
   }
 
-  /** Returns the server's address. The rest of a URL may contain a secret. */
+  private RpcException describe(String method, JsonException failure) {
+    if (failure instanceof RpcErrorException error) {
+      return error;
+    }
+    return failure instanceof RpcException known
+        ? known.withMessage(at(method) + known.getMessage())
+        : new RpcException(at(method) + secrets.hide(String.valueOf(failure.getMessage())));
+  }
+
+  private String at(String method) {
+    return method + " at " + this + ": ";
+  }
+
+  /** Returns the scheme, host and port of the server's URL, which are safe to print. */
+  public URI server() {
+    return secrets.origin();
+  }
+
   @Override
   public String toString() {
-    return url.getScheme() + "://" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
+    return server().toString();
   }
 }

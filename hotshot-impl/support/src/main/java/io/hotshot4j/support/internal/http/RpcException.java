@@ -1,47 +1,46 @@
 package io.hotshot4j.support.internal.http;
 
 import io.hotshot4j.support.internal.json.JsonException;
-import java.util.OptionalLong;
 
 /** A call that has no usable result. The message is safe to log. */
-public final class RpcException extends JsonException {
+public class RpcException extends JsonException {
   private static final long serialVersionUID = 1L;
 
-  private enum Kind {
-    FAILURE,
+  enum Kind {
+    OTHER,
+    UNREACHABLE,
     TIMEOUT,
-    ERROR
+    TOO_LARGE
   }
 
   private final Kind kind;
-  private final long code;
 
   /** Creates an exception for a call that failed, or whose response makes no sense. */
   public RpcException(String message) {
-    this(message, Kind.FAILURE, 0);
+    this(message, Kind.OTHER);
   }
 
-  private RpcException(String message, Kind kind, long code) {
+  RpcException(String message, Kind kind) {
     super(message);
     this.kind = kind;
-    this.code = code;
   }
 
-  static RpcException timeout(String message) {
-    return new RpcException(message, Kind.TIMEOUT, 0);
+  RpcException withMessage(String message) {
+    return new RpcException(message, kind);
   }
 
-  static RpcException error(long code, String message) {
-    return new RpcException(message, Kind.ERROR, code);
-  }
-
-  /** Returns the JSON-RPC error code, or empty if the server did not answer with an error. */
-  public OptionalLong code() {
-    return kind == Kind.ERROR ? OptionalLong.of(code) : OptionalLong.empty();
+  /** Returns whether no connection was made, so that the server has not seen the request. */
+  public boolean isUnreachable() {
+    return kind == Kind.UNREACHABLE;
   }
 
   /** Returns whether the server did not answer in time. */
   public boolean isTimeout() {
     return kind == Kind.TIMEOUT;
+  }
+
+  /** Returns whether the response exceeded the size limit. */
+  public boolean isTooLarge() {
+    return kind == Kind.TOO_LARGE;
   }
 }

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -121,7 +122,7 @@ public final class Json {
     }
   }
 
-  /** Encodes maps, lists, strings, booleans, longs, bytes and hashes. */
+  /** Encodes maps, lists, strings, booleans, numbers, bytes, hashes and parsed values. */
   public static byte[] write(Object value) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream(1024);
     try (JsonGenerator generator = FACTORY.createGenerator(out)) {
@@ -131,7 +132,9 @@ public final class Json {
   }
 
   private static void write(JsonGenerator out, @Nullable Object value) throws IOException {
-    if (value instanceof Map<?, ?> fields) {
+    if (value instanceof Json parsed) {
+      write(out, parsed.value);
+    } else if (value instanceof Map<?, ?> fields) {
       out.writeStartObject();
       for (Map.Entry<?, ?> field : fields.entrySet()) {
         out.writeFieldName(String.valueOf(field.getKey()));
@@ -170,6 +173,21 @@ public final class Json {
   /** Returns whether the value is a string. */
   public boolean isText() {
     return value instanceof String;
+  }
+
+  /** Returns whether the value is an object. */
+  public boolean isObject() {
+    return value instanceof Map;
+  }
+
+  /** Returns whether the value is an array. */
+  public boolean isArray() {
+    return value instanceof List;
+  }
+
+  /** Returns whether the value is {@code true}. */
+  public boolean isTrue() {
+    return Boolean.TRUE.equals(value);
   }
 
   /** Returns whether the value is an object with this field, which may be null. */
@@ -278,6 +296,23 @@ public final class Json {
   /** Returns this hash. */
   public Hash hash() throws JsonException {
     return Hash.of(bytes(Hash.LENGTH).toByteArray());
+  }
+
+  /** Returns a copy in which every string, at any depth, is replaced. */
+  public Json mapText(UnaryOperator<String> change) {
+    return new Json(name, mapText(value, change));
+  }
+
+  private static @Nullable Object mapText(@Nullable Object value, UnaryOperator<String> change) {
+    if (value instanceof Map<?, ?> fields) {
+      Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
+      fields.forEach((key, each) -> copy.put(key, mapText(each, change)));
+      return copy;
+    }
+    if (value instanceof List<?> items) {
+      return items.stream().map(each -> mapText(each, change)).toList();
+    }
+    return value instanceof String text ? change.apply(text) : value;
   }
 
   private JsonException expected(String what) {
