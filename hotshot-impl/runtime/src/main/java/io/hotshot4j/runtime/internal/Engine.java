@@ -42,7 +42,7 @@ import io.hotshot4j.runtime.internal.loop.Backpressure;
 import io.hotshot4j.runtime.internal.loop.Forwarder;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.net.Answers;
-import io.hotshot4j.runtime.internal.net.Handovers;
+import io.hotshot4j.runtime.internal.net.ForwardAdmission;
 import io.hotshot4j.runtime.internal.net.Serving;
 import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
@@ -310,9 +310,10 @@ final class Engine implements DispersedMode.LatePayloads {
     Serving serving =
         new Serving(answers, node.outbound, node.strangers, node.scheduling, this::fail);
     node.closers.add(serving::close);
-    Handovers handovers =
-        new Handovers(node.strangers, () -> loop.progress().view(), node.scheduling::nanoTime);
-    return new Network.Requests(serving, handovers, pool, this::onPoolChanged, positions);
+    ForwardAdmission admission =
+        new ForwardAdmission(
+            node.strangers, () -> loop.progress().view(), node.scheduling::nanoTime);
+    return new Network.Requests(serving, admission, pool, this::onPoolChanged, positions);
   }
 
   /**

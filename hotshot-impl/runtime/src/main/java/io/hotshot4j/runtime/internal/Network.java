@@ -9,7 +9,7 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.PeerPositions;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.net.Handovers;
+import io.hotshot4j.runtime.internal.net.ForwardAdmission;
 import io.hotshot4j.runtime.internal.net.Serving;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.verify.Arrivals;
@@ -72,7 +72,7 @@ final class Network implements InboundHandler {
   /** Takes what is not for the replica: to the log's lane or into the pool. */
   record Requests(
       Serving serving,
-      Handovers handovers,
+      ForwardAdmission admission,
       TransactionPool pool,
       Runnable onPoolChanged,
       PeerPositions positions)
@@ -89,7 +89,7 @@ final class Network implements InboundHandler {
 
     @Override
     public boolean admitsForward(PeerId from, Bytes transactions) throws DecodeException {
-      return handovers.admit(from, transactions);
+      return admission.admit(from, transactions);
     }
 
     @Override

@@ -17,14 +17,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Between the pool and the replica: tells it when there is enough to propose, and sends what
- * another node will propose sooner. What the pool's users do wakes the replica only if one of the
- * two is due.
+ * Connects the pool to the replica. It tells the replica when there is enough to propose, and
+ * forwards transactions to the next proposer. A submission wakes the replica only if one of the two
+ * is due.
  */
 public final class Forwarder {
   private static final long REPEAT_NANOS = 1_000_000_000L;
 
-  /** What comes so soon after a forward waits for company: a frame costs the proposer a turn. */
+  /** Transactions that arrive within this time after a forward are batched into one frame. */
   static final long GATHER_NANOS = 1_000_000L;
 
   private final TransactionPool pool;
@@ -47,11 +47,11 @@ public final class Forwarder {
   private volatile boolean requesting;
 
   /**
-   * Begins with nothing on its way.
+   * Creates the forwarder of a node.
    *
    * @param network sends to a peer
    * @param minTransactions how many are enough to propose
-   * @param repeated told, once a second at most, that what a proposer has had goes out again
+   * @param repeated called at most once a second, when transactions are forwarded again
    */
   public Forwarder(
       Membership membership,
@@ -74,7 +74,7 @@ public final class Forwarder {
             .anyMatch(each -> each.key().toPeerId().equals(self)));
   }
 
-  /** On the replica thread. */
+  /** Sets the leader to forward to. On the replica thread. */
   public void onNextProposer(View view, PeerId leader) {
     gathering = gathering && leader.equals(proposer);
     open = view;
@@ -82,10 +82,10 @@ public final class Forwarder {
     pool.onNextProposer(view, !leader.equals(self));
   }
 
-  /** On the replica thread. */
+  /** The views from {@code first} until {@code next} have failed. On the replica thread. */
   public void onViewsFailed(View first, View next) {
     pool.onViewFailed(first);
-    pool.onViewFailed(new View(next.value() - 1)); // Those between are known to nobody here.
+    pool.onViewFailed(new View(next.value() - 1)); // This node has no block of those between.
   }
 
   /** The replica of another epoch takes over, and knows nothing of the pool. On its thread. */
@@ -119,14 +119,14 @@ public final class Forwarder {
     return (pool.hasForwards() && !gathering) || enough() != announced;
   }
 
-  /** More than enough is enough: the replica only compares with the minimum. */
+  /** The count is capped, because the replica only compares it with the minimum. */
   private int enough() {
     return requesting ? minTransactions : Math.min(pool.proposable(), minTransactions);
   }
 
   /** Does what is due. On the replica thread, outside of a step. */
   public void flush(Consumer<Input> replica, Timers timers) {
-    // Looked at again after each change: who submits meanwhile compares with the old number.
+    // Read again after each change, because a concurrent submitter compares with the old count.
     for (int now = enough(); now != announced; now = enough()) {
       announced = now;
       replica.accept(new Input.PoolChanged(now));
@@ -143,7 +143,7 @@ public final class Forwarder {
     copies.flush(open, timers);
   }
 
-  /** Every turn of the replica's loop ends with a flush, the one that this timer causes, too. */
+  /** The timer needs no flush of its own: every turn of the replica's loop ends with one. */
   private void gather(Timers timers) {
     Timers.Timer before = gathered;
     if (before != null) {

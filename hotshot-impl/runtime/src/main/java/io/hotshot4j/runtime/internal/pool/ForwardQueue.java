@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.runtime.internal.pool.Pending.State;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,23 +13,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What goes to the next proposer: of each view at most a budget of bytes, once and then every
- * second that the view lasts. Own transactions take turns: whoever was forwarded goes behind all
- * others, so one that no proposer takes keeps none from its turn. The first of a view goes whatever
- * its length, or a node that never leads could not get a long one decided. It says what waits; when
- * that is sent is not its affair. Guarded by the pool.
+ * Selects the transactions of this node's clients that are forwarded to the next proposer. {@link
+ * #isDue} is the rule for sending one again; besides, all are sent again each second that a view
+ * lasts.
+ *
+ * <p>A view has a budget of bytes. A forwarded transaction moves to the end of the queue, so one
+ * that no leader takes does not block the others. The first one of a view is sent whatever its
+ * length, or a node that never leads could not get a long one decided. Guarded by the pool.
  */
 final class ForwardQueue {
   static final int BUDGET_BYTES = WireLimits.FORWARD_BYTES - 4;
 
-  /** More often, and what no leader takes could keep empty blocks coming at full speed. */
+  /** Limits immediate resends, which would otherwise cause empty blocks at full speed. */
   private static final int MOST_MISSES = 2;
 
   /**
    * A node that does not get payloads with their blocks learns late what is in them. For this many
    * views it forwards a transaction again only to the DA committee.
    */
-  private static final int VIEWS_ON_THE_WAY_UNSEEN = 8;
+  private static final int VIEWS_UNTIL_RETRIEVED = 8;
 
   /** A transaction is overdue after this many forwards beyond one for each member. */
   private static final int SPARE_FORWARDS = 16;
@@ -38,7 +41,7 @@ final class ForwardQueue {
 
   private final PoolLimits limits;
   private Membership membership;
-  private int viewsOnTheWay;
+  private int viewsUntilSeen;
 
   /** Whether the next proposer stores payloads, and so knows what the latest blocks contain. */
   private boolean toKeeper;
@@ -59,12 +62,12 @@ final class ForwardQueue {
   /** All own transactions. */
   private final Order order = new Order();
 
-  private List<Pending> waiting = new ArrayList<>();
+  private List<Pending> batch = new ArrayList<>();
   private View view = View.GENESIS;
   private boolean forwarding;
   private int budget;
 
-  /** What was given for this view or one before is not trusted to be in a block. */
+  /** The last view that failed, or took too long. What was sent up to it is due again. */
   private long lastFailed;
 
   /** Nothing was forwarded for a later view, so catching up need not look through the pool. */
@@ -76,7 +79,7 @@ final class ForwardQueue {
   /** The highest view whose block is known to be empty. */
   private long lastEmpty;
 
-  private volatile boolean isWaiting;
+  private volatile boolean hasBatch;
 
   ForwardQueue(PoolLimits limits, Membership membership, boolean seesPayloads) {
     this.limits = limits;
@@ -84,7 +87,7 @@ final class ForwardQueue {
     onEpoch(membership, seesPayloads);
   }
 
-  /** Another view, perhaps with another proposer. */
+  /** Starts the batch for a view, unless this node leads it. */
   void onNextProposer(View next, boolean forward) {
     if (next.equals(view) && forward == forwarding) {
       return;
@@ -96,7 +99,7 @@ final class ForwardQueue {
             || membership.daCommittee().contains(membership.leader(next).index());
     begin();
     for (Pending each = order.first(); forward && each != null && budget > 0; each = each.after) {
-      if (each.inBlocks == 0 && !isOnItsWay(each)) {
+      if (each.inBlocks == 0 && isDue(each)) {
         add(each);
       }
     }
@@ -106,13 +109,12 @@ final class ForwardQueue {
   void onEpoch(Membership next, boolean seesPayloads) {
     long root = next.root().view().value();
     membership = next;
-    viewsOnTheWay = seesPayloads ? 1 : VIEWS_ON_THE_WAY_UNSEEN;
+    viewsUntilSeen = seesPayloads ? 1 : VIEWS_UNTIL_RETRIEVED;
     view = View.GENESIS;
     lastFailed = Math.min(lastFailed, root);
     lastEmpty = Math.min(lastEmpty, root);
     for (Pending each = order.first(); each != null; each = each.after) {
-      each.copiedUpTo = 0;
-      each.givenFor = each.givenFor > root ? 0 : each.givenFor;
+      each.releaseAbove(root);
     }
   }
 
@@ -122,27 +124,30 @@ final class ForwardQueue {
   }
 
   private void clear() {
-    waiting.forEach(each -> each.queued = false);
-    waiting = new ArrayList<>();
-    isWaiting = false;
+    batch.forEach(each -> each.queued = false);
+    batch = new ArrayList<>();
+    hasBatch = false;
   }
 
   /**
-   * Whether an earlier proposer was recently given it, or the proposer of this view has a copy. It
-   * is then most likely in a block that this node has not validated or received yet, or soon will
-   * be. It is forwarded again later if it is still waiting.
+   * Returns whether the next proposer needs a transaction. It does not while an earlier leader is
+   * still expected to include it, or while it has a copy.
    */
-  private boolean isOnItsWay(Pending pending) {
-    int views = 1;
-    if (pending.forwarded && !toKeeper) {
-      views = viewsOnTheWay;
-    } else if (pending.forwarded && !pending.givenToKeeper) {
-      views = 0; // That leader may have had to leave it out.
-    }
-    // A view that failed may take the blocks before with it.
-    return pending.givenFor > lastFailed
-        && pending.givenFor != pending.missed
-        && (pending.givenFor >= view.value() - views || pending.copiedUpTo >= view.value());
+  private boolean isDue(Pending pending) {
+    // A failed view can take the blocks before it along.
+    return pending.state() == State.WAITING
+        || pending.view() <= lastFailed
+        || view.value() > Math.max(pending.view() + patience(pending), pending.copiedUpTo);
+  }
+
+  /** Returns how many more views pass before this node would have seen it in a block. */
+  private int patience(Pending pending) {
+    return switch (pending.state()) {
+      case WAITING -> 0;
+      case PROPOSED -> 1;
+      case SENT -> toKeeper ? 1 : viewsUntilSeen;
+      case SENT_TO_BLIND -> toKeeper ? 0 : viewsUntilSeen;
+    };
   }
 
   /**
@@ -161,15 +166,14 @@ final class ForwardQueue {
     return true;
   }
 
-  /** What its proposer was given came to nothing. */
+  /** A view has ended without a block. */
   void onViewFailed(View failed) {
     lastFailed = Math.max(lastFailed, failed.value());
   }
 
   /** A transaction is offered to this node's application for the block of a view. */
   void onSelected(Pending pending, View own) {
-    pending.givenFor = own.value();
-    pending.forwarded = false;
+    pending.propose(own);
     lastOwn = own.value();
   }
 
@@ -182,25 +186,25 @@ final class ForwardQueue {
   }
 
   /**
-   * The block of a view lacks whatever was forwarded for it and is still here. That goes on at
-   * once, for the network may be idle now.
+   * The block of a view is known, so the transactions that were sent for it and are still here have
+   * missed it. They are sent again at once, because the network may be idle now.
    */
   void onMissed(View made) {
-    if (made.value() > lastForwarded || view.value() - made.value() > viewsOnTheWay) {
+    if (made.value() > lastForwarded || view.value() - made.value() > viewsUntilSeen) {
       return;
     }
     for (Pending each = order.first(); each != null; each = each.after) {
-      if (each.givenFor == made.value() && mayMiss(each, made) && isOnItsWay(each)) {
-        each.missed = each.givenFor;
-        if (each.givenToKeeper || !each.forwarded) {
-          each.misses++; // Other leaders leave out valid transactions too.
+      if (each.view() == made.value() && mayMiss(each, made) && !isDue(each)) {
+        if (each.state() != State.SENT_TO_BLIND) {
+          each.misses++;
         }
+        each.release();
         if (forwarding && view.isAfter(made)) {
           add(each);
         }
-      } else if (each.givenFor < made.value() && made.value() <= each.copiedUpTo) {
+      } else if (each.view() < made.value() && made.value() <= each.copiedUpTo) {
         each.copiedUpTo = 0; // This leader did not keep its copy, so the next may not have either.
-        if (forwarding && each.inBlocks == 0 && !isOnItsWay(each)) {
+        if (forwarding && each.inBlocks == 0 && isDue(each)) {
           add(each);
         }
       }
@@ -212,15 +216,15 @@ final class ForwardQueue {
    * leader has nothing, so that miss is allowed once beyond the limit.
    */
   private boolean mayMiss(Pending pending, View made) {
-    return pending.forwarded
-        ? pending.misses < MOST_MISSES
-        : made.value() == lastEmpty && pending.misses <= MOST_MISSES;
+    return pending.state() == State.PROPOSED
+        ? made.value() == lastEmpty && pending.misses <= MOST_MISSES
+        : pending.misses < MOST_MISSES;
   }
 
-  /** The view lasts: what still waits goes to the same proposer again, should it have been lost. */
+  /** The view has lasted a second: sends everything again, in case a frame was lost. */
   void onRepeat() {
     if (!forwarding) {
-      lastFailed = Math.max(lastFailed, view.value() - 1); // What was given has taken too long.
+      lastFailed = Math.max(lastFailed, view.value() - 1);
       return;
     }
     begin();
@@ -231,7 +235,7 @@ final class ForwardQueue {
     }
   }
 
-  /** A transaction is this node's to get decided from now on. */
+  /** One of this node's clients has submitted a transaction. */
   void onOwned(Pending added) {
     order.addLast(added);
     if (added.forwards > 0) {
@@ -242,7 +246,7 @@ final class ForwardQueue {
     }
   }
 
-  /** One of those has left the pool. */
+  /** Such a transaction has left the pool. */
   void onRemoved(Pending removed) {
     order.remove(removed);
     overdue -= removed.overdue ? 1 : 0;
@@ -306,29 +310,28 @@ final class ForwardQueue {
     int length = Payload.encodedLength(pending.transaction);
     if (!pending.queued && (length <= budget || budget == BUDGET_BYTES) && mayForward(pending)) {
       pending.queued = true;
-      waiting.add(pending);
+      batch.add(pending);
       budget -= length;
-      isWaiting = true;
+      hasBatch = true;
     }
   }
 
-  boolean isWaiting() {
-    return isWaiting;
+  boolean hasBatch() {
+    return hasBatch;
   }
 
   /**
-   * What is on its way from here on: all that waits, but for what was decided or put into a block
-   * meanwhile.
+   * Returns the batch, without the transactions that have got into a block, and marks it as sent.
    *
-   * @param inVain told what a proposer has had before
+   * @param resent receives each transaction that a leader has had before
    */
-  List<Transaction> take(Consumer<Pending> inVain) {
+  List<Transaction> take(Consumer<Pending> resent) {
     int enough = overdueForwards();
-    List<Transaction> taken = new ArrayList<>(waiting.size());
-    for (Pending each : waiting) {
+    List<Transaction> taken = new ArrayList<>(batch.size());
+    for (Pending each : batch) {
       if (!each.removed && each.inBlocks == 0 && mayForward(each)) {
-        if (each.givenFor > 0) {
-          inVain.accept(each);
+        if (each.view() > 0) {
+          resent.accept(each);
         }
         if (each.forwards == 0) {
           countShared(each, 1);
@@ -339,10 +342,8 @@ final class ForwardQueue {
           overdue++;
           newlyOverdue = true;
         }
-        each.givenToKeeper = toKeeper;
-        each.givenFor = view.value();
-        each.forwarded = true;
-        lastForwarded = Math.max(lastForwarded, each.givenFor);
+        each.send(view, toKeeper);
+        lastForwarded = Math.max(lastForwarded, view.value());
         order.remove(each);
         order.addLast(each);
         taken.add(each.transaction);

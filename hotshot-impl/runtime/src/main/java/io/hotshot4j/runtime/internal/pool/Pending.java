@@ -1,38 +1,44 @@
 package io.hotshot4j.runtime.internal.pool;
 
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction in the pool. */
+/** A transaction in the pool, and its progress towards a block. Guarded by the pool. */
 final class Pending {
+  /** Who is expected to put the transaction into a block. */
+  enum State {
+    /** Nobody. Entered by {@link #release}. */
+    WAITING,
+    /** This node, whose application was offered it. Entered by {@link #propose}. */
+    PROPOSED,
+    /** A leader that stores payloads. Entered by {@link #send}. */
+    SENT,
+    /** A leader that lacks payloads, and may have to leave it out. Entered by {@link #send}. */
+    SENT_TO_BLIND
+  }
+
   final Transaction transaction;
 
-  /** Whose share of the pool it fills. */
+  /** The quota that it is charged to. */
   Quota quota;
 
-  /** Whose it is, among this node's clients or among non-members; 0 for nobody in particular. */
+  /** The client or non-member that submitted it; 0 for none in particular. */
   long sender;
 
-  /** For which view it was last put into an own block or forwarded to the proposer; 0 for none. */
-  long givenFor;
+  private State state = State.WAITING;
 
-  /** Whether it was forwarded then; what is in a block of its own a node knows. */
-  boolean forwarded;
+  /** The view of the last {@link #propose} or {@link #send}; 0 only while it is waiting. */
+  private long view;
 
-  /** The last view whose leader was sent a copy of it; 0 for none. */
+  /** The last view whose leader was sent a copy; 0 for none. */
   long copiedUpTo;
 
-  /** Whether it waits for the next forward. */
-  boolean queued;
-
-  /** The last view that it was forwarded for and whose block is known to lack it. */
-  long missed;
-
-  /** How many such views there were. */
+  /** How many leaders that could have included it have made a block without it. */
   byte misses;
 
-  /** Whether it was last forwarded to a member that stores payloads. */
-  boolean givenToKeeper;
+  /** Whether it is in the next batch of {@link ForwardQueue}. */
+  boolean queued;
 
   /** How often it was forwarded by this node or to it. If never, no other leader has it. */
   int forwards;
@@ -43,7 +49,7 @@ final class Pending {
   /** In how many of this node's turns it has been overdue. */
   byte overdueTurns;
 
-  /** Neighbours in the order of forwarding: see {@link Order}. */
+  /** Its neighbours in the {@link Order} of forwarding. */
   @Nullable Pending before;
 
   @Nullable Pending after;
@@ -51,7 +57,7 @@ final class Pending {
   /** Whether it has left the pool. */
   boolean removed;
 
-  /** In how many undecided blocks it is. */
+  /** The number of undecided blocks that contain it. */
   int inBlocks;
 
   /** Whether an empty block was made although it was offered, and it has been in none since. */
@@ -64,5 +70,39 @@ final class Pending {
 
   int length() {
     return transaction.bytes().length();
+  }
+
+  State state() {
+    return state;
+  }
+
+  long view() {
+    return view;
+  }
+
+  /** This node offers it to its application for the block of a view. */
+  void propose(View own) {
+    state = State.PROPOSED;
+    view = own.value();
+  }
+
+  /** This node forwards it to the leader of a view. */
+  void send(View next, boolean leaderStoresPayloads) {
+    state = leaderStoresPayloads ? State.SENT : State.SENT_TO_BLIND;
+    view = next.value();
+  }
+
+  /** The block of its view lacks it. */
+  void release() {
+    state = State.WAITING;
+  }
+
+  /** An epoch begins, and reuses the views above its root for other blocks and other leaders. */
+  void releaseAbove(long root) {
+    copiedUpTo = 0;
+    if (view > root) {
+      release();
+      view = 0;
+    }
   }
 }

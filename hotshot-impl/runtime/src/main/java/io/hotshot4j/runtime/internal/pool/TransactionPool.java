@@ -481,7 +481,7 @@ public final class TransactionPool {
 
   /** Whether there is something to forward. */
   public boolean hasForwards() {
-    return forwards.isWaiting();
+    return forwards.hasBatch();
   }
 
   /** What is to be forwarded now; empty if nothing is. */

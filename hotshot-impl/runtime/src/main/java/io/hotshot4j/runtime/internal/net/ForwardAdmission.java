@@ -14,21 +14,21 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * How many transactions of others this node looks at while a view lasts. That is work for the
- * thread that votes, and sending them costs next to nothing: without a bound a flood would make
- * views longer and longer. What is left out is not lost, since its owner forwards it again. Members
- * have the same each, all others together have as much as one.
+ * Limits the forwarded transactions that this node processes in a view. They cost the voting thread
+ * much and their sender little, so without a limit a flood would lengthen the views. A dropped
+ * transaction is forwarded again by its owner. Each member has an equal share, and all other peers
+ * have one share together.
  *
  * <p>That common share is divided equally among the accounts that have forwarded lately, with one
  * portion to spare for the next. An account that stays within its portion is admitted whatever the
  * others have overdrawn. A larger forward overdraws the portion, and is admitted unless the common
  * share is overdrawn by more than one account. Any thread.
  */
-public final class Handovers {
-  /** The most that a node forwards in a view, if all of it is short transactions, takes less. */
+public final class ForwardAdmission {
+  /** More than an honest node forwards in a view, even if all its transactions are short. */
   static final long WORK_OF_A_VIEW = 2 << 20;
 
-  /** To hash and keep a transaction takes as long as to hash so many bytes of a long one. */
+  /** The fixed cost of a transaction, as the number of bytes that take as long to hash. */
   private static final int WORK_OF_A_TRANSACTION = 256;
 
   /** A view may last long; peers forward again every second. */
@@ -59,7 +59,7 @@ public final class Handovers {
   private long begun;
   private long turn;
 
-  /** What one peer may still hand over in a turn: a view, or a part of a long one. */
+  /** What one peer may still forward in a turn, which is a view or a part of a long one. */
   private static final class Share {
     private long left = WORK_OF_A_VIEW;
     private long turn;
@@ -71,8 +71,8 @@ public final class Handovers {
     }
   }
 
-  /** For a node whose view is known. */
-  public Handovers(Strangers strangers, Supplier<View> currentView, LongSupplier nanoTime) {
+  /** Creates the limit for one node. */
+  public ForwardAdmission(Strangers strangers, Supplier<View> currentView, LongSupplier nanoTime) {
     this.strangers = strangers;
     this.currentView = currentView;
     this.nanoTime = nanoTime;
@@ -80,7 +80,7 @@ public final class Handovers {
   }
 
   /**
-   * Whether there is time for what a peer hands over, of which nothing is read but its length.
+   * Returns whether a peer's forward is within its share. Reads only the number of transactions.
    *
    * @param transactions an encoded payload
    */

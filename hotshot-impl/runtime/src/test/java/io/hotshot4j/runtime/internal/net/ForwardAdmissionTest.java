@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Time and views pass when the test says so. */
-class HandoversTest {
+class ForwardAdmissionTest {
   /** The most work for a node that fits into the fewest bytes. */
   private static final Bytes SHORTEST = of(TransactionPool.MAX_FORWARDED, 0);
 
@@ -28,8 +28,8 @@ class HandoversTest {
   private final List<PeerId> strangers = peers(10, 110);
   private View view = new View(1);
   private long now;
-  private final Handovers handovers =
-      new Handovers(new Strangers(members, () -> now), () -> view, () -> now);
+  private final ForwardAdmission handovers =
+      new ForwardAdmission(new Strangers(members, () -> now), () -> view, () -> now);
 
   private static List<PeerId> peers(int from, int until) {
     return IntStream.range(from, until)
@@ -111,7 +111,7 @@ class HandoversTest {
       }
       assertTrue(handovers.admit(strangers.get(0), honest) || i <= 10, "in view " + i);
     }
-    assertTrue(work <= 55 * Handovers.WORK_OF_A_VIEW, work + " in 50 views");
+    assertTrue(work <= 55 * ForwardAdmission.WORK_OF_A_VIEW, work + " in 50 views");
   }
 
   @Test
