@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.inbox;
 
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
 
 /**
@@ -10,4 +11,9 @@ import io.hotshot4j.transport.PeerId;
  * @param bytes the frame
  * @param queue where it is accounted for
  */
-public record Frame(PeerId from, Bytes bytes, PeerQueue queue) {}
+public record Frame(PeerId from, Bytes bytes, PeerQueue queue) {
+  /** Returns whether the frame claims to hold a range of decided blocks. */
+  public boolean isRange() {
+    return WireCodec.isRangeResponse(bytes);
+  }
+}

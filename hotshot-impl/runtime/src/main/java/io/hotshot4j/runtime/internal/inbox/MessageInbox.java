@@ -12,9 +12,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frames of peers in the order they came, peers in turn: whoever floods fills its own queue and
- * delays the others by one frame each. Members have a queue each; all other peers share one, in
- * which the same holds for their accounts.
+ * Queues received frames and hands them out round-robin by peer, so a peer that floods fills only
+ * its own queue and delays the others by one frame each. Each member has a queue. All other peers
+ * share one, in which the same holds for their accounts.
  */
 public final class MessageInbox {
   // All guarded by this.

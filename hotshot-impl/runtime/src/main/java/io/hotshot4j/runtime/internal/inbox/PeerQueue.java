@@ -12,8 +12,15 @@ import org.jspecify.annotations.Nullable;
  * The frames of one member, or of all non-members together. Accounts take turns, and when the queue
  * is full, the account that holds the most loses its latest frames. Guarded by its {@link
  * MessageInbox}.
+ *
+ * <p>Ranges of decided blocks overtake and displace the other frames of their own account. A node
+ * that is behind has no use for those, and the network can produce more blocks while a range waits
+ * behind them than the range contains.
  */
 public final class PeerQueue {
+  /** One place in this many is reserved for ranges: frames already taken cannot be displaced. */
+  private static final int RANGE_RESERVE = 32;
+
   private final Map<PeerId, Line> lines = new HashMap<>();
 
   /** The lines that have frames, in the order of their turns. */
@@ -31,11 +38,20 @@ public final class PeerQueue {
   /** The waiting frames of one account. */
   private static final class Line {
     final PeerId account;
-    final ArrayDeque<Frame> frames = new ArrayDeque<>();
+    final ArrayDeque<Frame> ranges = new ArrayDeque<>(0);
+    final ArrayDeque<Frame> others = new ArrayDeque<>();
     long bytes;
 
     Line(PeerId account) {
       this.account = account;
+    }
+
+    int size() {
+      return ranges.size() + others.size();
+    }
+
+    ArrayDeque<Frame> next() {
+      return ranges.isEmpty() ? others : ranges;
     }
   }
 
@@ -54,45 +70,47 @@ public final class PeerQueue {
     if (line == null) {
       line = new Line(account);
     }
-    while (messages >= limits.messages() || bytes + length > limits.bytes()) {
-      if (!evictFor(line, length)) {
+    int most = limits.messages() - (frame.isRange() ? 0 : limits.messages() / RANGE_RESERVE);
+    while (messages >= most || bytes + length > limits.bytes()) {
+      Line victim = largerThan(line, length, messages >= most);
+      if (victim == null && (!frame.isRange() || line.others.isEmpty())) {
         return false;
       }
+      dropLatest(victim == null ? line : victim);
     }
-    if (line.frames.isEmpty()) {
+    if (line.size() == 0) {
       lines.put(account, line);
       ring.add(line);
     }
     messages++;
     bytes += length;
     line.bytes += length;
-    line.frames.add(frame);
+    (frame.isRange() ? line.ranges : line.others).add(frame);
     return true;
   }
 
-  /** Drops a frame of the account with the most of what is short, if it has more than this one. */
-  private boolean evictFor(Line line, int length) {
-    boolean byCount = messages >= limits.messages();
-    long most = byCount ? line.frames.size() + 1 : line.bytes + length;
+  /** Returns the line with the most frames or bytes, if it has more than this one would have. */
+  private @Nullable Line largerThan(Line line, int length, boolean byCount) {
+    long most = byCount ? line.size() + 1 : line.bytes + length;
     Line largest = null;
     for (Line each : ring) {
-      long held = byCount ? each.frames.size() : each.bytes;
+      long held = byCount ? each.size() : each.bytes;
       if (held > most) {
         most = held;
         largest = each;
       }
     }
-    if (largest == null) {
-      return false;
-    }
-    Frame dropped = largest.frames.removeLast();
-    largest.bytes -= dropped.bytes().length();
+    return largest;
+  }
+
+  private void dropLatest(Line line) {
+    Frame dropped = (line.others.isEmpty() ? line.ranges : line.others).removeLast();
+    line.bytes -= dropped.bytes().length();
     release(dropped);
-    if (largest.frames.isEmpty()) {
-      ring.remove(largest);
-      lines.remove(largest.account);
+    if (line.size() == 0) {
+      ring.remove(line);
+      lines.remove(line.account);
     }
-    return true;
   }
 
   @Nullable Frame poll() {
@@ -100,9 +118,9 @@ public final class PeerQueue {
     if (line == null) {
       return null;
     }
-    Frame frame = line.frames.remove();
+    Frame frame = line.next().remove();
     line.bytes -= frame.bytes().length();
-    if (!line.frames.isEmpty()) {
+    if (line.size() > 0) {
       ring.add(line);
     } else if (!Objects.equals(line.account, owner)) {
       lines.remove(line.account);
@@ -111,7 +129,7 @@ public final class PeerQueue {
   }
 
   Bytes first() {
-    return ring.element().frames.element().bytes();
+    return ring.element().next().element().bytes();
   }
 
   boolean isEmpty() {
@@ -123,7 +141,7 @@ public final class PeerQueue {
     bytes -= frame.bytes().length();
   }
 
-  /** Whether it is in the ring of queues to be served, after having set that. */
+  /** Sets whether this queue is in the inbox's ring, and returns the previous value. */
   boolean setListed(boolean now) {
     boolean before = listed;
     listed = now;

@@ -25,6 +25,10 @@ public final class LaneArrivals implements Arrivals {
 
   private final List<VerifyLane> lanes = new ArrayList<>();
   private final ConcurrentLinkedQueue<Done> done = new ConcurrentLinkedQueue<>();
+
+  /** Verified ranges that this node has requested. They go first, as they do in the inbox. */
+  private final ConcurrentLinkedQueue<Done> ranges = new ConcurrentLinkedQueue<>();
+
   private final Runnable wake;
 
   /** Starts a lane for each inbox. */
@@ -72,7 +76,8 @@ public final class LaneArrivals implements Arrivals {
           .read(frame)
           .ifPresentOrElse(
               arrival -> {
-                done.add(new Done(this, frame, arrival));
+                (frame.isRange() && !arrival.isTask() ? ranges : done)
+                    .add(new Done(this, frame, arrival));
                 wake.run();
               },
               () -> inbox.release(frame));
@@ -92,7 +97,7 @@ public final class LaneArrivals implements Arrivals {
 
   @Override
   public boolean deliverNext(Consumer<Arrival> replica) {
-    Done next = done.poll();
+    Done next = ranges.isEmpty() ? done.poll() : ranges.poll();
     if (next == null) {
       return false;
     }
@@ -103,7 +108,7 @@ public final class LaneArrivals implements Arrivals {
 
   @Override
   public boolean isEmpty() {
-    return done.isEmpty();
+    return done.isEmpty() && ranges.isEmpty();
   }
 
   /** Ends the lanes. */

@@ -16,6 +16,9 @@ class MessageInboxTest {
   private static final PeerId FLOODER = PeerId.of(new byte[] {3});
   private static final PeerId OBSERVER = PeerId.of(new byte[] {4});
 
+  /** The version and kind with which a range's frame begins. */
+  private static final String RANGE = "\1\t";
+
   private final MessageInbox inbox = new MessageInbox(List.of(ALICE, BOB), new InboxLimits(4, 100));
 
   @Test
@@ -83,6 +86,40 @@ class MessageInboxTest {
       assertEquals(i < 4, shared.offer(PeerId.of(new byte[] {0, (byte) i}), Bytes.EMPTY));
     }
     assertTrue(shared.offer(OBSERVER, Bytes.EMPTY));
+  }
+
+  @Test
+  void rangesOvertakeAndDisplaceOnlyTheirOwnPeersFrames() {
+    inbox.offer(BOB, Bytes.ofUtf8("b0"));
+    for (int i = 0; i < 4; i++) {
+      inbox.offer(ALICE, Bytes.ofUtf8("a" + i));
+    }
+    assertTrue(inbox.offer(ALICE, range("first")));
+    assertTrue(inbox.offer(ALICE, range("second")));
+    assertEquals(List.of("b0", RANGE + "first", RANGE + "second", "a0", "a1"), drain());
+  }
+
+  @Test
+  void rangesAreBoundedToo() {
+    assertTrue(inbox.offer(ALICE, Bytes.wrap(new byte[90])));
+    assertTrue(inbox.offer(ALICE, range("x".repeat(60))));
+    assertFalse(inbox.offer(ALICE, range("y".repeat(60))));
+    for (int i = 1; i < 5; i++) {
+      assertEquals(i < 4, inbox.offer(ALICE, range("")));
+    }
+  }
+
+  @Test
+  void aRangeHasRoomWhileTheOtherFramesAreBeingVerified() {
+    MessageInbox large = new MessageInbox(List.of(ALICE), InboxLimits.of(1, 100));
+    while (large.offer(ALICE, Bytes.EMPTY)) {
+      large.poll();
+    }
+    assertTrue(large.offer(ALICE, range("")));
+  }
+
+  private static Bytes range(String content) {
+    return Bytes.ofUtf8(RANGE + content);
   }
 
   private List<String> drain() {

@@ -26,6 +26,7 @@ public final class SimScheduling implements Scheduling {
   private boolean inTurn;
   private boolean dead;
   private long nonces;
+  private long replicaPauseNanos;
 
   /**
    * For one incarnation.
@@ -107,6 +108,11 @@ public final class SimScheduling implements Scheduling {
     return fiber == null ? inTurn : own.contains(fiber);
   }
 
+  /** Makes the replica's loop wait this long before each turn, as on a host that is too slow. */
+  public void slowDownReplica(long pauseNanos) {
+    replicaPauseNanos = pauseNanos;
+  }
+
   /** The process is gone: nothing of it runs any more. */
   public void kill() {
     dead = true;
@@ -169,7 +175,8 @@ public final class SimScheduling implements Scheduling {
     }
 
     private long delay() {
-      return punctual ? 0 : SimScheduling.this.delay();
+      long pause = name.equals("replica") ? replicaPauseNanos : 0;
+      return punctual ? 0 : pause + SimScheduling.this.delay();
     }
 
     private void schedule(long nanos) {
