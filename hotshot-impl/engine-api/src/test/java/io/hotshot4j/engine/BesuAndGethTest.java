@@ -10,7 +10,6 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.engine.internal.relay.RawTransactions;
-import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.io.IOException;
@@ -55,7 +54,7 @@ class BesuAndGethTest {
 
     assertEquals(raw, RawTransactions.encode(json(listed + "\"0x04c3010203\"}")));
     Json other = json(listed + "\"0x04c3010204\"}");
-    assertThrows(RpcException.class, () -> RawTransactions.encode(other));
+    assertThrows(JsonException.class, () -> RawTransactions.encode(other));
   }
 
   @ParameterizedTest
