@@ -6,6 +6,7 @@ module io.hotshot4j.node {
   requires transitive io.hotshot4j.storage;
   requires io.hotshot4j.light;
   requires io.hotshot4j.support;
+  requires java.sql;
   requires org.bouncycastle.provider;
   requires org.slf4j;
 

@@ -30,6 +30,9 @@ module io.hotshot4j.support {
       io.hotshot4j.node,
       io.hotshot4j.settlement,
       io.hotshot4j.storage;
+  exports io.hotshot4j.support.internal.lifecycle to
+      io.hotshot4j.node,
+      io.hotshot4j.state;
   exports io.hotshot4j.support.internal.text to
       io.hotshot4j.crypto,
       io.hotshot4j.engine,

@@ -1,6 +1,7 @@
 package io.hotshot4j.api;
 
 import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.PeerId;
 import java.util.Optional;
@@ -26,4 +27,28 @@ public interface LocalNode {
 
   /** Passes on the network's timing, which applies unless the node has changed its own. */
   void suggestTiming(Timing timing);
+
+  /** Returns the timing that was last {@linkplain #suggestTiming suggested} in this home. */
+  default Optional<Timing> storedTiming() {
+    return Optional.empty();
+  }
+
+  /** Returns the data to announce to a server that assembles a genesis, or empty bytes. */
+  default Bytes memberData() {
+    return Bytes.EMPTY;
+  }
+
+  /**
+   * Reports that another process has this node's key. The node closes its engine and transport, and
+   * creates a new transport. Does not block, and may be called at any time from any thread.
+   */
+  default void displace(String reason) {}
+
+  /** Returns whether the previous transport has {@linkplain #displace displaced} this node. */
+  default boolean wasDisplaced() {
+    return false;
+  }
+
+  /** Stops the node for good. Does not block, and may be called at any time from any thread. */
+  default void fail(Throwable cause) {}
 }

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.common.file;
 
+import io.hotshot4j.support.internal.file.Mounts;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.common.file;
 
 import com.google.common.base.Throwables;
+import io.hotshot4j.support.internal.file.Mounts;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -37,19 +38,7 @@ public final class FileFaults {
 
   /** Returns a dangling link or a file that is in the way of a path, if there is one. */
   public static Optional<String> obstacle(Path path) {
-    for (Path part = path; part != null; part = part.getParent()) {
-      if (Files.isSymbolicLink(part) && !Files.exists(part)) {
-        return Optional.of(
-            "%s is a link to %s, which cannot be reached: mount its disk or correct the link"
-                .formatted(part, target(part)));
-      }
-      if (Files.exists(part)) {
-        return part.equals(path) || Files.isDirectory(part)
-            ? Optional.empty()
-            : Optional.of(part + " is a file, not a directory");
-      }
-    }
-    return Optional.empty();
+    return Mounts.obstacle(path);
   }
 
   private static String describe(FileSystemException fault) {
@@ -90,14 +79,6 @@ public final class FileFaults {
               PosixFilePermissions.toString(found.permissions()));
     } catch (IOException | UnsupportedOperationException e) {
       return denied + ": " + path;
-    }
-  }
-
-  private static String target(Path link) {
-    try {
-      return Files.readSymbolicLink(link).toString();
-    } catch (IOException e) {
-      return "a path";
     }
   }
 }

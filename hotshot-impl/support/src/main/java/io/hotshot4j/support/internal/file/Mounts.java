@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.common.file;
+package io.hotshot4j.support.internal.file;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +7,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Recognizes a path on a disk that is not mounted. Both tables have the format of {@code fstab}.
@@ -14,11 +15,13 @@ import java.util.List;
  * @param configured the table of file systems that should be mounted
  * @param mounted the table of those that are
  */
-record Mounts(Path configured, Path mounted) {
-  static final Mounts SYSTEM = new Mounts(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
+public record Mounts(Path configured, Path mounted) {
+  /** The tables of this machine. */
+  public static final Mounts SYSTEM =
+      new Mounts(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
 
   /** Does nothing on a system without these tables. */
-  void requireMounted(Path directory) throws IOException {
+  public void requireMounted(Path directory) throws IOException {
     List<Path> present = mountPoints(mounted);
     if (present.isEmpty()) {
       return;
@@ -32,6 +35,31 @@ record Mounts(Path configured, Path mounted) {
         throw new IOException(
             "%s is not mounted: mount it, or remove it from %s".formatted(listed, configured));
       }
+    }
+  }
+
+  /** Returns a dangling link or a file that is in the way of a path, if there is one. */
+  public static Optional<String> obstacle(Path path) {
+    for (Path part = path; part != null; part = part.getParent()) {
+      if (Files.isSymbolicLink(part) && !Files.exists(part)) {
+        return Optional.of(
+            "%s is a link to %s, which cannot be reached: mount its disk or correct the link"
+                .formatted(part, target(part)));
+      }
+      if (Files.exists(part)) {
+        return part.equals(path) || Files.isDirectory(part)
+            ? Optional.empty()
+            : Optional.of(part + " is a file, not a directory");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String target(Path link) {
+    try {
+      return Files.readSymbolicLink(link).toString();
+    } catch (IOException e) {
+      return "a path";
     }
   }
 

@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.common.file;
+package io.hotshot4j.support.internal.file;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

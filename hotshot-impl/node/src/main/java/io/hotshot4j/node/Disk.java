@@ -1,0 +1,45 @@
+package io.hotshot4j.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Measures the disk of a home. A node leaves the network when free space falls below the reserve,
+ * because a clean stop needs some space and failed writes lose data.
+ */
+public interface Disk {
+  /** Returns the bytes that this process can still write. */
+  long usableBytes() throws IOException;
+
+  /** Returns the size of the disk. */
+  long totalBytes() throws IOException;
+
+  /** Returns the reserve: by default 5 % of the disk, but from 16 MiB to 1 GiB. */
+  default long reserveBytes() throws IOException {
+    return Math.max(16L << 20, Math.min(1L << 30, totalBytes() / 20));
+  }
+
+  /**
+   * Returns whether less than 3 times the reserve is free. The node warns this early because
+   * members with equal disks fill them at the same time.
+   */
+  default boolean isLow() throws IOException {
+    return usableBytes() < 3 * reserveBytes();
+  }
+
+  /** Returns the file system that holds a directory. */
+  static Disk of(Path directory) {
+    return new Disk() {
+      @Override
+      public long usableBytes() throws IOException {
+        return Files.getFileStore(directory).getUsableSpace();
+      }
+
+      @Override
+      public long totalBytes() throws IOException {
+        return Files.getFileStore(directory).getTotalSpace();
+      }
+    };
+  }
+}

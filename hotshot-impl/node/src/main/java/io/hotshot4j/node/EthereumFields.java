@@ -1,0 +1,63 @@
+package io.hotshot4j.node;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.storage.GenesisFile.Extension;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.MemberAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Adds the field {@code ethereum} to the members in a genesis file. It holds the address with which
+ * a member signs for contracts, and its proof. These fields are an alternative to listing all
+ * addresses in {@code application}. A node reads every genesis file with this extension.
+ */
+public class EthereumFields implements Extension {
+  /** Creates the extension. */
+  public EthereumFields() {}
+
+  @Override
+  public Set<String> memberFields() {
+    return Set.of("ethereum");
+  }
+
+  @Override
+  public Bytes application(Genesis plain, List<Map<String, String>> members) {
+    Bytes given = plain.application();
+    Bytes addresses = addresses(members, plain.committee());
+    if (!given.isEmpty() && !addresses.isEmpty() && !given.equals(addresses)) {
+      throw new IllegalArgumentException(
+          "'application' conflicts with the members' 'ethereum' fields; remove one");
+    }
+    return addresses.isEmpty() ? given : addresses;
+  }
+
+  private static Bytes addresses(List<Map<String, String>> members, Committee committee) {
+    List<Optional<MemberAddress>> addresses = new ArrayList<>();
+    for (Map<String, String> member : members) {
+      String text = member.getOrDefault("ethereum", "");
+      try {
+        addresses.add(
+            text.isEmpty()
+                ? Optional.empty()
+                : Optional.of(MemberAddress.decode(Bytes.ofHex(text))));
+      } catch (DecodeException | IllegalArgumentException e) {
+        throw new IllegalArgumentException(
+            "member %s, 'ethereum' is '%s', not a value printed by keygen --member: %s"
+                .formatted(addresses.size(), text, e.getMessage()),
+            e);
+      }
+    }
+    try {
+      return EthereumCommittee.genesisOf(committee, addresses);
+    } catch (DecodeException e) {
+      throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
+    }
+  }
+}

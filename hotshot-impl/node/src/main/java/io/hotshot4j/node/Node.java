@@ -1,0 +1,426 @@
+package io.hotshot4j.node;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.transport.Transport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs an application's engine in a {@linkplain NodeHome home}. The node leaves the network while
+ * its {@linkplain Disk disk} is full or another process has its key, and then returns with a new
+ * transport, application and engine. Thread-safe.
+ */
+public final class Node implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
+  private final Run.Plan plan;
+  private final Resources open;
+  private final Events events = new Events();
+  private final Optional<DiskWatch> disk;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+  /** Held while the node leaves the network or returns to it. */
+  private final Object transition = new Object();
+
+  /** A run that is closed while its engine starts keeps the storage until that start is over. */
+  private final Object storageUse = new Object();
+
+  private volatile Optional<Genesis> genesis;
+  private volatile @Nullable HotShotNode engine;
+
+  /** Why no engine runs; empty if one does. */
+  private volatile Optional<String> absence = Optional.of("the node is starting");
+
+  // Guarded by this.
+  private @Nullable Run run;
+  private boolean closed;
+
+  private Node(Run.Plan plan, Optional<Genesis> genesis, Optional<Disk> space, Resources open) {
+    this.plan = plan;
+    this.genesis = genesis;
+    this.open = open;
+    this.disk =
+        plan.home()
+            .flatMap(home -> space.map(it -> open.add(new DiskWatch(home.path(), it, events))));
+  }
+
+  /** Returns a builder for a node that locks this home, unless the caller has locked it already. */
+  public static Builder builder(NodeHome home) {
+    return builder().home(home);
+  }
+
+  /** Returns a builder for a node without a home, which needs a key and a storage. */
+  public static Builder builder() {
+    return new Builder();
+  }
+
+  /**
+   * Returns the latest engine. It is closed when the node leaves the network, so do not keep it.
+   *
+   * @throws IllegalStateException if a start in the background has not started an engine yet
+   */
+  public HotShotNode engine() {
+    HotShotNode latest = engine;
+    if (latest == null) {
+      throw new IllegalStateException("the engine has not started yet");
+    }
+    return latest;
+  }
+
+  /** Returns the engine's readiness, or the reason why no engine runs. */
+  public NodeReadiness readiness() {
+    return absence
+        .map(why -> NodeReadiness.of(NodeReadiness.Reason.NOT_RUNNING, why))
+        .orElseGet(() -> engine().readiness());
+  }
+
+  /**
+   * Returns a stage that completes when the node or its engine is closed, and fails if the node
+   * fails. Leaving the network for a while does neither. A failed node must still be closed.
+   */
+  public CompletionStage<Void> ended() {
+    return ended.minimalCompletionStage();
+  }
+
+  /** Stops the node, and releases the home if the node has locked it. Idempotent. */
+  @Override
+  public void close() {
+    synchronized (this) {
+      closed = true;
+    }
+    closeRun("the node is closed");
+    open.close();
+    ended.complete(null);
+  }
+
+  private synchronized Optional<Run> newRun(boolean wasDisplaced) {
+    run = closed || ended.isDone() ? null : new Run(plan, genesis, wasDisplaced, events);
+    return Optional.ofNullable(run);
+  }
+
+  private void closeRun(String why) {
+    Run last;
+    synchronized (this) {
+      last = run;
+      run = null;
+      absence = Optional.of(why);
+    }
+    if (last != null) {
+      last.close();
+    }
+  }
+
+  private void start(Run next) {
+    Transport transport = next.connect();
+    synchronized (storageUse) {
+      if (!next.isClosed()) {
+        next.start(transport, engine != null);
+      }
+    }
+  }
+
+  private void startInBackground(Run next) {
+    CompletableFuture.runAsync(() -> start(next), task -> new Thread(task, "hotshot-start").start())
+        .whenComplete((nothing, failure) -> Optional.ofNullable(failure).ifPresent(next::fail));
+  }
+
+  /** Reacts to the runs and to the disk watch. */
+  private final class Events implements Run.Outcome, DiskWatch.Watched {
+    @Override
+    public void started(Run started, HotShotNode running) {
+      synchronized (Node.this) {
+        genesis = Optional.of(started.genesis());
+        engine = running;
+        absence = started.equals(run) && !ended.isDone() ? Optional.empty() : absence;
+      }
+    }
+
+    @Override
+    public void stopped(Optional<Throwable> failure) {
+      failure.ifPresentOrElse(this::endWith, () -> ended.complete(null));
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+      if (endWith(cause)) {
+        // Not on the caller's thread, which closing may wait for.
+        new Thread(() -> closeRun("the node has failed: " + cause), "hotshot-leave").start();
+      }
+    }
+
+    private boolean endWith(Throwable cause) {
+      return disk.filter(watch -> watch.isToBlameFor(cause)).isEmpty()
+          && ended.completeExceptionally(cause);
+    }
+
+    /** Two processes with one key would sign conflicting votes, so this one waits for its turn. */
+    @Override
+    public void displaced(Run displaced, String reason) {
+      Runnable giveWay =
+          () -> {
+            synchronized (transition) {
+              if (!displaced.isClosed()) {
+                LOG.warn(
+                    "leaving the network until the CDN server admits this process: {}", reason);
+                leave(reason);
+                comeBack(true);
+              }
+            }
+          };
+      // Not on the transport's thread, which closing waits for.
+      new Thread(giveWay, "hotshot-leave").start();
+    }
+
+    @Override
+    public void leave(String why) {
+      synchronized (transition) {
+        plan.extensions().forEach(extension -> extension.onLeave(why));
+        closeRun(why);
+      }
+    }
+
+    @Override
+    public void comeBack() {
+      comeBack(false);
+    }
+
+    private void comeBack(boolean wasDisplaced) {
+      synchronized (transition) {
+        synchronized (storageUse) {
+          plan.extensions().forEach(NodeExtension::onReturn);
+        }
+        newRun(wasDisplaced).ifPresent(Node.this::startInBackground);
+      }
+    }
+
+    @Override
+    public void reclaim() throws IOException {
+      synchronized (storageUse) {
+        for (NodeExtension extension : plan.extensions()) {
+          extension.reclaim();
+        }
+      }
+    }
+  }
+
+  /** Configures and starts one node. Not thread-safe. */
+  public static final class Builder {
+    private final List<NodeExtension> extensions = new ArrayList<>();
+    private Optional<NodeHome> home = Optional.empty();
+    private Optional<Genesis> genesis = Optional.empty();
+    private Optional<KeyPair> key = Optional.empty();
+    private Optional<CryptoSuite> crypto = Optional.empty();
+    private Optional<Supplier<? extends ConsensusStorage>> storage = Optional.empty();
+    private Optional<Disk> disk = Optional.empty();
+    private @Nullable Function<? super NodeRun, ? extends Transport> transport;
+    private @Nullable Function<? super NodeRun, ? extends Application> application;
+    private NodeOptions options = NodeOptions.defaults();
+    private Consumer<NodeBuilder> engine = any -> {};
+    private boolean started;
+
+    private Builder() {}
+
+    /** Sets the home, as {@link Node#builder(NodeHome)} does. */
+    public Builder home(NodeHome own) {
+      home = Optional.of(own);
+      return this;
+    }
+
+    /** Sets the network from a genesis file, which may have {@link EthereumFields}. */
+    public Builder genesis(Path file) {
+      return genesis(NodeHome.readGenesis(file));
+    }
+
+    /** Sets the network. If the home has stored a genesis, this is optional and must be equal. */
+    public Builder genesis(Genesis network) {
+      genesis = Optional.of(network);
+      return this;
+    }
+
+    /** Sets the node's Ed25519 key, in place of the home's. */
+    public Builder key(KeyPair own) {
+      key = Optional.of(own);
+      return this;
+    }
+
+    /** Sets the suite with this node's key, for example one in an HSM, in place of the home's. */
+    public Builder crypto(CryptoSuite suite) {
+      crypto = Optional.of(suite);
+      return this;
+    }
+
+    /** Sets how each run opens its storage, in place of the home's. This ends the disk watch. */
+    public Builder storage(Supplier<? extends ConsensusStorage> factory) {
+      storage = Optional.of(factory);
+      return this;
+    }
+
+    /** Sets how free space is measured, in place of the home's file system. */
+    public Builder disk(Disk space) {
+      disk = Optional.of(space);
+      return this;
+    }
+
+    /**
+     * Sets how each run creates its transport, which the node starts and closes. The factory may
+     * wait for the network; it is interrupted if the run ends meanwhile.
+     */
+    public Builder transport(Function<? super NodeRun, ? extends Transport> factory) {
+      transport = factory;
+      return this;
+    }
+
+    /** Sets how each run creates its application. {@link NodeRun#own} can close it afterwards. */
+    public Builder application(Function<? super NodeRun, ? extends Application> factory) {
+      application = factory;
+      return this;
+    }
+
+    /**
+     * Changes the engine's options. A {@link StartMode} that declares a first start or a rejoin
+     * applies only to the first run.
+     */
+    public Builder options(UnaryOperator<NodeOptions> change) {
+      options = Objects.requireNonNull(change.apply(options), "options");
+      return this;
+    }
+
+    /** Applies the engine's other settings, such as {@link NodeBuilder#checkpoint}, in each run. */
+    public Builder engine(Consumer<NodeBuilder> settings) {
+      engine = engine.andThen(settings);
+      return this;
+    }
+
+    /** Adds an extension. */
+    public Builder with(NodeExtension extension) {
+      extensions.add(Objects.requireNonNull(extension, "extension"));
+      return this;
+    }
+
+    /**
+     * Starts the node. Returns once the engine runs, which may be before it is {@linkplain
+     * Node#readiness ready}. The same code serves for the first start, a restart, and a start after
+     * the loss of storage.
+     *
+     * @throws IllegalStateException if required parts are missing (the message lists them), or if
+     *     this builder has been started before
+     * @throws io.hotshot4j.api.HotShotException if the node cannot start. Nothing stays open
+     */
+    public Node start() {
+      return start(false);
+    }
+
+    /**
+     * Like {@link #start()}, but returns before it creates the transport, and reports later
+     * failures through {@link Node#ended}. The genesis may be left to {@link NodeRun#useGenesis}.
+     */
+    public Node startInBackground() {
+      return start(true);
+    }
+
+    private Node start(boolean inBackground) {
+      requireParts(inBackground);
+      started = true;
+      Resources open = Run.resources();
+      try {
+        Node node = create(home.map(it -> it.isLocked() ? it : open.add(it.lock())), open);
+        Run first = open.add(node.newRun(false).orElseThrow());
+        if (inBackground) {
+          node.startInBackground(first);
+        } else {
+          node.start(first);
+        }
+        node.disk.ifPresent(DiskWatch::begin);
+        return node;
+      } catch (RuntimeException | Error e) {
+        // Failure policy: the caller gets the failure, and nothing stays open.
+        open.close();
+        throw e;
+      }
+    }
+
+    private void requireParts(boolean mayLearnGenesis) {
+      if (started) {
+        throw new IllegalStateException(
+            "This builder has been started before; each start needs its own builder");
+      }
+      List<String> missing = new ArrayList<>();
+      if (genesis.isEmpty() && !mayLearnGenesis && home.filter(NodeHome::hasGenesis).isEmpty()) {
+        missing.add(
+            "genesis" + home.map(it -> " (none is stored in " + it.path() + ")").orElse(""));
+      }
+      if (home.isEmpty() && crypto.isEmpty() && key.isEmpty()) {
+        missing.add("home or crypto");
+      }
+      if (home.isEmpty() && storage.isEmpty()) {
+        missing.add("home or storage");
+      }
+      if (transport == null) {
+        missing.add("transport");
+      }
+      if (application == null) {
+        missing.add("application");
+      }
+      if (!missing.isEmpty()) {
+        throw new IllegalStateException(
+            "Cannot start the node; required parts are missing: " + String.join(", ", missing));
+      }
+    }
+
+    private Node create(Optional<NodeHome> locked, Resources open) {
+      Optional<Genesis> stored = locked.flatMap(NodeHome::genesis);
+      if (stored.isPresent() && genesis.isPresent() && !stored.equals(genesis)) {
+        throw new NodeException(
+            ("The home %s belongs to the network with genesis %s, not %s. Use the original genesis,"
+                    + " also after a change of members, or a new home for another network")
+                .formatted(locked.get().path(), stored.get().hash(), genesis.get().hash()));
+      }
+      if (options.startMode() == StartMode.FOUNDING
+          && locked.filter(NodeHome::hasRun).isPresent()) {
+        LOG.warn(
+            "--first-start is set, but this node has run before: remove the option"
+                + " (StartMode.FOUNDING) once the node votes, or it may sign conflicting messages"
+                + " after a loss of its disk");
+      }
+      Optional<KeyPair> own = crypto.isPresent() ? key : key.or(() -> locked.map(NodeHome::key));
+      Run.Plan plan =
+          new Run.Plan(
+              locked,
+              own,
+              crypto.orElseGet(() -> Ed25519.suite(own.orElseThrow())),
+              Objects.requireNonNull(transport),
+              storage,
+              Objects.requireNonNull(application),
+              options,
+              engine,
+              List.copyOf(extensions));
+      Optional<Disk> space =
+          disk.or(() -> locked.filter(any -> storage.isEmpty()).map(it -> Disk.of(it.path())));
+      return new Node(plan, stored.or(() -> genesis), space, open);
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.hotshot4j.node;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.transport.Transport;
+import java.io.IOException;
+
+/**
+ * Adds a service to one node, such as changes of members or settlement.
+ *
+ * <p>For each {@linkplain NodeRun run}, the node calls the methods from {@link #wrapStorage} to
+ * {@link #attach} in the order in which they are declared. The calls for two runs never overlap.
+ * The extension that was added first wraps first. An exception stops the node.
+ */
+public interface NodeExtension {
+  /**
+   * Returns the data that this node announces to a CDN server that assembles a genesis, or empty
+   * bytes. It may be called before the genesis is known. The first extension with data counts.
+   */
+  default Bytes memberData(NodeRun run) {
+    return Bytes.EMPTY;
+  }
+
+  /** Returns the storage for the engine. Closing it must close the given one. */
+  default ConsensusStorage wrapStorage(NodeRun run, ConsensusStorage storage) {
+    return storage;
+  }
+
+  /** Returns the transport for the engine. Closing it must close the given one. */
+  default Transport wrapTransport(NodeRun run, Transport transport) {
+    return transport;
+  }
+
+  /** Returns the application for the engine. */
+  default Application wrapApplication(NodeRun run, Application application) {
+    return application;
+  }
+
+  /** Returns the options for the engine. */
+  default NodeOptions options(NodeRun run, NodeOptions options) {
+    return options;
+  }
+
+  /** Receives the engine right after its start. It may have called the application already. */
+  default void attach(NodeRun run, HotShotNode engine) {}
+
+  /** Called before a run is closed because the disk is full or another process has the key. */
+  default void onLeave(String reason) {}
+
+  /**
+   * Frees disk space, after the node has left because its disk is full. The consensus storage is
+   * closed meanwhile. After a failure, the node calls this again about every 10 seconds.
+   */
+  default void reclaim() throws IOException {}
+
+  /** Called after {@link #onLeave}, before the next run begins. */
+  default void onReturn() {}
+}

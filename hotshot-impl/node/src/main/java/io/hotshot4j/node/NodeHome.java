@@ -1,0 +1,306 @@
+package io.hotshot4j.node;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.crypto.KeyFiles;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.support.internal.file.DirectoryLock;
+import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.file.Mounts;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directory of one node: {@code key.pem}, {@code genesis.json}, {@code consensus/}, and the
+ * files of its transport and extensions. It is created on first use. Only a {@linkplain #lock
+ * locked} home needs closing. Methods throw a {@link NodeException} if a file cannot be used.
+ * Thread-safe.
+ */
+public final class NodeHome implements AutoCloseable {
+  /** {@link #isInUse} holds the lock for a moment, so locking is retried for about a second. */
+  private static final int ATTEMPTS = 20;
+
+  /** The last two are a sequencer's. */
+  private static final List<String> PARTS =
+      List.of("key.pem", "genesis.json", "consensus", "query", "accepted.log");
+
+  private static final List<String> NO_CONTENTS = List.of("lost+found", "lock", "lock.jvm");
+
+  private final Path directory;
+  private final Optional<char[]> password;
+  private final @Nullable DirectoryLock lock;
+  private volatile boolean isLocked;
+
+  private NodeHome(Path directory, Optional<char[]> password, @Nullable DirectoryLock lock) {
+    this.directory = directory;
+    this.password = password;
+    this.lock = lock;
+    this.isLocked = lock != null;
+  }
+
+  /** Returns the home in a directory, without accessing it. */
+  public static NodeHome of(Path directory) {
+    return new NodeHome(Objects.requireNonNull(directory, "directory"), Optional.empty(), null);
+  }
+
+  /**
+   * Returns an unlocked copy that encrypts a new key, and decrypts an existing one, with this
+   * password. The array is not copied, so the caller can wipe it once the node has started.
+   */
+  public NodeHome withPassword(char[] secret) {
+    return new NodeHome(directory, Optional.of(secret), null);
+  }
+
+  /**
+   * Creates the directory if necessary, and returns a copy that locks it until it is closed. Fails
+   * if the home is in use, or holds an {@linkplain #unfinishedImport unfinished import}.
+   */
+  public NodeHome lock() {
+    NodeHome locked = lockForImport();
+    Optional<String> unfinished = unfinishedImport();
+    if (unfinished.isPresent()) {
+      locked.close();
+      throw new NodeException(unfinished.get());
+    }
+    return locked;
+  }
+
+  /** Like {@link #lock()}, but accepts an unfinished import. */
+  public NodeHome lockForImport() {
+    return lock(() -> LockSupport.parkNanos(50_000_000));
+  }
+
+  NodeHome lock(Runnable pause) {
+    try {
+      create();
+      for (int attempt = 1; ; attempt++) {
+        Optional<DirectoryLock> held =
+            isStorageInUse() ? Optional.empty() : DirectoryLock.tryLock(directory, "lock");
+        if (held.isPresent()) {
+          return new NodeHome(directory, password, held.get());
+        }
+        if (attempt == ATTEMPTS) {
+          throw new NodeException(
+              "the state directory " + directory + " is in use by another sequencer or node");
+        }
+        pause.run();
+      }
+    } catch (IOException e) {
+      throw unusable(e);
+    }
+  }
+
+  private void create() throws IOException {
+    requireNoObstacle();
+    if (PARTS.stream().map(directory::resolve).noneMatch(Files::exists)) {
+      Mounts.SYSTEM.requireMounted(directory);
+    }
+    if (!Files.isDirectory(directory)) {
+      DurableFiles.createDirectories(directory);
+    }
+  }
+
+  boolean isLocked() {
+    return isLocked;
+  }
+
+  /** Returns this home after checking that it exists and is readable. Creates and locks nothing. */
+  public NodeHome requireReadable() {
+    requireNoObstacle();
+    if (Files.notExists(directory)) {
+      throw new NodeException("directory not found: " + directory);
+    }
+    // Without permission to read it, every file in it would seem to be missing.
+    names();
+    return this;
+  }
+
+  /** Returns whether the home is locked, in this process or another. Needs no right to write. */
+  public boolean isInUse() {
+    return isHeld(directory.resolve("lock")) || isStorageInUse();
+  }
+
+  /** A state machine's node of an earlier release locks only its storage. */
+  private boolean isStorageInUse() {
+    return isHeld(consensus().resolve("LOCK"));
+  }
+
+  /** Tests the guard first, for the reason that {@link DirectoryLock} gives. */
+  private static boolean isHeld(Path lock) {
+    for (Path file : List.of(lock.resolveSibling(lock.getFileName() + ".jvm"), lock)) {
+      if (Files.exists(file)) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+          if (channel.tryLock(0, Long.MAX_VALUE, true) == null) {
+            return true;
+          }
+        } catch (OverlappingFileLockException e) {
+          return true;
+        } catch (IOException e) {
+          throw new NodeException("cannot read " + file + ": " + e, e);
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns whether the directory is missing or has no contents. What a new file system, a new
+   * user's home directory or a refused start leaves in it does not count.
+   */
+  public boolean isUnused() {
+    requireNoObstacle();
+    return Files.notExists(directory)
+        || names().stream().allMatch(name -> name.startsWith(".") || NO_CONTENTS.contains(name));
+  }
+
+  private List<String> names() {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.map(file -> file.getFileName().toString()).toList();
+    } catch (IOException e) {
+      throw unusable(e);
+    }
+  }
+
+  /** A part behind a dangling link is on a disk that is not there; it must not count as missing. */
+  private void requireNoObstacle() {
+    for (String part : PARTS) {
+      Optional<String> obstacle = Mounts.obstacle(directory.toAbsolutePath().resolve(part));
+      if (obstacle.isPresent()) {
+        throw new NodeException(
+            "cannot use the state directory " + directory + ": " + obstacle.get());
+      }
+    }
+  }
+
+  /** Returns the path of the directory. */
+  public Path path() {
+    return directory;
+  }
+
+  /** Returns the path of the node's private key. */
+  public Path keyFile() {
+    return directory.resolve("key.pem");
+  }
+
+  /** Returns the path of the stored genesis. */
+  public Path genesisFile() {
+    return directory.resolve("genesis.json");
+  }
+
+  /** Returns the path of the engine's storage. */
+  public Path consensus() {
+    return directory.resolve("consensus");
+  }
+
+  /** Returns the file that holds the checkpoint of an import until that import has succeeded. */
+  public Path importMark() {
+    return directory.resolve("unfinished-import");
+  }
+
+  /** Returns why nothing may use the blocks here, if an import with a checkpoint is unfinished. */
+  public Optional<String> unfinishedImport() {
+    try {
+      return Optional.of(
+          ("an import with --checkpoint %s into %s has not succeeded, so the blocks there may be"
+                  + " forged: import again with that checkpoint or a later one, or use a new"
+                  + " directory")
+              .formatted(Files.readString(importMark()).strip(), directory));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of("cannot read " + importMark() + ": " + e);
+    }
+  }
+
+  /** Returns whether the engine has stored anything here. */
+  public boolean hasRun() {
+    boolean isNewDisk =
+        Files.exists(consensus().resolve("lost+found")) && of(consensus()).isUnused();
+    return Files.exists(consensus()) && (hasGenesis() || !isNewDisk);
+  }
+
+  /** Returns the public half of {@link #key}. This also works while the node runs. */
+  public PublicKey publicKey() {
+    return key().publicKey();
+  }
+
+  /** Returns the node's Ed25519 key, and generates it if the home has no genesis yet. */
+  public KeyPair key() {
+    try {
+      if (Files.exists(keyFile())) {
+        return KeyFiles.read(keyFile(), password);
+      }
+      if (hasGenesis()) {
+        throw new NodeException(
+            ("%s is missing, but the home has a genesis. Restore the key, or give a new node an"
+                    + " empty home and keep the genesis file outside it")
+                .formatted(keyFile()));
+      }
+      create();
+      KeyPair key = Ed25519.generate();
+      KeyFiles.write(keyFile(), key, password);
+      return key;
+    } catch (IOException e) {
+      throw unusable(e);
+    }
+  }
+
+  boolean hasGenesis() {
+    return Files.exists(genesisFile());
+  }
+
+  /** Returns the stored genesis, if there is one. */
+  public Optional<Genesis> genesis() {
+    return hasGenesis() ? Optional.of(readGenesis(genesisFile())) : Optional.empty();
+  }
+
+  static Genesis readGenesis(Path file) {
+    try {
+      return GenesisFile.read(file, new EthereumFields());
+    } catch (HotShotException e) {
+      throw new NodeException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Durably stores the genesis, unless one is already stored. */
+  public void store(Genesis genesis) {
+    try {
+      if (!hasGenesis()) {
+        GenesisFile.write(genesisFile(), genesis);
+      }
+    } catch (HotShotException e) {
+      throw new NodeException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private NodeException unusable(IOException cause) {
+    return new NodeException("cannot use the state directory " + directory + ": " + cause, cause);
+  }
+
+  /** Releases the lock, if this copy holds it. */
+  @Override
+  public void close() {
+    isLocked = false;
+    try {
+      if (lock != null) {
+        lock.close();
+      }
+    } catch (IOException e) {
+      throw unusable(e);
+    }
+  }
+}

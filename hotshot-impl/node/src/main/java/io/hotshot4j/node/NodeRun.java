@@ -1,0 +1,44 @@
+package io.hotshot4j.node;
+
+import io.hotshot4j.api.LocalNode;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.KeyPair;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * One run of a node's engine, from opening the transport to closing it. A node that leaves the
+ * network and returns has several runs, one after the other. Thread-safe.
+ */
+public interface NodeRun extends LocalNode {
+  /** Returns the node's key, from which others can be derived; empty if it was given a suite. */
+  Optional<KeyPair> key();
+
+  /** Returns the path for a file in the node's locked home; empty if it has no home. */
+  default Optional<Path> file(String name) {
+    return home().map(directory -> Path.of(directory, name));
+  }
+
+  /**
+   * Returns the engine's storage, for reading.
+   *
+   * @throws IllegalStateException if the run is still opening its transport or storage
+   */
+  ConsensusStorage storage();
+
+  /**
+   * Closes a resource at the end of this run. Resources are closed in reverse order: those added
+   * after the engine's start are closed before the engine, and the others after it.
+   *
+   * @throws IllegalStateException if the run has ended; the resource is then closed immediately
+   */
+  <T extends AutoCloseable> T own(T resource);
+
+  /**
+   * Sets the genesis, for a transport factory that learns it from the network.
+   *
+   * @throws NodeException if the node belongs to another network
+   */
+  void useGenesis(Genesis genesis);
+}

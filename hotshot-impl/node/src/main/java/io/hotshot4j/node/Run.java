@@ -1,0 +1,297 @@
+package io.hotshot4j.node;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.NodeState;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.Termination;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.runtime.HotShot;
+import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.storage.FileStorage;
+import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.transport.Transport;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens the transport, storage, application and engine of one run, and closes them. */
+final class Run implements NodeRun, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Run.class);
+
+  /** What all runs of a node are made from. Empty storage stands for the home's. */
+  record Plan(
+      Optional<NodeHome> home,
+      Optional<KeyPair> key,
+      CryptoSuite crypto,
+      Function<? super NodeRun, ? extends Transport> transport,
+      Optional<Supplier<? extends ConsensusStorage>> storage,
+      Function<? super NodeRun, ? extends Application> application,
+      NodeOptions options,
+      Consumer<NodeBuilder> engine,
+      List<NodeExtension> extensions) {}
+
+  /** Receives what becomes of a run, on any thread. */
+  interface Outcome {
+    void started(Run run, HotShotNode engine);
+
+    void displaced(Run run, String reason);
+
+    /** The engine has stopped, although the run is not closed. */
+    void stopped(Optional<Throwable> failure);
+
+    /** Another part has failed, and the engine may still be running. */
+    void failed(Throwable cause);
+  }
+
+  private final Plan plan;
+  private final boolean wasDisplaced;
+  private final Outcome outcome;
+  private final Resources open = resources();
+  private volatile Optional<Genesis> genesis;
+  private volatile Optional<Timing> suggested = Optional.empty();
+  private volatile @Nullable ConsensusStorage storage;
+
+  /** The thread that waits in the transport factory. Guarded by this. */
+  private @Nullable Thread connecting;
+
+  Run(Plan plan, Optional<Genesis> genesis, boolean wasDisplaced, Outcome outcome) {
+    this.plan = plan;
+    this.genesis = genesis;
+    this.wasDisplaced = wasDisplaced;
+    this.outcome = outcome;
+  }
+
+  static Resources resources() {
+    return new Resources(e -> LOG.warn("Failed to close a component of the node", e));
+  }
+
+  /** Calls the transport factory, which may wait for the network. Closing interrupts it. */
+  Transport connect() {
+    synchronized (this) {
+      connecting = Thread.currentThread();
+    }
+    try {
+      own(this::interruptFactory);
+      genesis.ifPresent(this::useGenesis);
+      return own(
+          Objects.requireNonNull(
+              plan.transport().apply(this), "the transport factory returned null"));
+    } finally {
+      synchronized (this) {
+        connecting = null;
+      }
+    }
+  }
+
+  private synchronized void interruptFactory() {
+    if (connecting != null) {
+      connecting.interrupt();
+    }
+  }
+
+  /**
+   * Starts the engine. The caller ensures that nothing else uses the storage meanwhile.
+   *
+   * @param isRestart whether an engine of this node has started before
+   */
+  void start(Transport connected, boolean isRestart) {
+    Genesis network = genesis();
+    // A new home stores the genesis before any consensus state. If there is such state already,
+    // only the engine's start shows that it belongs to this genesis.
+    plan.home().filter(home -> !home.hasRun()).ifPresent(home -> home.store(network));
+    ConsensusStorage stored = openStorage();
+    for (NodeExtension extension : plan.extensions()) {
+      stored = replace(stored, extension.wrapStorage(this, stored));
+    }
+    storage = stored;
+    Transport frames = connected;
+    for (NodeExtension extension : plan.extensions()) {
+      frames = replace(frames, extension.wrapTransport(this, frames));
+    }
+    Application application = plan.application().apply(this);
+    for (NodeExtension extension : plan.extensions()) {
+      application = extension.wrapApplication(this, application);
+    }
+    NodeBuilder builder = HotShot.node(network);
+    plan.engine().accept(builder);
+    NodeOptions options = options();
+    if (isRestart) {
+      // A declared first start and a rejoin apply to one start only.
+      builder.forceRejoin(false);
+      boolean isDefault = options.startMode() == StartMode.JOINING;
+      options = isDefault ? options : options.withStartMode(StartMode.EXISTING);
+    }
+    builder.crypto(crypto()).application(application).options(options);
+    builder.storage(open.handOver(stored)).transport(open.handOver(frames));
+    HotShotNode engine = own(builder.start());
+    outcome.started(this, engine);
+    plan.home().ifPresent(home -> home.store(network));
+    plan.extensions().forEach(extension -> extension.attach(this, engine));
+    engine.termination().thenAccept(this::terminated);
+  }
+
+  private <T extends AutoCloseable> T replace(T wrapped, T wrapper) {
+    open.handOver(wrapped);
+    return own(wrapper);
+  }
+
+  /** Opens the home's storage in any case, because earlier releases know only its lock. */
+  private ConsensusStorage openStorage() {
+    try {
+      ConsensusStorage ofHome =
+          plan.home().isPresent() ? own(FileStorage.open(plan.home().get().consensus())) : null;
+      return plan.storage().isPresent()
+          ? own(plan.storage().get().get())
+          : Objects.requireNonNull(ofHome);
+    } catch (IOException e) {
+      throw new NodeException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private NodeOptions options() {
+    NodeOptions options = plan.options();
+    if (options.timing().equals(Timing.defaults()) && suggested.isPresent()) {
+      options = options.withTiming(suggested.get());
+    }
+    for (NodeExtension extension : plan.extensions()) {
+      options = extension.options(this, options);
+    }
+    return options;
+  }
+
+  private void terminated(Termination termination) {
+    if (!isClosed()) {
+      outcome.stopped(
+          termination.state() == NodeState.FAILED
+              ? termination
+                  .cause()
+                  .or(() -> Optional.of(new NodeException("the node stopped unexpectedly")))
+              : Optional.empty());
+    }
+  }
+
+  boolean isClosed() {
+    return open.isClosed();
+  }
+
+  @Override
+  public void fail(Throwable cause) {
+    if (!isClosed()) {
+      outcome.failed(
+          cause instanceof CompletionException && cause.getCause() != null
+              ? cause.getCause()
+              : cause);
+    }
+  }
+
+  @Override
+  public void displace(String reason) {
+    outcome.displaced(this, reason);
+  }
+
+  @Override
+  public boolean wasDisplaced() {
+    return wasDisplaced;
+  }
+
+  @Override
+  public Genesis genesis() {
+    return genesis.orElseThrow(
+        () -> new NodeException("the node has no genesis, and its transport has not set one"));
+  }
+
+  @Override
+  public void useGenesis(Genesis network) {
+    if (genesis.isPresent() && !genesis.get().equals(network)) {
+      throw new NodeException(
+          "the network was started with genesis %s, but this node belongs to the network with genesis %s"
+              .formatted(network.hash(), genesis.get().hash()));
+    }
+    for (Member member : network.committee().members()) {
+      if (!crypto().verifier().isValidKey(member.key())) {
+        throw new NodeException(
+            "The genesis lists %s, which is not a valid public key; copy it again"
+                .formatted(member.key()));
+      }
+    }
+    genesis = Optional.of(network);
+  }
+
+  @Override
+  public CryptoSuite crypto() {
+    return plan.crypto();
+  }
+
+  @Override
+  public Optional<KeyPair> key() {
+    return plan.key();
+  }
+
+  @Override
+  public Optional<String> home() {
+    return plan.home().map(home -> home.path().toString());
+  }
+
+  @Override
+  public boolean hasRun() {
+    return plan.home().filter(NodeHome::hasGenesis).isPresent();
+  }
+
+  /** Synchronized with closing, so that nothing is written to the home afterwards. */
+  @Override
+  public synchronized void suggestTiming(Timing timing) {
+    if (!isClosed() && !storedTiming().equals(Optional.of(timing))) {
+      file("timing.json").ifPresent(file -> TimingFile.write(file, timing));
+    }
+    suggested = Optional.of(timing);
+  }
+
+  @Override
+  public Optional<Timing> storedTiming() {
+    return file("timing.json").flatMap(TimingFile::read);
+  }
+
+  @Override
+  public Bytes memberData() {
+    return plan.extensions().stream()
+        .map(extension -> extension.memberData(this))
+        .filter(data -> !data.isEmpty())
+        .findFirst()
+        .orElse(Bytes.EMPTY);
+  }
+
+  @Override
+  public ConsensusStorage storage() {
+    ConsensusStorage opened = storage;
+    if (opened == null) {
+      throw new IllegalStateException("the storage is not open yet");
+    }
+    return opened;
+  }
+
+  @Override
+  public <T extends AutoCloseable> T own(T resource) {
+    return open.add(resource);
+  }
+
+  @Override
+  public void close() {
+    open.close();
+  }
+}

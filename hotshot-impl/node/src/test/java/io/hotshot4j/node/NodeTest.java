@@ -1,0 +1,143 @@
+package io.hotshot4j.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.storage.FileStorage;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class NodeTest {
+  private final NodeHome home;
+  private final Genesis genesis;
+  private final BlockingQueue<NodeRun> runs = new LinkedBlockingQueue<>();
+  private final BlockingQueue<String> absences = new LinkedBlockingQueue<>();
+  private volatile long usable = 1L << 30;
+
+  NodeTest(@TempDir Path directory) {
+    home = NodeHome.of(directory.resolve("home"));
+    genesis = Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())));
+  }
+
+  private static final class AcceptAll implements Application {
+    @Override
+    public CompletionStage<Verdict> validate(ProposedBlock block) {
+      return CompletableFuture.completedStage(Verdict.accept(block.parentState()));
+    }
+
+    @Override
+    public CompletionStage<Void> onDecide(DecidedBlock block) {
+      return CompletableFuture.allOf();
+    }
+  }
+
+  private final class Probe implements NodeExtension, Disk {
+    @Override
+    public void attach(NodeRun run, HotShotNode engine) {
+      runs.add(run);
+    }
+
+    @Override
+    public void onLeave(String reason) {
+      absences.add(reason);
+    }
+
+    @Override
+    public long usableBytes() {
+      return usable;
+    }
+
+    @Override
+    public long totalBytes() {
+      return 1L << 30;
+    }
+  }
+
+  private Node.Builder builder() {
+    return Node.builder(home)
+        .application(run -> new AcceptAll())
+        .transport(run -> MemoryNetwork.create().endpoint(run.id()))
+        .disk(new Probe())
+        .with(new Probe());
+  }
+
+  private static void decide(Node node, String text) {
+    node.engine().submitForReceipt(Transaction.ofUtf8(text)).toCompletableFuture().join();
+  }
+
+  @Test
+  void aHomeServesOneNodeAndOneNetwork() {
+    try (Node node = builder().genesis(genesis).start()) {
+      decide(node, "first");
+      assertTrue(home.isInUse());
+    }
+    assertThrows(NodeException.class, builder().genesis(genesis.withChainId(1))::start);
+    assertFalse(home.isInUse());
+    try (Node node = builder().start()) {
+      decide(node, "second");
+    }
+  }
+
+  @Test
+  void anOpenStorageAloneKeepsTheHomeInUse() throws IOException {
+    FileStorage storage = FileStorage.open(home.consensus());
+    try (storage) {
+      assertThrows(NodeException.class, () -> home.lock(() -> {}));
+    }
+  }
+
+  @Test
+  void leavesWhileTheDiskIsFull() throws InterruptedException {
+    usable = 0;
+    try (Node node = builder().genesis(genesis).start()) {
+      HotShotNode first = node.engine();
+      runs.take();
+      assertTrue(absences.take().contains("is full"));
+      usable = 1L << 30;
+      runs.take();
+      assertNotSame(first, node.engine());
+      decide(node, "after");
+    }
+  }
+
+  @Test
+  void aDisplacedNodeCreatesAnotherTransport() throws InterruptedException {
+    try (Node node = builder().genesis(genesis).start()) {
+      runs.take().displace("twin");
+      assertEquals("twin", absences.take());
+      assertTrue(runs.take().wasDisplaced());
+      decide(node, "after");
+    }
+  }
+
+  @Test
+  void aFailingExtensionStopsTheEngine() throws InterruptedException {
+    try (Node node = builder().genesis(genesis).start()) {
+      runs.take().fail(new NodeException("broken"));
+      assertThrows(CompletionException.class, node.ended().toCompletableFuture()::join);
+      node.engine().termination().toCompletableFuture().join();
+    }
+  }
+}
