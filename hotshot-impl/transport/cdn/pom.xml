@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-transport-netty</artifactId>
     </dependency>
     <dependency>

@@ -23,6 +23,10 @@
       <artifactId>hotshot-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-support</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.nats</groupId>
       <artifactId>jnats</artifactId>
       <version>2.25.1</version>

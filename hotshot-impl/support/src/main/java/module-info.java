@@ -18,6 +18,7 @@ module io.hotshot4j.support {
       io.hotshot4j.node,
       io.hotshot4j.query,
       io.hotshot4j.settlement,
+      io.hotshot4j.state,
       io.hotshot4j.storage,
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.http to
@@ -38,5 +39,15 @@ module io.hotshot4j.support {
       io.hotshot4j.engine,
       io.hotshot4j.node,
       io.hotshot4j.storage,
+      io.hotshot4j.transport.tcp;
+  exports io.hotshot4j.support.internal.time to
+      io.hotshot4j.client,
+      io.hotshot4j.engine,
+      io.hotshot4j.node,
+      io.hotshot4j.runtime,
+      io.hotshot4j.settlement,
+      io.hotshot4j.state,
+      io.hotshot4j.transport.cdn,
+      io.hotshot4j.transport.nats,
       io.hotshot4j.transport.tcp;
 }

@@ -3,6 +3,7 @@ module io.hotshot4j.transport.cdn {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
   requires io.hotshot4j.transport.netty;
+  requires io.hotshot4j.support;
   requires org.slf4j;
 
   // The published jar uses the copy in io.hotshot4j.transport.netty instead.

@@ -3,6 +3,7 @@ package io.hotshot4j.engine;
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.support.internal.json.JsonException;
+import io.hotshot4j.support.internal.time.Backoff;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -149,7 +150,7 @@ final class Worker {
       report("the execution client is unavailable: " + e.getMessage());
       if (!retrying) {
         retrying = true;
-        retryAfter(FIRST_RETRY_MILLIS);
+        retryLater(new Backoff(FIRST_RETRY_MILLIS, LONGEST_RETRY_MILLIS));
       }
     } catch (RuntimeException e) {
       // Failure policy: a defect stops the member. Otherwise it would wait for ever in silence.
@@ -157,16 +158,16 @@ final class Worker {
     }
   }
 
-  private void retryAfter(long millis) {
+  private void retryLater(Backoff pauses) {
     Runnable retry =
         () -> {
           synchronize();
           retrying = trouble.isPresent() && fatal.isEmpty();
           if (retrying) {
-            retryAfter(Math.min(2 * millis, LONGEST_RETRY_MILLIS));
+            retryLater(pauses);
           }
         };
-    var unused = thread.schedule(retry, millis, TimeUnit.MILLISECONDS);
+    var unused = thread.schedule(retry, pauses.next(), TimeUnit.MILLISECONDS);
   }
 
   /** Marks the client as unusable until synchronization has succeeded. On the thread. */

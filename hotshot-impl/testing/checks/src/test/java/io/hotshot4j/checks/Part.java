@@ -24,7 +24,7 @@ enum Part {
   RUNTIME(
       "hotshot-impl/runtime",
       "runtime..",
-      List.of(API, TRANSPORT, CORE, VID),
+      List.of(API, TRANSPORT, CORE, VID, SUPPORT),
       List.of("com.google.common..", "com.google.protobuf..", "org.slf4j..")),
   CRYPTO(
       "hotshot-impl/crypto",
@@ -46,7 +46,7 @@ enum Part {
   TRANSPORT_CDN(
       "hotshot-impl/transport/cdn",
       "transport.cdn..",
-      List.of(API, TRANSPORT, TRANSPORT_NETTY),
+      List.of(API, TRANSPORT, TRANSPORT_NETTY, SUPPORT),
       List.of("com.google.common..", "io.netty..", "org.slf4j..")),
   TRANSPORT_TCP(
       "hotshot-impl/transport/tcp",
@@ -56,7 +56,7 @@ enum Part {
   TRANSPORT_NATS(
       "hotshot-impl/transport/nats",
       "transport.nats..",
-      List.of(API, TRANSPORT),
+      List.of(API, TRANSPORT, SUPPORT),
       List.of("io.nats.client..", "org.bouncycastle.math.ec..", "org.slf4j..")),
   LIGHT("hotshot-impl/light", "light..", List.of(API), List.of()),
   MICROMETER(

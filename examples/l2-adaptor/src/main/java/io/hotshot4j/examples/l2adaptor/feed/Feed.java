@@ -17,6 +17,7 @@ import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.time.Backoff;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -327,7 +328,8 @@ public final class Feed implements Progress, AutoCloseable {
    */
   private <T> T persist(ChainBuilder builder, NodeCall<T> call)
       throws IOException, InterruptedException {
-    for (long pause = FIRST_PAUSE.toMillis(); ; pause *= 2) {
+    Backoff pauses = new Backoff(FIRST_PAUSE.toMillis(), LONGEST_PAUSE.toMillis());
+    while (true) {
       try {
         T result = call.call();
         checkedAt = System.nanoTime();
@@ -348,8 +350,7 @@ public final class Feed implements Progress, AutoCloseable {
         }
         warn(reason);
       }
-      pause = Math.min(pause, LONGEST_PAUSE.toMillis());
-      Thread.sleep(pause);
+      Thread.sleep(pauses.next());
     }
   }
 

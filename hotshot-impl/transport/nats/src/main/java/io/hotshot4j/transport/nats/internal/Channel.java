@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.nats.internal;
 
+import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
 import java.net.InetAddress;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -77,7 +77,7 @@ final class Channel {
   private Map<String, Subjects.Route> subscribed = Map.of();
   private @Nullable Server avoided;
   private long confirmed;
-  private long backoff;
+  private final Backoff backoff = new Backoff(MIN_BACKOFF, MAX_BACKOFF);
   private long connectedAt;
   private long nextAttempt = System.nanoTime();
 
@@ -194,9 +194,11 @@ final class Channel {
       avoided = server;
       threads.pool.execute(current::close);
       if (System.nanoTime() - connectedAt > MAX_BACKOFF) {
-        backoff = 0;
+        backoff.reset();
+        nextAttempt = System.nanoTime();
+      } else {
+        backOff();
       }
-      backOff();
       return;
     }
     long age = System.nanoTime() - connectedAt;
@@ -240,7 +242,6 @@ final class Channel {
       publishState(next);
       return;
     }
-    backoff = Math.max(backoff, MIN_BACKOFF);
     backOff();
     if (old == null) {
       unreachable = true;
@@ -296,9 +297,7 @@ final class Channel {
   }
 
   private void backOff() {
-    nextAttempt =
-        System.nanoTime() + backoff / 2 + ThreadLocalRandom.current().nextLong(backoff / 2 + 1);
-    backoff = Math.min(MAX_BACKOFF, Math.max(MIN_BACKOFF, 2 * backoff));
+    nextAttempt = System.nanoTime() + backoff.nextWithJitter();
   }
 
   private void subscribe(Link to, boolean isFirst) throws Link.Failure {

@@ -1,6 +1,6 @@
 /**
  * Connection code for TCP transports, independent of any protocol: length-prefixed framing, memory
- * and connection limits, send queues, dialing with backoff, heartbeats and event loops.
+ * and connection limits, send queues, dialing, heartbeats and event loops.
  *
  * <p>Threads: the event loop of a connection, unless a class or method says otherwise.
  */

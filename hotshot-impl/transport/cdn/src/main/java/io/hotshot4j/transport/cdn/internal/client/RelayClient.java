@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
@@ -17,7 +18,6 @@ import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
 import io.hotshot4j.transport.cdn.internal.protocol.Wire;
-import io.hotshot4j.transport.netty.internal.Backoff;
 import io.hotshot4j.transport.netty.internal.Dialer;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.hotshot4j.transport.netty.internal.FrameRoom;
@@ -73,8 +73,8 @@ public final class RelayClient implements AutoCloseable {
   private volatile boolean closed;
 
   // Touched by the event loop only.
-  private final Backoff backoff = Backoff.ofConnections();
-  private final Backoff bulkBackoff = Backoff.ofConnections();
+  private final Backoff backoff = new Backoff(100, 2_000);
+  private final Backoff bulkBackoff = new Backoff(100, 2_000);
 
   /**
    * To a server of the first release the newest connection of a key counts: two processes that both
@@ -215,7 +215,7 @@ public final class RelayClient implements AutoCloseable {
 
   private void later(Backoff wait, Runnable task) {
     if (!closed) {
-      loop.schedule(task, wait.nextMillis(), TimeUnit.MILLISECONDS);
+      loop.schedule(task, wait.nextWithJitter(), TimeUnit.MILLISECONDS);
     }
   }
 

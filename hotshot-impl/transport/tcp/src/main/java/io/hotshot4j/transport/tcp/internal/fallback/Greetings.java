@@ -2,6 +2,7 @@ package io.hotshot4j.transport.tcp.internal.fallback;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
@@ -31,6 +32,7 @@ final class Greetings {
   private final AtomicBoolean mustAsk = new AtomicBoolean(true);
 
   // On the timer thread only.
+  private final Backoff pauses = new Backoff(2 * LEAST_PAUSE_NANOS, LONGEST_PAUSE_NANOS);
   private long generation;
   private Bytes announced = Bytes.EMPTY;
   private long sentNanos;
@@ -74,7 +76,10 @@ final class Greetings {
     generation = current;
     announced = announcement;
     sentNanos = now;
-    pauseNanos = asks ? 2 * LEAST_PAUSE_NANOS : Math.min(LONGEST_PAUSE_NANOS, 2 * pauseNanos);
+    if (asks) {
+      pauses.reset();
+    }
+    pauseNanos = pauses.next();
     ByteBuffer body =
         new CanonicalWriter(256).u8(asks ? 1 : 0).raw(announcement).toBytes().toFrame();
     if (second.broadcast(TOPIC, Envelope.of(Envelope.GREETING, body)) != SendResult.SENT && asks) {

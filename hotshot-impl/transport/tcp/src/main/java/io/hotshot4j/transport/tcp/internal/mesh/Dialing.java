@@ -1,7 +1,7 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
+import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
-import io.hotshot4j.transport.netty.internal.Backoff;
 import io.hotshot4j.transport.netty.internal.Dialer;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
@@ -51,7 +51,7 @@ final class Dialing {
 
   private static final class Target {
     final boolean isConfigured;
-    final Backoff backoff = Backoff.ofConnections();
+    final Backoff backoff = new Backoff(100, 2_000);
 
     /** A refusal has cost both ends a handshake, and its reason rarely goes away at once. */
     final Backoff afterRefusal = new Backoff(500, LONGEST_PAUSE.toMillis());
@@ -250,6 +250,6 @@ final class Dialing {
 
   private static void retry(Target target, Backoff wait) {
     target.failures++;
-    target.dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(wait.nextMillis());
+    target.dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(wait.nextWithJitter());
   }
 }
