@@ -1,20 +1,38 @@
 package io.hotshot4j.query.store;
 
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.query.ArchiveWriter;
 import io.hotshot4j.query.BlockReader;
+import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.query.DecidedLog;
+import io.hotshot4j.query.PayloadLog;
+import io.hotshot4j.query.Pruner;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.query.internal.app.SequencerApplication;
+import io.hotshot4j.query.internal.db.Backfill;
+import io.hotshot4j.query.internal.db.Backlog;
+import io.hotshot4j.query.internal.db.EmptyBlocks;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 
-/** An SQLite database of decided blocks. A node writes to it through {@link #application}. */
+/**
+ * A database of decided blocks, in SQLite or PostgreSQL. A node writes to it through {@link
+ * #application}, or through a {@link SequencerApplication} on a {@link #writer}. Thread-safe.
+ */
 public final class QueryStore implements AutoCloseable {
   private final QueryDatabase database;
   private final Application application;
+  private final boolean isEmbedded;
 
-  private QueryStore(QueryDatabase database) {
+  private QueryStore(QueryDatabase database, boolean isEmbedded) {
     this.database = database;
+    this.isEmbedded = isEmbedded;
     this.application = new SequencerApplication(database);
   }
 
@@ -32,7 +50,63 @@ public final class QueryStore implements AutoCloseable {
       database.close();
       throw e;
     }
-    return new QueryStore(database);
+    return new QueryStore(database, true);
+  }
+
+  /** Creates a database in memory. {@link #bind} it before use. */
+  public static QueryStore inMemory() {
+    return new QueryStore(QueryDatabase.inMemory(), true);
+  }
+
+  /**
+   * Opens the database in a directory, and reads large payloads from a log instead of storing them
+   * again. {@link #bind} it before use.
+   *
+   * @throws QueryException if the directory cannot be used or is already open
+   */
+  public static QueryStore inDirectory(Path directory, PayloadLog log) {
+    return new QueryStore(QueryDatabase.inDirectory(directory, log), true);
+  }
+
+  /**
+   * Opens a database that several nodes of a network may share. If the server is unavailable,
+   * {@link #trouble} says so and it is opened later. {@link #bind} it before use.
+   *
+   * @throws QueryException if the server refuses the address, the role or the tables
+   */
+  public static QueryStore onServer(QueryServer server) {
+    return new QueryStore(QueryDatabase.onServer(server.address), false);
+  }
+
+  /**
+   * Binds the database to a network. A new one gets the genesis block.
+   *
+   * @throws QueryException if it holds another network's chain
+   */
+  public void bind(Genesis genesis) {
+    database.bind(genesis);
+  }
+
+  /**
+   * Starts a writer for one run of a node. Consensus does not wait for a database on a server: the
+   * writer copies from the log what that has missed.
+   *
+   * @param retrieves whether the node fetches the payloads that it lacks
+   */
+  public ArchiveWriter writer(DecidedLog log, boolean retrieves) {
+    return isEmbedded ? new EmptyBlocks(database) : Backlog.start(database, log, retrieves);
+  }
+
+  /**
+   * Returns a task that adds the log's blocks below the snapshot at which the database began. It
+   * takes the log's highest height, and returns the height below which the database needs no block
+   * of the log. Run it periodically on one thread.
+   *
+   * @param earlierTree the block tree at a height near the start of the log; it is verified
+   */
+  public LongUnaryOperator backfill(
+      LongFunction<Optional<DecidedBlock>> log, Supplier<Optional<BlockTree>> earlierTree) {
+    return new Backfill(database, log, earlierTree)::run;
   }
 
   /**
@@ -46,6 +120,26 @@ public final class QueryStore implements AutoCloseable {
   /** Returns the reader of this database. */
   public BlockReader reader() {
     return database.reader();
+  }
+
+  /** Returns the reader with proofs, namespaces and subscriptions. */
+  public ChainReader chain() {
+    return database.reader();
+  }
+
+  /** Returns the controls for pruning. */
+  public Pruner pruner() {
+    return database.housekeeping();
+  }
+
+  /** Returns the highest height as of the last write, without a query. */
+  public long height() {
+    return database.height();
+  }
+
+  /** Returns why a database on a server cannot be used now, if it cannot. */
+  public Optional<String> trouble() {
+    return database.trouble();
   }
 
   /** Finishes pending writes and closes the database. Close the node first. */

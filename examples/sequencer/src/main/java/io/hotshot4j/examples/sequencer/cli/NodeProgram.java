@@ -11,7 +11,7 @@ import io.hotshot4j.examples.sequencer.node.EpochOptions;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.query.internal.db.DatabaseAddress;
+import io.hotshot4j.query.store.QueryServer;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -146,9 +146,9 @@ public abstract class NodeProgram implements Callable<Integer> {
     return arguments.existingNetwork ? StartMode.EXISTING : StartMode.JOINING;
   }
 
-  private DatabaseAddress queryServer(String url) {
+  private QueryServer queryServer(String url) {
     try {
-      return DatabaseAddress.parse(
+      return QueryServer.parse(
           url, Passwords.find(null, SequencerArguments.QUERY_DB_PASSWORD_VARIABLE, environment));
     } catch (IllegalArgumentException e) {
       throw new ParameterException(

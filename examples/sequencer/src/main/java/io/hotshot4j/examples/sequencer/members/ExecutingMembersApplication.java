@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.ProposerSchedule;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.query.internal.app.SequencerApplication;
+import io.hotshot4j.query.store.SequencerApplication;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -23,7 +23,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.light.NamespaceTree;
-import io.hotshot4j.query.internal.app.SequencerApplication;
+import io.hotshot4j.query.store.SequencerApplication;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

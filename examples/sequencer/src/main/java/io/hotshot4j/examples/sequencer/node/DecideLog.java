@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.query.internal.app.BlockArchive;
+import io.hotshot4j.query.BlockArchive;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -19,13 +19,12 @@ import io.hotshot4j.examples.sequencer.members.MembersApplication;
 import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.members.SnapshotMembersApplication;
 import io.hotshot4j.examples.sequencer.members.StoredMembers;
+import io.hotshot4j.query.ArchiveWriter;
+import io.hotshot4j.query.BlockArchive;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.query.internal.app.BlockArchive;
-import io.hotshot4j.query.internal.app.ForgettingSequencer;
-import io.hotshot4j.query.internal.app.SequencerApplication;
-import io.hotshot4j.query.internal.db.Backlog;
-import io.hotshot4j.query.internal.db.EmptyBlocks;
-import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.hotshot4j.query.store.ForgettingSequencer;
+import io.hotshot4j.query.store.QueryStore;
+import io.hotshot4j.query.store.SequencerApplication;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
@@ -68,7 +67,7 @@ final class Participation implements AutoCloseable {
   private final SequencerSettings settings;
   private final Identity identity;
   private final Optional<StateDirectory> state;
-  private final QueryDatabase database;
+  private final QueryStore database;
   private final Optional<LogPayloads> payloads;
   private final SequencerGateway gateway;
   private final Optional<Execution> execution;
@@ -88,7 +87,7 @@ final class Participation implements AutoCloseable {
       SequencerSettings settings,
       Identity identity,
       Optional<StateDirectory> state,
-      QueryDatabase database,
+      QueryStore database,
       Optional<LogPayloads> payloads,
       SequencerGateway gateway,
       Optional<Execution> execution,
@@ -159,12 +158,12 @@ final class Participation implements AutoCloseable {
     gateway.reachesBy(links);
     Handovers handovers = parts.add(handovers(transport.get()));
     ConsensusStorage storage = storage();
-    Optional<Backlog> backlog = settings.queryServer().map(server -> backlog(storage));
-    EmptyBlocks embedded = parts.add(new EmptyBlocks(database));
+    ArchiveWriter archive =
+        parts.add(database.writer(new StoredChain(storage, state), settings.retrieval()));
+    settings.queryServer().ifPresent(server -> gateway.state().needs(archive::trouble));
     Optional<Execution.Run> run =
         execution.map(it -> parts.add(it.begin(genesis, gateway::roster)));
     Timing timing = run.map(it -> it.timing(network.timing())).orElseGet(network::timing);
-    BlockArchive archive = backlog.isPresent() ? backlog.get() : embedded;
     if (settings.forceRejoin() || !identity.hasRun()) {
       gateway.state().waitingFor("starting: asking the peers for the network's state; see the log");
     }
@@ -184,7 +183,7 @@ final class Participation implements AutoCloseable {
                 .start());
     run.ifPresent(it -> attach(it, node));
     // Added again, so that it stops reading the log before the engine closes that.
-    backlog.ifPresent(parts::add);
+    settings.queryServer().ifPresent(server -> parts.add(archive));
     if (Retainer.needsSnapshots(settings, state)) {
       parts.add(retainer.begin(node));
     }
@@ -201,14 +200,14 @@ final class Participation implements AutoCloseable {
     Members members = gateway.members().orElseThrow();
     parts.add(
         new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
-            .sampling(embedded::flush)
+            .sampling(archive::flush)
             .sampling(this::observeQueries)
             .begin(members::advance));
     node.termination().thenAccept(this::terminated);
   }
 
   private void attach(Execution.Run run, HotShotNode node) {
-    parts.add(run.attach(node, database.reader()));
+    parts.add(run.attach(node, database.chain()));
     run.failure().whenComplete((nothing, failure) -> failed(failure));
   }
 
@@ -220,7 +219,7 @@ final class Participation implements AutoCloseable {
     long height = ending.height().value();
     return database.height() < height
         ? Optional.empty()
-        : Optional.of(database.treeBelow(height).root());
+        : Optional.of(database.chain().treeBelow(height).root());
   }
 
   private void observeQueries() {
@@ -236,14 +235,6 @@ final class Participation implements AutoCloseable {
     } catch (IOException e) {
       throw new SequencerException("cannot read " + file.orElseThrow() + ": " + e, e);
     }
-  }
-
-  /** Consensus does not wait for a database on a server, and does not stop if that fails. */
-  private Backlog backlog(ConsensusStorage storage) {
-    Backlog backlog =
-        parts.add(Backlog.start(database, new StoredChain(storage, state), settings.retrieval()));
-    gateway.state().needs(backlog::trouble);
-    return backlog;
   }
 
   private Application application(
@@ -262,7 +253,7 @@ final class Participation implements AutoCloseable {
 
   private Optional<Block> copyOfBlock(long height) {
     try {
-      return database.reader().headerAt(height);
+      return database.chain().headerAt(height);
     } catch (QueryException e) {
       return Optional.empty();
     }

@@ -13,8 +13,8 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.members.StoredMembers;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.query.internal.db.Housekeeping;
-import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.hotshot4j.query.Pruner;
+import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 final class Reclaim {
   private final StateDirectory state;
-  private final QueryDatabase database;
+  private final QueryStore database;
   private final boolean isEmbedded;
   private final DiskWatch.Disk disk;
 
@@ -35,7 +35,7 @@ final class Reclaim {
    *
    * @param isEmbedded whether the query database is in the state directory
    */
-  Reclaim(StateDirectory state, QueryDatabase database, boolean isEmbedded, DiskWatch.Disk disk) {
+  Reclaim(StateDirectory state, QueryStore database, boolean isEmbedded, DiskWatch.Disk disk) {
     this.state = state;
     this.database = database;
     this.isEmbedded = isEmbedded;
@@ -49,7 +49,7 @@ final class Reclaim {
         state.genesis().filter(genesis -> !genesis.availability().isDispersed()).isPresent();
     if (mayPrune && state.hasRun()) {
       try {
-        pruneLog(database.housekeeping().cutoff());
+        pruneLog(database.pruner().cutoff());
       } finally {
         // Also if the log is damaged, or its node has to rejoin.
         if (isEmbedded) {
@@ -66,7 +66,7 @@ final class Reclaim {
     try (FileStorage storage = FileStorage.open(state.consensus())) {
       long last = storage.recover().lastDecided().map(BlockHeight::value).orElse(0L);
       // A database that began at a snapshot may still be waiting for the blocks below it.
-      if (database.housekeeping().needsNoneBelow(cutoff) && hasSnapshot(storage, cutoff, last)) {
+      if (database.pruner().needsNoneBelow(cutoff) && hasSnapshot(storage, cutoff, last)) {
         Retainer.keepTree(state.path(), database, cutoff);
         storage.prune(View.GENESIS, new BlockHeight(cutoff));
       }
@@ -82,18 +82,18 @@ final class Reclaim {
     if (stored >= cutoff) {
       return stored <= last;
     }
-    long lowest = Math.max(cutoff, database.reader().provableFrom());
+    long lowest = Math.max(cutoff, database.chain().provableFrom());
     for (long height = Math.min(last, database.height()); height >= lowest; height--) {
       Optional<StoredBlock> found = storage.decided(new BlockHeight(height));
       if (found.isEmpty()) {
         break;
       }
       Block block = StoredRecords.block(found.get().block()).block();
-      BlockTree tree = database.reader().treeBelow(height);
+      BlockTree tree = database.chain().treeBelow(height);
       if (tree.root().equals(block.header().stateCommitment())
           && StoredRecords.proof(found.get().proof()).isAbout(block.commitment())) {
         Bytes snapshot =
-            new StoredMembers(storage, database.reader()::headerAt)
+            new StoredMembers(storage, database.chain()::headerAt)
                 .snapshot(block, tree.encoded(), epochs(storage));
         storage.keepSnapshot(StoredRecords.encodeSnapshot(found.get(), snapshot));
         return true;
@@ -122,11 +122,11 @@ final class Reclaim {
 
   /** Stops once space is no longer scarce, because the running node prunes the rest. */
   private void pruneDatabase() throws IOException {
-    Housekeeping housekeeping = database.housekeeping();
+    Pruner pruner = database.pruner();
     boolean isDue = true;
     while (isDue && DiskSpace.isScarce(disk.usableBytes(), disk.totalBytes())) {
-      isDue = housekeeping.prune();
-      while (housekeeping.shrink(disk.usableBytes(), true)) {
+      isDue = pruner.prune();
+      while (pruner.shrink(disk.usableBytes(), true)) {
         // Step by step, so that the write-ahead log stays small.
       }
     }

@@ -6,8 +6,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.query.internal.db.Backfill;
-import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.hotshot4j.query.store.QueryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +32,7 @@ final class Retainer implements AutoCloseable {
 
   private final SequencerSettings settings;
   private final Optional<Path> directory;
-  private final QueryDatabase database;
+  private final QueryStore database;
   private final Optional<LogPayloads> payloads;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
@@ -48,7 +48,7 @@ final class Retainer implements AutoCloseable {
   Retainer(
       SequencerSettings settings,
       Optional<StateDirectory> state,
-      QueryDatabase database,
+      QueryStore database,
       Optional<LogPayloads> payloads) {
     this.payloads = payloads;
     this.settings = settings;
@@ -79,9 +79,9 @@ final class Retainer implements AutoCloseable {
           age.toHours(),
           age.toMinutesPart());
     }
-    Backfill backfill =
-        new Backfill(
-            database, height -> read(node, height), () -> directory.flatMap(BlockTreeFile::read));
+    LongUnaryOperator backfill =
+        database.backfill(
+            height -> read(node, height), () -> directory.flatMap(BlockTreeFile::read));
     thread.scheduleWithFixedDelay(() -> run(node, backfill), 0, 1, TimeUnit.SECONDS);
     return this;
   }
@@ -99,12 +99,12 @@ final class Retainer implements AutoCloseable {
     }
   }
 
-  private void run(HotShotNode node, Backfill backfill) {
+  private void run(HotShotNode node, LongUnaryOperator backfill) {
     try {
       payloads.ifPresent(this::followStart);
-      long needed = backfill.run(node.status().appliedHeight().value());
+      long needed = backfill.applyAsLong(node.status().appliedHeight().value());
       if (!settings.retention().isAll()) {
-        database.reader().headerAt(database.height()).ifPresent(this::checkTime);
+        database.chain().headerAt(database.height()).ifPresent(this::checkTime);
         release(needed);
         shrink();
       }
@@ -123,7 +123,7 @@ final class Retainer implements AutoCloseable {
   private void followStart(LogPayloads log) {
     long now = log.anchor();
     if (now != anchor) {
-      database.housekeeping().logStartsAt(log.lowest(database.oldest(), now));
+      database.pruner().logStartsAt(log.lowest(database.chain().oldest(), now));
       anchor = now;
     }
   }
@@ -138,7 +138,7 @@ final class Retainer implements AutoCloseable {
         floor = needed;
       } catch (QueryException e) {
         // If that height was pruned meanwhile, the next run has a later one.
-        if (database.reader().headerAt(needed).isPresent()) {
+        if (database.chain().headerAt(needed).isPresent()) {
           throw e;
         }
       }
@@ -146,17 +146,17 @@ final class Retainer implements AutoCloseable {
   }
 
   /** Must precede the pruning of the log below a height. */
-  static void keepTree(Path directory, QueryDatabase database, long height) throws IOException {
-    long from = Math.max(height, database.reader().provableFrom());
+  static void keepTree(Path directory, QueryStore database, long height) throws IOException {
+    long from = Math.max(height, database.chain().provableFrom());
     if (height > 1 && from <= database.height()) {
-      BlockTreeFile.write(directory, database.reader().treeBelow(from));
+      BlockTreeFile.write(directory, database.chain().treeBelow(from));
     }
   }
 
   private void shrink() throws IOException {
     if (directory.isPresent() && settings.queryServer().isEmpty()) {
       long usable = DiskWatch.Disk.of(directory.get()).usableBytes();
-      while (database.housekeeping().shrink(usable, false)) {
+      while (database.pruner().shrink(usable, false)) {
         // New blocks are written between the steps.
       }
     }

@@ -4,7 +4,7 @@ import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.common.log.LogOutput;
 import io.hotshot4j.examples.sequencer.http.ApiServer;
-import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public final class Sequencer implements AutoCloseable {
   private final Optional<Execution> execution;
   private final Optional<StateDirectory> state;
   private final Identity identity;
-  private final QueryDatabase database;
+  private final QueryStore database;
 
   /** Present if the database is in the state directory. */
   private final Optional<LogPayloads> payloads;
@@ -74,18 +74,18 @@ public final class Sequencer implements AutoCloseable {
               .filter(directory -> settings.queryServer().isEmpty())
               .map(directory -> parts.add(new LogPayloads(directory.consensus())));
       database =
-          parts.add(settings.queryServer().map(QueryDatabase::onServer).orElseGet(this::embedded));
+          parts.add(settings.queryServer().map(QueryStore::onServer).orElseGet(this::embedded));
       gateway.state().lag().bindTo(gateway.registry().registry());
       gateway
           .state()
           .needs(() -> database.trouble().or(() -> execution.flatMap(Execution::trouble)));
       execution.ifPresent(it -> it.bindTo(gateway.registry().registry()));
-      database.retain(settings.retention());
+      database.pruner().retain(settings.retention());
       identity.genesis().ifPresent(this::learn);
       state.ifPresent(directory -> gateway.registry().watchDisk(directory.path()));
       state.ifPresent(
           directory -> parts.add(gateway.submissions().keepIn(directory.accepted(), database)));
-      api = parts.add(ApiServer.start(settings.api(), database.reader(), gateway, execution));
+      api = parts.add(ApiServer.start(settings.api(), database.chain(), gateway, execution));
       api.bindTo(gateway.registry().registry());
       disk = state.map(directory -> parts.add(watch(directory, disks)));
       participation =
@@ -183,10 +183,10 @@ public final class Sequencer implements AutoCloseable {
     return "waiting for " + settings.network().describe();
   }
 
-  private QueryDatabase embedded() {
+  private QueryStore embedded() {
     return state
-        .map(directory -> QueryDatabase.inDirectory(directory.query(), payloads.orElseThrow()))
-        .orElseGet(QueryDatabase::inMemory);
+        .map(directory -> QueryStore.inDirectory(directory.query(), payloads.orElseThrow()))
+        .orElseGet(QueryStore::inMemory);
   }
 
   private void learn(Genesis genesis) {

@@ -6,7 +6,7 @@ import io.hotshot4j.examples.common.http.ApiSettings;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.query.Retention;
-import io.hotshot4j.query.internal.db.DatabaseAddress;
+import io.hotshot4j.query.store.QueryServer;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ public record SequencerSettings(
     int voteBroadcastLimit,
     Retention retention,
     String version,
-    Optional<DatabaseAddress> queryServer,
+    Optional<QueryServer> queryServer,
     EpochOptions epochs) {
   /** Creates settings with plain HTTP, no submission tokens and an embedded query database. */
   public SequencerSettings(

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.query.internal.db.QueryDatabase;
+import io.hotshot4j.query.store.QueryStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,9 +80,9 @@ final class Submissions {
   }
 
   /** Opens the accepted log, before the first submission. The caller closes it. */
-  AcceptedLog keepIn(Path file, QueryDatabase database) {
+  AcceptedLog keepIn(Path file, QueryStore database) {
     AcceptedLog log = AcceptedLog.open(file, limits, hash -> isDecided(database, hash));
-    database.beforeForgetting(log::letGo);
+    database.pruner().guardWith(log::letGo);
     keepIn(log, height -> stored(database, height));
     return log;
   }
@@ -95,20 +95,20 @@ final class Submissions {
   }
 
   /** Fails at once while the database is unavailable. */
-  private static boolean isDecided(QueryDatabase database, Hash transaction) {
+  private static boolean isDecided(QueryStore database, Hash transaction) {
     Optional<String> trouble = database.trouble();
     if (trouble.isPresent()) {
       throw new QueryException(trouble.get());
     }
-    return database.reader().transaction(transaction).isPresent();
+    return database.chain().transaction(transaction).isPresent();
   }
 
-  private Stored stored(QueryDatabase database, long height) {
+  private Stored stored(QueryStore database, long height) {
     try {
-      if (database.reader().height() < height) {
+      if (database.chain().height() < height) {
         return Stored.NOT_YET;
       }
-      return retrieves && database.reader().firstMissing(0, height + 1).isPresent()
+      return retrieves && database.chain().firstMissing(0, height + 1).isPresent()
           ? Stored.WITHOUT_SOME_PAYLOADS
           : Stored.WHOLE;
     } catch (QueryException e) {

@@ -86,7 +86,7 @@ class NamespaceRangeTest {
 
   @Test
   void forgottenBlocksAreNamedAndThoseAboveAreAnswered() throws Exception {
-    api.database.retain(Retention.ofBlocks(10));
+    api.database.housekeeping().retain(Retention.ofBlocks(10));
     for (int i = 1; i <= 64; i++) {
       api.decide(api.chain.next(transaction(7, "block " + i)));
     }

@@ -107,7 +107,7 @@ class OriginalRoutesTest {
 
   @Test
   void aWindowThatMayLackForgottenBlocksIsRefused() throws Exception {
-    api.database.retain(Retention.ofBlocks(5));
+    api.database.housekeeping().retain(Retention.ofBlocks(5));
     for (int height = 3; height <= 65; height++) {
       api.decide(api.chain.next());
     }

@@ -114,7 +114,7 @@ class StreamApiTest {
 
   @Test
   void whatIsForgottenIsSaidToBe() throws Exception {
-    api.database.retain(Retention.ofBlocks(5));
+    api.database.housekeeping().retain(Retention.ofBlocks(5));
     for (int height = 3; height <= 64; height++) {
       api.decide(api.chain.next());
     }

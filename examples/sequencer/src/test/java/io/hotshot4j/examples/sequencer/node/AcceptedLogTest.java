@@ -301,12 +301,12 @@ class AcceptedLogTest {
     SampleChain chain = new SampleChain();
     try (QueryDatabase database = QueryDatabase.inMemory()) {
       database.bind(SampleChain.GENESIS);
-      database.retain(Retention.ofBlocks(100));
+      database.housekeeping().retain(Retention.ofBlocks(100));
       Predicate<Hash> isDecided = hash -> database.reader().transaction(hash).isPresent();
       add(open(), transaction(1, "never decided"), transaction(1, "in block 1"));
       AcceptedLog log = AcceptedLog.open(file(), PoolLimits.defaults(), isDecided);
       log.follow(hash -> false);
-      database.beforeForgetting(log::letGo);
+      database.housekeeping().guardWith(log::letGo);
       for (int i = 1; i <= 320; i++) {
         log.accept(transaction(1, "in block " + i), this::offer);
         database.add(chain.next(transaction(1, "in block " + i))).toCompletableFuture().join();
@@ -327,7 +327,7 @@ class AcceptedLogTest {
       add(open(), transaction(1, "never decided"), transaction(1, "in block 1"));
       AcceptedLog log = AcceptedLog.open(file(), PoolLimits.defaults(), isDecided);
       log.follow(hash -> false);
-      database.beforeForgetting(log::letGo);
+      database.housekeeping().guardWith(log::letGo);
       BlockTree below = BlockTree.EMPTY;
       for (int i = 1; i <= 5; i++) {
         log.accept(transaction(1, "in block " + i), this::offer);

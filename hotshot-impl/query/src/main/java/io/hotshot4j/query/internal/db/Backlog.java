@@ -6,10 +6,10 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.query.ArchiveWriter;
 import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.DecidedLog.Entry;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.query.internal.app.BlockArchive;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * from the node's log, whatever height the database has at that moment. Memory use does not depend
  * on how far it is behind. Thread-safe.
  */
-public final class Backlog implements BlockArchive, AutoCloseable {
+public final class Backlog implements ArchiveWriter {
   /** One transaction; small enough to end long before the server counts as unavailable. */
   static final int BLOCKS_AT_ONCE = 32;
 
@@ -98,7 +98,7 @@ public final class Backlog implements BlockArchive, AutoCloseable {
     return backlog;
   }
 
-  /** Returns why queries fail or give outdated answers, if they do. */
+  @Override
   public Optional<String> trouble() {
     return database.trouble().or(patience::trouble).or(this::behind);
   }

@@ -6,8 +6,8 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.query.ArchiveWriter;
 import io.hotshot4j.query.DecidedLog.Entry;
-import io.hotshot4j.query.internal.app.BlockArchive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionStage;
  * load up to every other block is empty, and its write would delay the view that decides a
  * transaction. After a crash, the engine repeats the held block. Thread-safe.
  */
-public final class EmptyBlocks implements BlockArchive, AutoCloseable {
+public final class EmptyBlocks implements ArchiveWriter {
   private final QueryDatabase database;
 
   // Guarded by this.
@@ -42,6 +42,7 @@ public final class EmptyBlocks implements BlockArchive, AutoCloseable {
   }
 
   /** Writes the held block. If that fails, all later writes fail with the same cause. */
+  @Override
   public synchronized CompletionStage<Void> flush() {
     if (!held.isEmpty()) {
       List<Entry> blocks = List.copyOf(held);

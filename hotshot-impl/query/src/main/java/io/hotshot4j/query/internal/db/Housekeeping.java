@@ -1,9 +1,8 @@
 package io.hotshot4j.query.internal.db;
 
-import io.hotshot4j.query.PayloadLog;
+import io.hotshot4j.query.Pruner;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Retention;
-import io.hotshot4j.query.internal.db.QueryDatabase.Forgetting;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * system. Every step is short and runs on the database's writer, so new blocks do not wait for
  * long. Thread-safe.
  */
-public final class Housekeeping {
+public final class Housekeeping implements Pruner {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
   private static final int PRUNED_AT_ONCE = 64;
 
@@ -28,7 +27,7 @@ public final class Housekeeping {
   private final Dialect dialect;
   private final Compaction compaction = new Compaction();
   private volatile Retention retention = Retention.ALL;
-  private volatile Forgetting forgetting = (until, latest) -> true;
+  private volatile Guard guard = (until, latest) -> true;
 
   /** The blocks below this height are pruned whatever the retention is, except the latest one. */
   private volatile long lostUntil;
@@ -41,24 +40,26 @@ public final class Housekeeping {
     this.database = database;
   }
 
-  void retain(Retention kept) {
+  @Override
+  public void retain(Retention kept) {
     retention = kept;
   }
 
-  void beforeForgetting(Forgetting asked) {
-    forgetting = asked;
+  @Override
+  public void guardWith(Guard asked) {
+    guard = (until, latest) -> database.writer.unwatched(() -> asked.allows(until, latest));
   }
 
-  Forgetting forgetting() {
-    return forgetting;
+  Guard guard() {
+    return guard;
   }
 
-  /** Returns the lowest height that the retention covers, of the blocks in the database. */
+  @Override
   public long cutoff() {
     return cutoff(database.oldest(), database.height());
   }
 
-  /** Returns whether the database has no use for the log's blocks below its {@link #cutoff}. */
+  @Override
   public boolean needsNoneBelow(long cutoff) {
     return cutoff > database.oldest() || !read(Backfill::isOpen);
   }
@@ -79,10 +80,7 @@ public final class Housekeeping {
     return millis == null ? database.reader().timestampMillis(height) : millis;
   }
 
-  /**
-   * Prunes the blocks that have lost their payloads for good, because the {@link PayloadLog} was
-   * replaced by one that starts at this height.
-   */
+  @Override
   public void logStartsAt(long lowest) {
     PayloadStore.lastInLog(database.reader(), lowest)
         .ifPresent(
@@ -103,14 +101,14 @@ public final class Housekeeping {
     }
   }
 
-  /** Prunes a few blocks and returns whether more are due. */
+  @Override
   public boolean prune() {
     return onWriter(this::pruneStep);
   }
 
   /**
-   * Another sequencer may prune first, so {@link Forgetting} is asked when blocks have half of
-   * their time left.
+   * Another sequencer may prune first, so the guard is asked when blocks have half of their time
+   * left.
    */
   private boolean pruneStep() {
     long oldest = database.oldest();
@@ -119,7 +117,7 @@ public final class Housekeeping {
     }
     long height = database.height();
     long from = Math.max(Math.min(lostUntil, height), cutoff(oldest, height));
-    if (!forgetting.allows(from + (height - from) / 2, height) || from <= oldest) {
+    if (!guard.allows(from + (height - from) / 2, height) || from <= oldest) {
       return false;
     }
     long until = Math.min(from, oldest + PRUNED_AT_ONCE);
@@ -136,14 +134,7 @@ public final class Housekeeping {
     return until < from;
   }
 
-  /**
-   * Returns some free pages of an embedded database to the file system.
-   *
-   * @param usableBytes the free space on its disk
-   * @param isUrgent whether the node is stopped for lack of space, so that every page counts and a
-   *     long pause does no harm
-   * @return whether there are more
-   */
+  @Override
   public boolean shrink(long usableBytes, boolean isUrgent) {
     return onWriter(
         () -> {

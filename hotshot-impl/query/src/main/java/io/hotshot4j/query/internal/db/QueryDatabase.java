@@ -11,12 +11,11 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTable;
+import io.hotshot4j.query.BlockArchive;
 import io.hotshot4j.query.DecidedLog.Entry;
 import io.hotshot4j.query.NamespaceReader;
 import io.hotshot4j.query.PayloadLog;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.query.Retention;
-import io.hotshot4j.query.internal.app.BlockArchive;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -50,7 +49,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private final AtOnce atOnce;
   private final ChainChanges chain;
   private final Optional<FormerDatabase> former;
-  private final WriterThread writer;
+  final WriterThread writer;
   private final Arrivals arrivals = new Arrivals();
   private final SqlChainReader reader;
   private volatile long height;
@@ -196,32 +195,9 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     epochs = known;
   }
 
-  /** From now on only these blocks are kept. */
-  public void retain(Retention kept) {
-    housekeeping.retain(kept);
-  }
-
   /** Prunes and shrinks this database on demand. */
   public Housekeeping housekeeping() {
     return housekeeping;
-  }
-
-  /** Who has to look at blocks before they are forgotten. */
-  public interface Forgetting {
-    /**
-     * Called on the thread that writes.
-     *
-     * @param until blocks below this height are to be forgotten
-     * @param latest the highest one that is there
-     * @return whether they may be; if not this is asked again later
-     */
-    boolean allows(long until, long latest);
-  }
-
-  /** From now on this one is asked, and nobody else. */
-  public void beforeForgetting(Forgetting asked) {
-    housekeeping.beforeForgetting(
-        (until, latest) -> writer.unwatched(() -> asked.allows(until, latest)));
   }
 
   /** The lowest height above genesis that is kept. */
@@ -350,7 +326,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   CompletionStage<Void> begin(Block at, BlockTree below, LongPredicate stored) {
     return run(
         () -> {
-          if (!housekeeping.forgetting().allows(height + 1, height)) {
+          if (!housekeeping.guard().allows(height + 1, height)) {
             throw new QueryException(
                 "cannot prune the blocks up to " + height + " yet: they are still needed");
           }

@@ -115,11 +115,11 @@ class BackfillTest {
   @Test
   void itStopsOnceTheRetentionIsCoveredAndPrunedBlocksStayPruned() {
     try (QueryDatabase database = begun(kind.fresh())) {
-      database.retain(Retention.ofBlocks(30));
+      database.housekeeping().retain(Retention.ofBlocks(30));
       assertEquals(87, fill(database, 5, Optional.of(tree(5))));
       assertServes(database, 87, 87);
       database.housekeeping().prune();
-      database.retain(Retention.ALL);
+      database.housekeeping().retain(Retention.ALL);
       assertEquals(LAST - 29, fill(database, 5, Optional.of(tree(5))));
     }
   }

@@ -27,7 +27,7 @@ class CompactionTest {
     for (int i = 0; i < 10; i++) {
       database.add(chain.next(transaction(i, "x".repeat(1 << 20)))).toCompletableFuture().join();
     }
-    database.retain(Retention.ofBlocks(1));
+    database.housekeeping().retain(Retention.ofBlocks(1));
     database.housekeeping().prune();
   }
 

@@ -12,7 +12,7 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.ArchivedBlock;
 import io.hotshot4j.query.SampleChain;
-import io.hotshot4j.query.internal.app.SequencerApplication;
+import io.hotshot4j.query.store.SequencerApplication;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

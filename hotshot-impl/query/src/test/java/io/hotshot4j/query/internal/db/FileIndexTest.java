@@ -123,7 +123,7 @@ class FileIndexTest {
         }
         if (step % 17 == 0) {
           for (QueryDatabase each : List.of(tables, files)) {
-            each.retain(Retention.ofBlocks(10));
+            each.housekeeping().retain(Retention.ofBlocks(10));
             each.housekeeping().prune();
           }
         }
@@ -163,7 +163,7 @@ class FileIndexTest {
         DecidedBlock block = decide(ALL.subList(20 * i, 20 * i + 30));
         apply(it -> it.add(block), old);
       }
-      old.retain(Retention.ofBlocks(7));
+      old.housekeeping().retain(Retention.ofBlocks(7));
       old.housekeeping().prune();
       execute(
           old,

@@ -138,7 +138,7 @@ class LatestReaderTest {
   @Test
   void whatIsForgottenLeavesTheIndex() throws Exception {
     try (QueryDatabase database = open()) {
-      database.retain(Retention.ofBlocks(20));
+      database.housekeeping().retain(Retention.ofBlocks(20));
       grow(database);
       assertTrue(database.oldest() > 100);
       List<Hash> left = pages(database, 7, new LatestReader.OfNamespace(9));

@@ -87,7 +87,7 @@ class NamespaceReaderTest {
 
   @Test
   void theyAreForgottenWithTheirBlocks() throws SQLException {
-    database.retain(Retention.ofBlocks(10));
+    database.housekeeping().retain(Retention.ofBlocks(10));
     for (int i = BLOCKS + 1; i <= 128; i++) {
       add(i);
     }

@@ -11,7 +11,7 @@ import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.TransactionPlace;
-import io.hotshot4j.query.internal.app.ForgettingSequencer;
+import io.hotshot4j.query.store.ForgettingSequencer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ class RetentionTest {
         QueryDatabase database = kind.open(directory)) {
       database.bind(GENESIS);
       whole.bind(GENESIS);
-      database.retain(Retention.ofBlocks(100));
+      database.housekeeping().retain(Retention.ofBlocks(100));
       grow(database, BLOCKS);
       blocks.forEach(block -> whole.add(block).toCompletableFuture().join());
       long oldest = BLOCKS - 100 + 1;

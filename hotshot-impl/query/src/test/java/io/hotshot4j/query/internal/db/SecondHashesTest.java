@@ -71,7 +71,7 @@ class SecondHashesTest {
       assertEquals(Optional.of(3L), database.housekeeping().read(SqlSecondHashes::next));
       assertEquals(at(2, 0), find(database, second(A)));
       add(database);
-      database.retain(Retention.ofBlocks(1));
+      database.housekeeping().retain(Retention.ofBlocks(1));
       database.housekeeping().prune();
       assertEquals(new SecondHashes.Unknown(), find(database, second(A)));
       assertEquals(0, FileIndexTest.count(database, "transactions"));

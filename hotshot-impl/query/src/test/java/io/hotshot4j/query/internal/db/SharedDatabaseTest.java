@@ -8,11 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.query.PostgresServer;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Relay;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.query.store.QueryServer;
+import io.hotshot4j.query.store.QueryStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -82,6 +85,20 @@ class SharedDatabaseTest {
     }
   }
 
+  @Test
+  void theExportedStoreReachesTheServer() {
+    QueryServer server =
+        QueryServer.parse(PostgresServer.shared().schema("t_exported"), Optional.empty());
+    decide(1);
+    try (QueryStore writing = QueryStore.onServer(server);
+        QueryStore reading = QueryStore.onServer(server)) {
+      writing.bind(GENESIS);
+      writing.application().onStart(new BlockHeight(0));
+      writing.application().onDecide(blocks.get(0)).toCompletableFuture().join();
+      assertEquals(Optional.of(blocks.get(0).block()), reading.chain().headerAt(1));
+    }
+  }
+
   /** Who comes later goes on from what others wrote, though its own log is not as far. */
   @Test
   void whoWasAwayFindsWhatOthersWrote() {
@@ -89,8 +106,8 @@ class SharedDatabaseTest {
     decide(BLOCKS);
     try (QueryDatabase first = open(address);
         QueryDatabase late = open(address)) {
-      first.retain(Retention.ofBlocks(50));
-      late.retain(Retention.ofBlocks(50));
+      first.housekeeping().retain(Retention.ofBlocks(50));
+      late.housekeeping().retain(Retention.ofBlocks(50));
       addAll(first, 0).join();
       assertTrue(first.oldest() > 100);
       assertEquals(0, late.resumeFrom(20));

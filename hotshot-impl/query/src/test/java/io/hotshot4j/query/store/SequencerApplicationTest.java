@@ -1,4 +1,4 @@
-package io.hotshot4j.query.internal.app;
+package io.hotshot4j.query.store;
 
 import static io.hotshot4j.query.SampleChain.GENESIS;
 import static io.hotshot4j.query.SampleChain.transaction;

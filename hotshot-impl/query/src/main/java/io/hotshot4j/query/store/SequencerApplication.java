@@ -1,4 +1,4 @@
-package io.hotshot4j.query.internal.app;
+package io.hotshot4j.query.store;
 
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
@@ -20,6 +20,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.light.NamespacedTransaction;
+import io.hotshot4j.query.BlockArchive;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

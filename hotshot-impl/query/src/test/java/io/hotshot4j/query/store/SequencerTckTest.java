@@ -1,4 +1,4 @@
-package io.hotshot4j.query.internal.app;
+package io.hotshot4j.query.store;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.types.Transaction;

@@ -1,4 +1,4 @@
-package io.hotshot4j.query.internal.app;
+package io.hotshot4j.query;
 
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;

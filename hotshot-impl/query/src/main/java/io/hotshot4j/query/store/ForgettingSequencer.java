@@ -1,4 +1,4 @@
-package io.hotshot4j.query.internal.app;
+package io.hotshot4j.query.store;
 
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.query.BlockArchive;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

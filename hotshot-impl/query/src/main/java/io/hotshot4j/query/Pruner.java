@@ -1,0 +1,49 @@
+package io.hotshot4j.query;
+
+/**
+ * Prunes the old blocks of a query database and returns their space to the file system. Pruning
+ * also happens by itself as blocks arrive. Thread-safe.
+ */
+public interface Pruner {
+  /** Inspects blocks before they are pruned. */
+  interface Guard {
+    /**
+     * Returns whether the blocks below {@code until} may be pruned; if not, it is asked again
+     * later. Called on the thread that writes.
+     *
+     * @param latest the highest height in the database
+     */
+    boolean allows(long until, long latest);
+  }
+
+  /** Sets which blocks are kept. The default is all. */
+  void retain(Retention kept);
+
+  /** Replaces the guard. */
+  void guardWith(Guard guard);
+
+  /** Returns the lowest height that the retention covers, of the blocks in the database. */
+  long cutoff();
+
+  /** Returns whether the database has no use for the log's blocks below its {@link #cutoff}. */
+  boolean needsNoneBelow(long cutoff);
+
+  /**
+   * Prunes the blocks that have lost their payloads for good, because the {@link PayloadLog} was
+   * replaced by one that starts at this height.
+   */
+  void logStartsAt(long lowest);
+
+  /** Prunes a few blocks and returns whether more are due. */
+  boolean prune();
+
+  /**
+   * Returns some free pages of an embedded database to the file system.
+   *
+   * @param usableBytes the free space on its disk
+   * @param isUrgent whether the node is stopped for lack of space, so that every page counts and a
+   *     long pause does no harm
+   * @return whether there are more
+   */
+  boolean shrink(long usableBytes, boolean isUrgent);
+}

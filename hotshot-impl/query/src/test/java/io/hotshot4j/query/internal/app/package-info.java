@@ -1,5 +1,0 @@
-/** Tests. */
-@NullMarked
-package io.hotshot4j.query.internal.app;
-
-import org.jspecify.annotations.NullMarked;
