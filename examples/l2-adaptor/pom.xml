@@ -47,6 +47,11 @@
       <version>4.13.0</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-process</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

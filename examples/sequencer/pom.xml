@@ -121,6 +121,11 @@
       <artifactId>hotshot-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-process</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

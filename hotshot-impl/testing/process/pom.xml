@@ -16,7 +16,22 @@
   <dependencies>
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-support</artifactId>
+      <artifactId>hotshot-testkit</artifactId>
+      <!-- Only FreePorts is used, and the drills run without JUnit. -->
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- Only for NodeApi and ProcessNetwork. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+      <optional>true</optional>
     </dependency>
   </dependencies>
 </project>

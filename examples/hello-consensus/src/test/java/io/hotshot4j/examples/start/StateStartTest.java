@@ -119,7 +119,7 @@ class StateStartTest {
   @Test
   @Tag("slow")
   void mesh() throws Exception {
-    int[] ports = IntStream.generate(FreePorts::next).distinct().limit(5).toArray();
+    int[] ports = IntStream.generate(FreePorts::next).limit(5).toArray();
     exercise(
         (builder, index) -> {
           // A restart finds the port and the peers in the home.

@@ -1,20 +1,19 @@
 package io.hotshot4j.examples.evmnode.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.engine.Fork;
 import io.hotshot4j.engine.ForkSchedule;
+import io.hotshot4j.harness.GuideCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +24,7 @@ import picocli.CommandLine;
 class GuideChainTest {
   @Test
   void everyCallOfTheNodeIsParsed() throws Exception {
-    for (List<String> call : calls("evm-node", "evm.md", "evm-operations.md")) {
+    for (List<String> call : GuideCommands.of("evm-node", "evm.md", "evm-operations.md")) {
       UnaryOperator<CommandLine> onlyParse =
           program ->
               program.setExecutionStrategy(
@@ -41,10 +40,10 @@ class GuideChainTest {
 
   @Test
   void theDemoAndTheDrillTakeTheirOptions() throws Exception {
-    for (List<String> call : calls("demo", "evm.md")) {
+    for (List<String> call : GuideCommands.of("demo", "evm.md")) {
       new CommandLine(new EvmDemoProgram()).parseArgs(call.toArray(String[]::new));
     }
-    for (List<String> call : calls("evm-drill", "evm-clients.md")) {
+    for (List<String> call : GuideCommands.of("evm-drill", "evm-clients.md")) {
       EvmDrillProgram.commandLine().parseArgs(call.toArray(String[]::new));
     }
   }
@@ -67,7 +66,7 @@ class GuideChainTest {
   })
   void aClientFitsTheGenesisAndTheNode(String client, String target, String secret, String sync)
       throws Exception {
-    List<String> words = calls(client, "evm.md").stream().flatMap(List::stream).toList();
+    List<String> words = GuideCommands.of(client, "evm.md").stream().flatMap(List::stream).toList();
     long limit = Long.decode(genesis().path("gasLimit").asText());
     assertTrue(words.containsAll(List.of(target + limit, secret, sync)), words::toString);
   }
@@ -78,16 +77,5 @@ class GuideChainTest {
 
   static String page(String name) throws IOException {
     return Files.readString(Path.of("../../doc/guide", name));
-  }
-
-  private static List<List<String>> calls(String program, String... pages) throws Exception {
-    ProcessBuilder builder =
-        new ProcessBuilder("../../hotshot-impl/testing/checks/guide-commands", program);
-    Stream.of(pages).forEach(page -> builder.command().add("../../doc/guide/" + page));
-    Process script = builder.redirectErrorStream(true).start();
-    List<String> lines = script.inputReader().lines().toList();
-    assertEquals(0, script.waitFor(), lines::toString);
-    assertFalse(lines.isEmpty(), "no guide calls " + program);
-    return lines.stream().map(line -> List.of(line.split("\t", -1))).toList();
   }
 }

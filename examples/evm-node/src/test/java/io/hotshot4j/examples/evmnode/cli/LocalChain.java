@@ -14,20 +14,17 @@ import io.hotshot4j.engine.scripted.Setup;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** An EVM chain in this process: nodes that are started from their options, on scripted clients. */
 public final class LocalChain implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final Set<Integer> RESERVED = ConcurrentHashMap.newKeySet();
 
   private final Path directory;
   private final List<Node> nodes = new ArrayList<>();
@@ -57,12 +52,6 @@ public final class LocalChain implements AutoCloseable {
     command.addAll(List.of(genesisOptions));
     nodes.forEach(node -> command.add(node.entry().toString()));
     Files.writeString(file("genesis.json"), Command.run(Map.of(), command).output());
-  }
-
-  /** Returns no port twice, because a node holds its ports only while it runs. */
-  public static int freePort() {
-    int port = FreePorts.next();
-    return RESERVED.add(port) ? port : freePort();
   }
 
   public Path file(String name) {
@@ -102,14 +91,7 @@ public final class LocalChain implements AutoCloseable {
 
   /** Waits for a condition, and otherwise fails with the readiness of all nodes. */
   public void await(String what, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError(
-            "timed out until " + what + ": " + nodes.stream().map(n -> n.ask("/readyz")).toList());
-      }
-      LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-    }
+    Eventually.until(what, condition, () -> nodes.stream().map(n -> n.ask("/readyz")).toList());
   }
 
   @Override
@@ -122,8 +104,8 @@ public final class LocalChain implements AutoCloseable {
   public final class Node {
     public final ScriptedClient client = ScriptedClient.start(Setup.prague().subsecond());
     public final KeyPair key = Ed25519.generate();
-    public final int port = freePort();
-    private final int peerPort = freePort();
+    public final int port = FreePorts.next();
+    private final int peerPort = FreePorts.next();
     private final NodeClient api = new NodeClient(port);
     private final int index;
     private @Nullable Sequencer running;

@@ -16,6 +16,7 @@ import io.hotshot4j.engine.scripted.ToyBlock;
 import io.hotshot4j.engine.scripted.Transactions;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.net.InetAddress;
@@ -100,7 +101,7 @@ class NetworkTest {
   @Test
   void aMemberWhoseClientDivergesExitsAndNamesTheBlock() throws Exception {
     try (LocalChain chain = new LocalChain(directory, 4)) {
-      int port = LocalChain.freePort();
+      int port = FreePorts.next();
       String[] cdn = {"--transport=cdn", "--cdn-url=tcp://127.0.0.1:" + port};
       CdnServerOptions options =
           CdnServerOptions.of(port, 4)

@@ -5,16 +5,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.evmnode.cli.LocalChain;
-import java.io.File;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 /** Anvil, which mines a block for each transaction, behind a provider that can fail. */
 final class LocalL1 implements AutoCloseable {
@@ -27,25 +26,22 @@ final class LocalL1 implements AutoCloseable {
   final AtomicInteger requests = new AtomicInteger();
   volatile boolean offline;
 
-  private final Process anvil;
+  private final Program anvil;
   private final Server provider;
 
   LocalL1(Path home) throws IOException, InterruptedException {
     String program = Tools.anvil(Path.of("target", "tools")).toString();
-    int port = LocalChain.freePort();
+    int port = FreePorts.next();
     direct = new JsonRpcClient(URI.create("http://127.0.0.1:" + port), Duration.ofSeconds(30));
     provider = Server.provider(this::forward);
-    ProcessBuilder builder =
-        new ProcessBuilder(program, "--host=127.0.0.1", "--port=" + port, "--silent");
-    builder.environment().put("HOME", home.toString());
-    anvil =
-        builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+    List<String> command = List.of(program, "--host=127.0.0.1", "--port=" + port, "--silent");
+    anvil = new Program("anvil", home.resolve("anvil.log"), command);
+    anvil.start(Map.of("HOME", home.toString()));
   }
 
   static void assumeInstallable() {
     assumeTrue(
-        Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-            .anyMatch(directory -> Files.isExecutable(Path.of(directory, "npm"))),
+        Program.isInstalled("npm"),
         "npm is not on the PATH; install Node.js 20 or later for this test");
   }
 
@@ -86,6 +82,6 @@ final class LocalL1 implements AutoCloseable {
   @Override
   public void close() {
     provider.close();
-    anvil.destroyForcibly().onExit().join();
+    anvil.close();
   }
 }

@@ -10,6 +10,7 @@ import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.EvmNodeProgram;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.harness.GuideCommands;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.io.IOException;
 import java.net.URI;
@@ -120,24 +121,13 @@ class SettlementOptionsTest {
 
   @Test
   void theCommandsOfTheGuideAreParsed() throws Exception {
-    Process script =
-        new ProcessBuilder(
-                "../../hotshot-impl/testing/checks/guide-commands",
-                "evm-node",
-                "../../doc/guide/evm-settlement.md")
-            .redirectErrorStream(true)
-            .start();
-    List<String> calls = script.inputReader().lines().toList();
-    assertEquals(0, script.waitFor(), calls::toString);
+    List<List<String>> calls = GuideCommands.of("evm-node", "evm-settlement.md");
     assertEquals(3, calls.size());
-    for (String call : calls) {
+    for (List<String> call : calls) {
       assertEquals(
           0,
-          EvmNodeProgram.run(
-              List.of(call.split("\t", -1)),
-              Map.of(),
-              program -> program.setExecutionStrategy(parsed -> 0)),
-          call);
+          EvmNodeProgram.run(call, Map.of(), program -> program.setExecutionStrategy(parsed -> 0)),
+          call::toString);
     }
   }
 

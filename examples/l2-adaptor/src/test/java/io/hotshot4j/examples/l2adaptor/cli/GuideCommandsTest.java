@@ -1,8 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-
+import io.hotshot4j.harness.GuideCommands;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +12,7 @@ class GuideCommandsTest {
   @Test
   void optionsAreParsed() throws Exception {
     Map<String, String> environment = Map.of("ESPRESSO_ZKEVM_SEQUENCER_MNEMONIC", "sample");
-    for (List<String> call : calls("l2-adaptor")) {
+    for (List<String> call : GuideCommands.of("l2-adaptor")) {
       Optional<CommandLine> subcommand = L2AdaptorProgram.subcommand(call.get(0), environment);
       if (subcommand.isPresent()) {
         subcommand.get().parseArgs(call.stream().skip(1).toArray(String[]::new));
@@ -22,23 +20,10 @@ class GuideCommandsTest {
         L2AdaptorProgram.commandLine(environment).parseArgs(call.toArray(String[]::new));
       }
     }
-    for (List<String> call : calls("demo")) {
+    for (List<String> call : GuideCommands.of("demo")) {
       if (call.contains("--rollup")) {
         new CommandLine(RollupDemoProgram.class).parseArgs(call.toArray(String[]::new));
       }
     }
-  }
-
-  private static List<List<String>> calls(String program) throws Exception {
-    Process script =
-        new ProcessBuilder("../../hotshot-impl/testing/checks/guide-commands", program)
-            .redirectErrorStream(true)
-            .start();
-    List<String> lines = script.inputReader().lines().toList();
-    assertEquals(0, script.waitFor(), lines::toString);
-    assertFalse(lines.isEmpty(), "no guide calls " + program);
-    return lines.stream()
-        .map(line -> line.isEmpty() ? List.<String>of() : List.of(line.split("\t")))
-        .toList();
   }
 }

@@ -3,6 +3,8 @@ package io.hotshot4j.examples.l2adaptor.process;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Program;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -13,17 +15,19 @@ import java.util.List;
 
 /** An anvil of its own on loopback. */
 final class Anvil implements AutoCloseable {
-  private final List<String> command = new ArrayList<>();
+
   private final int port = FreePorts.next();
   private final JsonRpcClient rpc;
-  private Process process;
+  private final Program process;
 
   private Anvil(List<String> options) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
     command.add(Tools.anvil(Path.of("target", "tools")).toString());
     command.addAll(List.of("--host", "127.0.0.1", "--port", "" + port, "--silent"));
     command.addAll(options);
     rpc = new JsonRpcClient(address(), Duration.ofSeconds(20));
-    process = start();
+    process = new Program("anvil", Path.of("target", "anvil.log"), command);
+    start();
   }
 
   /** L1, with a block for each transaction, and one each second. */
@@ -45,20 +49,15 @@ final class Anvil implements AutoCloseable {
     return new Anvil(List.of(options));
   }
 
-  private Process start() throws IOException {
-    Process started =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    Eventually.isTrue("anvil answers", () -> rpc.call("eth_chainId").isTextual());
-    return started;
+  private void start() {
+    process.start();
+    Eventually.retryUntil("anvil answers", () -> rpc.call("eth_chainId").isTextual());
   }
 
   /** Kills it and starts it again, empty. */
-  void restart() throws IOException, InterruptedException {
-    process.destroyForcibly().waitFor();
-    process = start();
+  void restart() {
+    process.kill();
+    start();
   }
 
   URI address() {
@@ -81,6 +80,6 @@ final class Anvil implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroyForcibly();
+    process.close();
   }
 }

@@ -22,6 +22,7 @@ import io.hotshot4j.examples.l2adaptor.writer.PostedBlocks;
 import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
 import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
@@ -120,7 +121,7 @@ class BatchWriterTest {
     client.submit(Wallet.CHAIN, Bytes.ofUtf8("nonsense " + nonce));
     var hash =
         client.submit(Wallet.CHAIN, new Envelope(0, WALLET.transfer(nonce++).encoded()).encoded());
-    return Eventually.get(
+    return Eventually.retry(
             "it is decided", () -> Optional.of(client.status(hash)).filter(s -> s.isDecided()))
         .height();
   }
@@ -132,7 +133,7 @@ class BatchWriterTest {
       long height = order();
       writer.close();
       writer = writer(account, provider.address(), chain.address());
-      Eventually.isTrue("written in spite of " + fault, () -> writtenUntil() > height);
+      Eventually.retryUntil("written in spite of " + fault, () -> writtenUntil() > height);
     }
     provider.fault = Fault.NONE;
     loseTheLastBatch();
@@ -142,16 +143,16 @@ class BatchWriterTest {
   /** No new transaction follows, and the writer has already found the contract up to date. */
   private void loseTheLastBatch() throws IOException {
     long height = order();
-    Eventually.isTrue("written before the reorganisation", () -> writtenUntil() > height);
+    Eventually.retryUntil("written before the reorganisation", () -> writtenUntil() > height);
     long written = writtenUntil();
-    Eventually.isTrue("HotShot goes on", () -> client.height() > written);
+    Eventually.retryUntil("HotShot goes on", () -> client.height() > written);
     int reads = provider.reads.get();
-    Eventually.isTrue("the writer looks again", () -> provider.reads.get() > reads + 8);
+    Eventually.retryUntil("the writer looks again", () -> provider.reads.get() > reads + 8);
 
     JsonNode lost = lastEvent();
     long head = Long.decode(chain.call("eth_blockNumber").asText());
     chain.call("anvil_reorg", head - Long.decode(lost.path("blockNumber").asText()) + 3, List.of());
-    Eventually.isTrue(
+    Eventually.retryUntil(
         "written again",
         () ->
             !lastEvent().get("blockHash").equals(lost.get("blockHash")) && writtenUntil() > height);
@@ -192,7 +193,8 @@ class BatchWriterTest {
     long last = order();
     provider.ahead = last;
     BatchWriter told = writer(0, provider.address(), chain.address());
-    Eventually.isTrue("written though a provider left out a block", () -> writtenUntil() > last);
+    Eventually.retryUntil(
+        "written though a provider left out a block", () -> writtenUntil() > last);
     told.close();
 
     List<Bytes> posted = new ArrayList<>();

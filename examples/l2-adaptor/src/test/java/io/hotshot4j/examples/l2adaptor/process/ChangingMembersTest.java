@@ -30,6 +30,7 @@ import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.members.Seat;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerGateway;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
@@ -77,7 +78,7 @@ class ChangingMembersTest {
       IntStream.rangeClosed(5, 8).mapToObj(hotshot::address).forEach(urls::add);
       // The last newcomer was not there when the founders signed.
       BoundedHttp http = new BoundedHttp(Duration.ofSeconds(20), 1 << 20);
-      Eventually.isTrue(
+      Eventually.retryUntil(
           "the newcomer has the first end",
           () ->
               http.getJson(hotshot.address(8), "/v0/state-signature/epoch/1")
@@ -87,12 +88,13 @@ class ChangingMembersTest {
       try (HotShotClient client = HotShotClient.of(genesis, urls);
           Adaptor adaptor = new Adaptor(settings(genesis, urls, l1, l2, rollup))) {
         assertTrue(adaptor.port() > 0);
-        Eventually.isTrue(
+        Eventually.retryUntil(
             "both ends without a batch", () -> read(l1, lightClient, "newest()") == 3);
         assertEquals(1, read(l1, rollup, "sequencedUntil()"));
         long end = client.epochs().latest().root().height().value();
         client.submit(Wallet.CHAIN, new Envelope(0, new Wallet(3).transfer(0).encoded()).encoded());
-        Eventually.isTrue("a batch of epoch 3", () -> read(l1, rollup, "sequencedUntil()") > end);
+        Eventually.retryUntil(
+            "a batch of epoch 3", () -> read(l1, rollup, "sequencedUntil()") > end);
       }
 
       FinalizedState forged =
@@ -148,7 +150,7 @@ class ChangingMembersTest {
     for (int index : from) {
       if (!to.contains(index)) {
         Sequencer leaver = hotshot.node(index);
-        Eventually.isTrue(
+        Eventually.retryUntil(
             "node " + index + " may leave",
             () -> leaver.gateway().membersStatus().orElseThrow().node().mayLeave());
         leaver.close();

@@ -11,6 +11,7 @@ import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.Feed;
 import io.hotshot4j.examples.l2adaptor.feed.FeedListener;
 import io.hotshot4j.examples.l2adaptor.feed.Skip;
+import io.hotshot4j.harness.Program;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,16 +29,14 @@ final class FeedProcess implements AutoCloseable {
   static final long NAMESPACE = 902;
   static final EthereumKey DEPLOYER = Mnemonic.account(Wallet.MNEMONIC, 9);
 
-  private final List<String> command = new ArrayList<>();
-  private Process process;
+  private final Program process;
 
-  FeedProcess(HotShotClient client, List<URI> sequencers, URI node) throws IOException {
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+  FeedProcess(HotShotClient client, List<URI> sequencers, URI node) {
+    List<String> command = Program.java("-cp", System.getProperty("java.class.path"));
     command.addAll(List.of(FeedProcess.class.getName(), client.genesis().hash() + "", node + ""));
     sequencers.forEach(it -> command.add(it.toString()));
-    process = start();
+    process = new Program("feed", Path.of("target", "feed-process.log"), command);
+    process.start();
   }
 
   /** Feeds a node until standard input ends. Arguments: genesis hash, node, sequencers. */
@@ -71,22 +69,14 @@ final class FeedProcess implements AutoCloseable {
     return feed;
   }
 
-  private Process start() throws IOException {
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(
-            ProcessBuilder.Redirect.appendTo(Path.of("target", "feed-process.log").toFile()))
-        .start();
-  }
-
   /** Kills it without warning and starts it again. */
-  void restart() throws IOException, InterruptedException {
-    process.destroyForcibly().waitFor();
-    process = start();
+  void restart() {
+    process.kill();
+    process.start();
   }
 
   @Override
   public void close() {
-    process.destroyForcibly();
+    process.close();
   }
 }

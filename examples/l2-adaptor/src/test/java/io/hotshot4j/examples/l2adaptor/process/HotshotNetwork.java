@@ -12,6 +12,7 @@ import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.sequencer.node.MemberAddresses;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnServer;
@@ -54,7 +55,7 @@ final class HotshotNetwork implements AutoCloseable {
       add();
     }
     for (Sequencer node : nodes) {
-      Eventually.isTrue("every node is ready", () -> node.gateway().readiness().ready());
+      Eventually.retryUntil("every node is ready", () -> node.gateway().readiness().ready());
     }
   }
 

@@ -1,9 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.process;
 
-import java.io.File;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
+import io.hotshot4j.harness.Program;
 
 /** Programs that are not part of the JVM. */
 final class Programs {
@@ -13,7 +10,6 @@ final class Programs {
 
   /** Whether what brings anvil and the wallets is there. */
   static boolean present() {
-    return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-        .anyMatch(directory -> Files.isExecutable(Path.of(directory, "npm")));
+    return Program.isInstalled("npm");
   }
 }

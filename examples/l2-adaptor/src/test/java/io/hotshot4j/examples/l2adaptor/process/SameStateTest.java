@@ -19,6 +19,7 @@ import io.hotshot4j.examples.l2adaptor.chain.Message;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.feed.Feed;
 import io.hotshot4j.examples.l2adaptor.process.FaultyNode.Fault;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,8 +82,8 @@ class SameStateTest {
           }
         }
         long executed = traffic.executable();
-        Eventually.isTrue("all is executed", () -> number(first) >= executed);
-        Eventually.isTrue("all is executed", () -> number(second) >= executed);
+        Eventually.retryUntil("all is executed", () -> number(first) >= executed);
+        Eventually.retryUntil("all is executed", () -> number(second) >= executed);
         JsonNode head = head(first);
         assertEquals(head, head(second), "seed " + seed);
         assertTrue(executed >= BLOCKS, "seed " + seed + ": " + executed + " transactions only");
@@ -110,42 +111,42 @@ class SameStateTest {
         FeedProcess other = new FeedProcess(client, hotshot.addresses(1), faulty.address())) {
       Bundles traffic = new Bundles(client, random);
       traffic.underRulesOne();
-      Eventually.isTrue("the other feed runs", () -> number(second) > 0);
+      Eventually.retryUntil("the other feed runs", () -> number(second) > 0);
       other.restart();
       traffic.upgrade();
       for (int round = 1; round <= LONG_CHAIN / BUNDLE; round++) {
         traffic.bundle();
         if (round == 3) {
-          Eventually.isTrue("the other node is under way", () -> number(second) > BUNDLE);
+          Eventually.retryUntil("the other node is under way", () -> number(second) > BUNDLE);
           second.restart();
         }
       }
       for (int kill = 1; kill <= 2; kill++) {
         long block = kill * 300L + random.nextInt(200);
-        Eventually.isTrue("the other node is at " + block, () -> number(second) >= block);
+        Eventually.retryUntil("the other node is at " + block, () -> number(second) >= block);
         other.restart();
       }
       for (int i = 0; i < ACCOUNTS; i++) {
         String account = traffic.wallets.get(i).address().toString();
         long nonce = traffic.nonces[i];
-        Eventually.isTrue(
+        Eventually.retryUntil(
             "all is executed",
             () ->
                 Long.decode(first.call("eth_getTransactionCount", account, "latest").asText())
                     == nonce);
       }
       long last = number(first) + 1;
-      Eventually.isTrue("heartbeats add a block", () -> feed.head() >= last);
-      Eventually.isTrue(
+      Eventually.retryUntil("heartbeats add a block", () -> feed.head() >= last);
+      Eventually.retryUntil(
           "both have the same block " + last, () -> first.block(last).equals(second.block(last)));
       assertTrue(last > LONG_CHAIN, last + " blocks only");
       assertTrue(faulty.faults() >= 10, faulty.faults() + " faults only");
       assertEquals("", feed.problem());
 
       first.restart();
-      Eventually.isTrue("the restart is noticed", () -> feed.stage().isEmpty());
+      Eventually.retryUntil("the restart is noticed", () -> feed.stage().isEmpty());
       assertNotEquals("", feed.problem());
-      Eventually.isTrue("it is fed again", () -> number(first) > BUNDLE);
+      Eventually.retryUntil("it is fed again", () -> number(first) > BUNDLE);
       assertEquals(second.block(BUNDLE).get("hash"), first.block(BUNDLE).get("hash"));
     }
   }
@@ -199,7 +200,7 @@ class SameStateTest {
 
     private void decide(Bytes envelope) {
       Hash hash = client.submit(FeedProcess.NAMESPACE, envelope);
-      Eventually.isTrue("it is decided", () -> client.status(hash).isDecided());
+      Eventually.retryUntil("it is decided", () -> client.status(hash).isDecided());
     }
   }
 
@@ -264,7 +265,7 @@ class SameStateTest {
       SignedTransaction good = wallet.transfer(nonces[who]);
       nonces[who]++;
       Hash hash = ordered(good);
-      Eventually.isTrue("it is decided", () -> client.status(hash).isDecided());
+      Eventually.retryUntil("it is decided", () -> client.status(hash).isDecided());
     }
 
     private Hash ordered(SignedTransaction transaction) {

@@ -36,6 +36,7 @@ import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.l2adaptor.writer.FixedBlocks;
 import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
 import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -149,10 +150,10 @@ class SetupTest {
     run(OTHER_MNEMONIC, operator + " --accept").succeeds("operator " + next.address());
     Adaptor successor = adaptor(node, rollup, Optional.of(next));
     long idle = head(node) + 2;
-    Eventually.isTrue("empty blocks follow", () -> head(node) >= idle);
+    Eventually.retryUntil("empty blocks follow", () -> head(node) >= idle);
     SignedTransaction transfer = transfer(chain, 3, 0);
     JsonNode last = block(node, send(successor, transfer));
-    Eventually.isTrue("it is on L1", () -> events(rollup).contains(transfer.encoded().toHex()));
+    Eventually.retryUntil("it is on L1", () -> events(rollup).contains(transfer.encoded().toHex()));
 
     FaultyProvider provider = closing(own, new FaultyProvider(l1.rpc()));
     Anvil third = closing(own, Anvil.rollup(chain));
@@ -180,12 +181,12 @@ class SetupTest {
       }
       order(chain, sent.get(0));
       Hash bundled = client.submit(chain, bundle.encoded());
-      Eventually.isTrue("the bundle is decided", () -> client.status(bundled).isDecided());
+      Eventually.retryUntil("the bundle is decided", () -> client.status(bundled).isDecided());
       SignedTransaction last = transfer(chain, 2, 0);
       order(chain, last);
       ListNode node = new ListNode();
       closing(own, Feed.start(client, chain, new Rules(chain), node, node));
-      Eventually.isTrue("the node is fed", () -> node.executed.contains(last));
+      Eventually.retryUntil("the node is fed", () -> node.executed.contains(last));
       assertEquals(
           chain == 972 ? List.of(sent.get(0), sent.get(1), last) : List.of(sent.get(0), last),
           node.executed);
@@ -262,11 +263,11 @@ class SetupTest {
     Adaptor first = adaptor(old, rollup, Optional.of(DEPLOYER), Optional.of(storage));
     OrderedTransaction beside = order(chain, transfer(chain, 1, 0));
     feedAsRelease2(beside, reference);
-    Eventually.isTrue("the old node goes on", () -> head(old) == 2);
+    Eventually.retryUntil("the old node goes on", () -> head(old) == 2);
     assertEquals(block(reference, 2).path("hash"), block(old, 2).path("hash"));
 
     // The next start skips what this one has read, and must still find the upgrade.
-    Eventually.isTrue("the stage is stored", () -> Files.exists(storage.resolve("rules-1")));
+    Eventually.retryUntil("the stage is stored", () -> Files.exists(storage.resolve("rules-1")));
     first.close();
 
     String upgrade = "upgrade --rollup-address " + rollup + network();
@@ -275,7 +276,7 @@ class SetupTest {
     run(upgrade + " --yes").succeeds("rules 2");
     run(upgrade + " --yes --block-time 9s").fails("nothing to upgrade");
     Adaptor writer = adaptor(old, rollup, Optional.of(DEPLOYER), Optional.of(storage));
-    Eventually.isTrue("empty blocks follow the upgrade", () -> head(old) > 3);
+    Eventually.retryUntil("empty blocks follow the upgrade", () -> head(old) > 3);
     SignedTransaction transfer = transfer(chain, 2, 0);
     long number = send(writer, transfer);
     assertEquals(
@@ -283,9 +284,9 @@ class SetupTest {
 
     reference.restart();
     adaptor(reference, rollup, Optional.empty());
-    Eventually.isTrue("a follower catches up", () -> head(reference) >= number);
+    Eventually.retryUntil("a follower catches up", () -> head(reference) >= number);
     assertEquals(block(old, number).path("hash"), block(reference, number).path("hash"));
-    Eventually.get("a batch", () -> new FixedBlocks(l1.rpc(), rollup).find(beside.height()));
+    Eventually.retry("a batch", () -> new FixedBlocks(l1.rpc(), rollup).find(beside.height()));
     if (phase == 1) {
       String alone =
           "%064x%08x%s"
@@ -293,7 +294,7 @@ class SetupTest {
                   4 + transfer.encoded().length(),
                   transfer.encoded().length(),
                   transfer.encoded().toHex());
-      Eventually.isTrue("posted as release 2 did", () -> events(rollup).contains(alone));
+      Eventually.retryUntil("posted as release 2 did", () -> events(rollup).contains(alone));
       run("operator --accept --rollup-address " + rollup).fails("cannot be replaced");
       run("rebuild --rollup-address " + rollup + " --l2-provider " + old.address())
           .fails("release 2");
@@ -339,7 +340,7 @@ class SetupTest {
   private OrderedTransaction order(long chain, SignedTransaction transaction) throws Exception {
     Hash hash = client.submit(chain, new Envelope(0, transaction.encoded()).encoded());
     TransactionStatus status =
-        Eventually.get(
+        Eventually.retry(
             "decided", () -> Optional.of(client.status(hash)).filter(TransactionStatus::isDecided));
     try (NamespaceStream stream = client.stream(chain, status.height())) {
       return stream.next().transactions().stream()
@@ -388,14 +389,14 @@ class SetupTest {
         new JsonRpcClient(URI.create("http://127.0.0.1:" + adaptor.port()), TIMEOUT);
     for (SignedTransaction transaction : transactions) {
       String raw = "0x" + transaction.encoded().toHex();
-      Eventually.isTrue("accepted", () -> rpc.call("eth_sendRawTransaction", raw).isTextual());
+      Eventually.retryUntil("accepted", () -> rpc.call("eth_sendRawTransaction", raw).isTextual());
     }
     String last = transactions[transactions.length - 1].hash().toString();
     return Long.decode(receipt(rpc, last).path("blockNumber").asText());
   }
 
   private static JsonNode receipt(JsonRpcClient rpc, String hash) {
-    return Eventually.get(
+    return Eventually.retry(
         "a receipt",
         () -> Optional.of(rpc.call("eth_getTransactionReceipt", hash)).filter(JsonNode::isObject));
   }

@@ -1,36 +1,33 @@
 package io.hotshot4j.examples.ledger.process;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** One ledger in its own JVM, on the loopback interface. */
 final class LedgerProcess implements AutoCloseable {
   static final String TOKEN = "test-token";
+  private static final String JAR = "target/ledger.jar";
   private static final Duration DEADLINE = Duration.ofMinutes(2);
   private static final JsonMapper JSON = new JsonMapper();
   private static final HttpClient HTTP =
@@ -48,48 +45,38 @@ final class LedgerProcess implements AutoCloseable {
 
   final Path home;
   final PublicKey key;
-  private final int httpPort;
-  private final int meshPort;
-  private volatile Optional<Process> process = Optional.empty();
+  private final int httpPort = FreePorts.next();
+  private final int meshPort = FreePorts.next();
+  private volatile Optional<Program> process = Optional.empty();
 
-  private LedgerProcess(Path home, int httpPort, int meshPort) throws IOException {
+  private LedgerProcess(Path home) throws IOException {
     this.home = home;
-    this.httpPort = httpPort;
-    this.meshPort = meshPort;
-    try (var output = command("key", home.toString()).start().inputReader()) {
+    try (var output =
+        new ProcessBuilder(Program.java("-jar", JAR, "key", home.toString()))
+            .start()
+            .inputReader()) {
       key = PublicKey.parse(output.readLine());
     }
   }
 
   /** Creates homes, and a genesis with the first of them as its members. */
   static List<LedgerProcess> create(Path directory, int count, int members) throws IOException {
-    int[] ports = IntStream.generate(FreePorts::next).distinct().limit(2L * count).toArray();
+
     List<LedgerProcess> nodes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      nodes.add(new LedgerProcess(directory.resolve("node" + i), ports[i], ports[count + i]));
+      nodes.add(new LedgerProcess(directory.resolve("node" + i)));
     }
     List<PublicKey> keys = nodes.stream().limit(members).map(node -> node.key).toList();
     GenesisFile.write(directory.resolve("genesis.json"), Genesis.of(Committee.ofEqualStake(keys)));
     return nodes;
   }
 
-  private static ProcessBuilder command(String... arguments) {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    ProcessBuilder command =
-        new ProcessBuilder(
-            java,
-            "-Xmx256m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-jar",
-            "target/ledger.jar");
-    command.command().addAll(List.of(arguments));
-    return command;
-  }
-
   void start(List<LedgerProcess> peers) throws IOException {
-    ProcessBuilder command =
-        command(
+    List<String> command =
+        Program.java(
+            "-Djava.io.tmpdir=" + home.getParent(), // A killed JVM leaves its files behind.
+            "-jar",
+            JAR,
             "--server.port=" + httpPort,
             "--ledger.token=" + TOKEN,
             "--hotshot.home=" + home,
@@ -102,32 +89,23 @@ final class LedgerProcess implements AutoCloseable {
                 + peers.stream()
                     .map(peer -> "127.0.0.1:" + peer.meshPort)
                     .collect(Collectors.joining(",")));
-    // A killed JVM leaves its temporary files behind.
-    command.command().add(1, "-Djava.io.tmpdir=" + home.getParent());
-    process =
-        Optional.of(command.redirectErrorStream(true).redirectOutput(logFile().toFile()).start());
-  }
-
-  private Path logFile() {
-    return Path.of(home + ".log");
+    Path log = Path.of(home + ".log");
+    Files.deleteIfExists(log);
+    Program program = new Program(home.toString(), log, command);
+    process = Optional.of(program);
+    program.start();
   }
 
   /** Returns the output since the last start. */
   String log() {
-    try {
-      return Files.readString(logFile(), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return process.orElseThrow().log();
   }
 
   void await(String what, BooleanSupplier condition) {
-    long start = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      assertTrue(
-          process.orElseThrow().isAlive() && System.nanoTime() - start < DEADLINE.toNanos(),
-          () -> home + " waited for " + what + ": " + health() + "\n" + log());
-      LockSupport.parkNanos(100_000_000);
+    try {
+      process.orElseThrow().await(home + " waited for " + what, condition);
+    } catch (ScenarioException e) {
+      throw new AssertionError(health() + "\n" + log(), e);
     }
   }
 
@@ -171,7 +149,7 @@ final class LedgerProcess implements AutoCloseable {
 
   /** Sends SIGKILL. */
   void kill() {
-    process.ifPresent(running -> running.destroyForcibly().onExit().join());
+    process.ifPresent(Program::close);
   }
 
   @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.examples.sequencer.Guides;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.harness.GuideCommands;
 import io.hotshot4j.query.PostgresServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +37,7 @@ class GuideCommandsTest {
 
   @Test
   void sequencerTakesItsOptions() throws Exception {
-    for (List<String> call : Guides.calls("sequencer")) {
+    for (List<String> call : GuideCommands.of("sequencer")) {
       if (call.get(0).equals("members")) {
         parse(
             MembersProgram.commandLine(call.get(1), Map.of()).orElseThrow(),
@@ -58,14 +59,15 @@ class GuideCommandsTest {
 
   @Test
   void theOtherProgramsTakeTheirOptions() throws Exception {
-    Guides.calls("cdn-server").forEach(call -> parse(CdnServerProgram.commandLine(Map.of()), call));
-    Guides.calls("keygen").forEach(call -> parse(KeygenProgram.commandLine(Map.of()), call));
-    Guides.calls("verify")
+    GuideCommands.of("cdn-server")
+        .forEach(call -> parse(CdnServerProgram.commandLine(Map.of()), call));
+    GuideCommands.of("keygen").forEach(call -> parse(KeygenProgram.commandLine(Map.of()), call));
+    GuideCommands.of("verify")
         .forEach(
             call ->
                 parse(VerifyProgram.commandLine(Map.of(), InputStream.nullInputStream()), call));
     // With --rollup the demo is a program of the adaptor, and is tested there.
-    Guides.calls("demo").stream()
+    GuideCommands.of("demo").stream()
         .filter(call -> !call.contains("--rollup") && !call.contains("--evm"))
         .forEach(call -> parse(new CommandLine(DemoProgram.class), call));
   }
@@ -113,7 +115,7 @@ class GuideCommandsTest {
         "req -x509 -newkey rsa:2048 -nodes -subj /CN=test -keyout ca.key -out ca.pem";
     Guides.run(directory, "openssl", List.of(authority.split(" ")));
     for (String tool : List.of("mkdir", "openssl", "keytool")) {
-      for (List<String> call : new LinkedHashSet<>(Guides.calls(tool))) {
+      for (List<String> call : new LinkedHashSet<>(GuideCommands.of(tool))) {
         Guides.run(
             directory, tool, call.stream().map(word -> word.replaceFirst("^/+", "")).toList());
       }
@@ -124,7 +126,7 @@ class GuideCommandsTest {
   @Test
   @Tag("slow")
   void mavenTakesItsOptionsAndWhatTheyNameExists() throws Exception {
-    for (List<String> call : Guides.calls("mvn")) {
+    for (List<String> call : GuideCommands.of("mvn")) {
       Path project = Files.createDirectories(directory.resolve("hotshot4j"));
       Guides.run(project, "mvn", Stream.concat(Stream.of("--version"), call.stream()).toList());
       Path module = ROOT.resolve(call.contains("-pl") ? call.get(call.indexOf("-pl") + 1) : "");
@@ -148,7 +150,7 @@ class GuideCommandsTest {
             .replace("$here/", "")
             .lines()
             .toList();
-    for (List<String> call : Guides.calls("java")) {
+    for (List<String> call : GuideCommands.of("java")) {
       assertTrue(executed.contains("java " + String.join(" ", call)), call::toString);
     }
   }

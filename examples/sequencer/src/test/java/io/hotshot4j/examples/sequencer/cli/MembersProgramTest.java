@@ -16,7 +16,7 @@ import io.hotshot4j.examples.sequencer.members.SampleMembers;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
-import io.hotshot4j.examples.sequencer.process.Eventually;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.transport.cdn.CdnAddress;

@@ -13,7 +13,8 @@ import io.hotshot4j.examples.common.cli.LogLevel;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
-import io.hotshot4j.examples.sequencer.process.Eventually;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnClient;
@@ -253,7 +254,7 @@ class TransportsTest {
             JsonNode reached = answer.body().path("paths").path(path);
             return answer.status() == 200 && reached.toString().equals(members);
           });
-    } catch (AssertionError e) {
+    } catch (ScenarioException e) {
       throw new AssertionError(get(node, "/readyz").toString(), e);
     }
   }

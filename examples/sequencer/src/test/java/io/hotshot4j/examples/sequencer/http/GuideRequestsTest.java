@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.examples.sequencer.Guides;
+import io.hotshot4j.harness.GuideCommands;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ class GuideRequestsTest {
 
   @Test
   void curlGetsItsAnswers() throws Exception {
-    for (List<String> call : Guides.calls("curl")) {
+    for (List<String> call : GuideCommands.of("curl")) {
       // Whatever host a guide names, the connection goes to the server of this test.
       List<String> arguments =
           new ArrayList<>(

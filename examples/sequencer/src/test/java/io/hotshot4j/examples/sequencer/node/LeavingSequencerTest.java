@@ -14,7 +14,7 @@ import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
-import io.hotshot4j.examples.sequencer.process.Eventually;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.query.store.SequencerApplication;

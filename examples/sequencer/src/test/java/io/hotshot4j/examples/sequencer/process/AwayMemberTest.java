@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.harness.ProcessNetwork;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,15 +20,9 @@ class AwayMemberTest {
   /** The others keep the thousand blocks below it. */
   private static final long HEIGHT = 1_300;
 
-  private static void awaitHeight(ProcessNetwork network, int node, long height) {
-    Eventually.until(
-        "node " + node + " is at height " + height + ", now " + network.height(node),
-        () -> network.height(node) >= height);
-  }
-
   private static int status(ProcessNetwork network, int node, long height) {
     return network
-        .node(node)
+        .api(node)
         .get("/v0/availability/header/" + height)
         .map(answer -> answer.status())
         .orElse(0);
@@ -38,41 +33,38 @@ class AwayMemberTest {
     try (ProcessNetwork network =
         new ProcessNetwork(
             directory,
+            MEMBERS,
             "--start-delay=1s",
             "--next-view-timeout=5s",
             "--min-propose-time=1ms",
             "--max-propose-time=5ms")) {
-      network.startCdn(MEMBERS);
-      for (int node = 1; node <= MEMBERS; node++) {
-        network.startSequencer(node, "--retain=1000");
-      }
-      for (int node = 1; node <= MEMBERS; node++) {
-        network.awaitReady(node);
-      }
-      String first = network.node(AWAY).submit(1, "before");
-      network.awaitTransaction(AWAY, first);
-      awaitHeight(network, 1, 2); // The other three may have begun without it.
-      network.kill(ProcessNetwork.name(AWAY));
-      long left = network.height(1);
+      network.cdn().start();
+      network.members().forEach(node -> network.start(node, "--retain=1000"));
+      network.members().forEach(network::awaitReady);
+      String first = network.api(AWAY).submit(1, "before");
+      network.api(AWAY).awaitTransaction(first);
+      network.awaitHeight(1, 2); // The other three may have begun without it.
+      network.sequencer(AWAY).kill();
+      long left = network.api(1).height().orElse(0);
       for (long height = left; height < HEIGHT; height += 50) {
-        awaitHeight(network, 1, height);
+        network.awaitHeight(1, height);
       }
       assertEquals(404, status(network, 1, left + 10));
 
-      int before = network.log(ProcessNetwork.name(AWAY)).length();
-      network.startSequencer(AWAY, "--retain=1000");
-      awaitHeight(network, AWAY, HEIGHT);
+      int before = network.sequencer(AWAY).log().length();
+      network.start(AWAY, "--retain=1000");
+      network.awaitHeight(AWAY, HEIGHT);
       network.awaitReady(AWAY);
-      String log = network.log(ProcessNetwork.name(AWAY)).substring(before);
+      String log = network.sequencer(AWAY).log().substring(before);
       assertTrue(log.contains("continuing from the snapshot at height"), log);
       assertTrue(!log.contains("will not sign until"), "its record is still there");
       assertEquals(404, status(network, AWAY, left - 1));
 
       // The others are no quorum without it, and it answers queries as before.
-      network.kill(ProcessNetwork.name(1));
-      String last = network.node(AWAY).submit(1, "after");
-      network.awaitTransaction(2, last);
-      network.awaitTransaction(AWAY, last);
+      network.sequencer(1).kill();
+      String last = network.api(AWAY).submit(1, "after");
+      network.api(2).awaitTransaction(last);
+      network.api(AWAY).awaitTransaction(last);
     }
   }
 }

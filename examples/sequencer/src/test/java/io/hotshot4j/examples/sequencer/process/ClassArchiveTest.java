@@ -1,10 +1,8 @@
 package io.hotshot4j.examples.sequencer.process;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.hotshot4j.harness.Program;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -13,17 +11,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ClassArchiveTest {
   @Test
-  void theLaunchersTakeOurClassesFromTheArchiveThatTheBuildMade()
-      throws IOException, InterruptedException {
+  void theLaunchersTakeOurClassesFromTheArchiveThatTheBuildMade() {
     ProcessBuilder builder =
-        new ProcessBuilder(Path.of("..", "bin", "keygen").toString(), "--version")
-            .redirectErrorStream(true);
+        new ProcessBuilder(Path.of("..", "bin", "keygen").toString(), "--version");
     // An archive is for the JDK that made it.
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("HOTSHOT4J_JAVA_OPTS", "-Xlog:class+load");
-    Process keygen = builder.start();
-    String output = new String(keygen.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, keygen.waitFor(), output);
+    String output = Program.run(builder);
     assertTrue(
         output
             .lines()

@@ -9,6 +9,7 @@ import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.NamespaceStream;
 import io.hotshot4j.client.OrderedTransaction;
+import io.hotshot4j.harness.ProcessNetwork;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,19 +30,13 @@ class ClientNetworkTest {
   private static final long NAMESPACE = 7;
 
   private final List<OrderedTransaction> applied = new ArrayList<>();
-  private ProcessNetwork network = new ProcessNetwork(Path.of("."));
+  private ProcessNetwork network = new ProcessNetwork(Path.of("."), 0);
   private long cursor;
 
   @BeforeEach
   void begin(@TempDir Path directory) {
-    network = new ProcessNetwork(directory, "--start-delay=1s", "--next-view-timeout=5s");
-    network.startCdn(MEMBERS);
-    for (int node = 1; node <= MEMBERS; node++) {
-      network.startSequencer(node);
-    }
-    for (int node = 1; node <= MEMBERS; node++) {
-      network.awaitReady(node);
-    }
+    network = new ProcessNetwork(directory, MEMBERS, "--start-delay=1s", "--next-view-timeout=5s");
+    network.start();
   }
 
   @AfterEach
@@ -62,12 +57,12 @@ class ClientNetworkTest {
 
   @Test
   void aRollupFollowsItsNamespaceWhileNodesDie() throws InterruptedException {
-    List<URI> nodes = List.of(network.uri(2), network.uri(3), network.uri(1));
+    List<URI> nodes = List.of(network.api(2).url(), network.api(3).url(), network.api(1).url());
     Hash genesis =
         Hash.parse(
-            network.node(1).get("/v0/config/genesis").orElseThrow().body().path("hash").asText());
+            network.api(1).get("/v0/config/genesis").orElseThrow().body().path("hash").asText());
     List<String> left = new CopyOnWriteArrayList<>();
-    network.node(4).submit(8, "foreign");
+    network.api(4).submit(8, "foreign");
     // snippet:client
     try (HotShotClient client = HotShotClient.connect(genesis, nodes);
         NamespaceStream stream = client.stream(NAMESPACE, cursor)) {
@@ -82,7 +77,7 @@ class ClientNetworkTest {
                 .withListener((node, reason) -> left.add(node + " " + reason));
         NamespaceStream stream = client.stream(NAMESPACE, cursor)) {
       apply(stream.next());
-      network.kill(ProcessNetwork.name(2));
+      network.sequencer(2).kill();
       Hash second = client.submit(NAMESPACE, Bytes.ofUtf8("second"));
       while (!hashes().contains(second)) {
         apply(stream.next());
@@ -91,6 +86,6 @@ class ClientNetworkTest {
           applied.get(1).height(), client.status(second).height(), "as another node has it");
     }
     assertEquals(2, applied.size(), "each once");
-    assertTrue(left.get(0).startsWith(network.uri(2).toString()), left::toString);
+    assertTrue(left.get(0).startsWith(network.api(2).url().toString()), left::toString);
   }
 }

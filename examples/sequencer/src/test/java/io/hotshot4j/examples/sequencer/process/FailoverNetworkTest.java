@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.query.PostgresServer;
 import io.hotshot4j.query.Relay;
 import java.nio.file.Path;
@@ -41,6 +43,7 @@ class FailoverNetworkTest {
         ProcessNetwork network =
             new ProcessNetwork(
                 directory,
+                MEMBERS,
                 "--start-delay=1s",
                 "--next-view-timeout=5s",
                 "--min-propose-time=50ms",
@@ -52,15 +55,13 @@ class FailoverNetworkTest {
 
       // The network starts without its database.
       access.cut();
-      network.startCdn(MEMBERS);
-      for (int node = 1; node <= MEMBERS; node++) {
-        network.startSequencer(node, "--query-db=" + url);
-      }
+      network.cdn().start();
+      network.members().forEach(node -> network.start(node, "--query-db=" + url));
       requireRunningWithoutDatabase(network);
       CompletableFuture<Void> load = CompletableFuture.runAsync(() -> submit(network));
       awaitDecisions(network);
       access.mend();
-      awaitReady(network);
+      network.members().forEach(network::awaitReady);
       Eventually.until("the replica has blocks", () -> hasBlocks(replica));
 
       replication.cut();
@@ -73,16 +74,16 @@ class FailoverNetworkTest {
       long kept = replica.number(HEIGHT);
       assertTrue(kept + LAG / 2 < lost, kept + " of " + lost);
       replica.promote();
-      awaitReady(network);
+      network.members().forEach(network::awaitReady);
 
       // Kill -9 under load. One member returns with a database of its own, filled from its log.
-      network.kill(ProcessNetwork.name(1));
-      network.kill(ProcessNetwork.name(OWN));
-      network.startSequencer(1, "--query-db=" + url);
-      network.startSequencer(OWN);
+      network.sequencer(1).kill();
+      network.sequencer(OWN).kill();
+      network.start(1, "--query-db=" + url);
+      network.start(OWN);
       isOver.set(true);
       load.join();
-      awaitReady(network);
+      network.members().forEach(network::awaitReady);
       String rows = "SELECT COUNT(*) FROM t.transactions";
       Eventually.until("all are stored", () -> replica.number(rows) == submitted.size());
       requireWhole(network, replica);
@@ -101,24 +102,14 @@ class FailoverNetworkTest {
   private void submit(ProcessNetwork network) {
     while (!isOver.get()) {
       int number = submitted.size();
-      submitted.add(network.node(2 + number % 2).submit(1, "number " + number));
+      submitted.add(network.api(2 + number % 2).submit(1, "number " + number));
       LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-    }
-  }
-
-  private static void awaitReady(ProcessNetwork network) {
-    for (int node = 1; node <= MEMBERS; node++) {
-      try {
-        network.awaitReady(node);
-      } catch (AssertionError e) {
-        throw new AssertionError("/readyz: " + network.node(node).get("/readyz"), e);
-      }
     }
   }
 
   private static void requireRunningWithoutDatabase(ProcessNetwork network) {
     for (int number = 1; number <= MEMBERS; number++) {
-      NodeClient node = network.node(number);
+      NodeApi node = network.api(number);
       Eventually.until(
           "node " + number + " runs and reports its database",
           () ->
@@ -129,7 +120,7 @@ class FailoverNetworkTest {
                   .isPresent());
       assertEquals(200, node.get("/healthz").orElseThrow().status());
     }
-    assertEquals(503, network.node(1).get("/v0/availability/header/1").orElseThrow().status());
+    assertEquals(503, network.api(1).get("/v0/availability/header/1").orElseThrow().status());
   }
 
   private static void awaitDecisions(ProcessNetwork network) {
@@ -139,11 +130,7 @@ class FailoverNetworkTest {
 
   /** Counts the blocks with transactions in a log, which needs no database. */
   private static long decided(ProcessNetwork network) {
-    return network
-        .log(ProcessNetwork.name(1))
-        .lines()
-        .filter(l -> l.contains("decided block"))
-        .count();
+    return network.sequencer(1).log().lines().filter(l -> l.contains("decided block")).count();
   }
 
   private void requireWhole(ProcessNetwork network, PostgresServer server) {
@@ -153,26 +140,15 @@ class FailoverNetworkTest {
     assertEquals(0, server.number("SELECT COUNT(*) FROM t.missing_payloads"));
     assertEquals(
         submitted.size(), server.number("SELECT SUM(transactions) FROM t.totals WHERE level = 0"));
-    submitted.forEach(hash -> network.awaitTransaction(1, hash));
+    submitted.forEach(hash -> network.api(1).awaitTransaction(hash));
     long top = server.number(HEIGHT);
     for (long height = 0; height <= top; height += AT_ONCE) {
       String range = height + "/" + Math.min(height + AT_ONCE, top + 1);
       for (String what : List.of("/v0/availability/header/", "/v0/availability/payload/")) {
-        JsonNode expected = found(network, OWN, what + range);
-        assertEquals(expected, found(network, 1, what + range));
-        assertEquals(expected, found(network, 2, what + range));
+        JsonNode expected = network.api(OWN).required(what + range);
+        assertEquals(expected, network.api(1).required(what + range));
+        assertEquals(expected, network.api(2).required(what + range));
       }
     }
-  }
-
-  private static JsonNode found(ProcessNetwork network, int node, String path) {
-    return Eventually.value(
-        "node " + node + " has " + path,
-        () ->
-            network
-                .node(node)
-                .get(path)
-                .filter(each -> each.status() == 200)
-                .map(NodeClient.Answer::body));
   }
 }

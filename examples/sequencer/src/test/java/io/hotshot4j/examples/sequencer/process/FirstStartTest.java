@@ -8,8 +8,11 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.storage.GenesisFile;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -21,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FirstStartTest {
   private static void start(ProcessNetwork network, Path directory, int node, boolean first) {
-    network.startSequencer(
+    network.start(
         node,
         "--genesis=" + directory.resolve("genesis.json"),
         "--key=" + directory.resolve(node + ".pem"),
@@ -34,7 +37,7 @@ class FirstStartTest {
         "node " + node + " reports '" + why + "'",
         () ->
             network
-                .node(node)
+                .api(node)
                 .get("/readyz")
                 .filter(answer -> answer.status() == 503 && answer.body().toString().contains(why))
                 .isPresent());
@@ -50,18 +53,19 @@ class FirstStartTest {
     GenesisFile.write(
         genesis,
         Genesis.of(Committee.ofEqualStake(keys.stream().map(KeyPair::publicKey).toList())));
-    try (var network = new ProcessNetwork(directory, "--start-delay=0s", "--genesis=" + genesis)) {
-      network.startCdn(4);
+    try (var network =
+        new ProcessNetwork(directory, 4, "--start-delay=0s", "--genesis=" + genesis)) {
+      network.cdn().start();
       for (int node = 1; node <= 4; node++) {
         start(network, directory, node, node <= 2);
       }
       awaitUnready(network, 4, " of 3 reports");
-      assertEquals(143, network.stop(ProcessNetwork.name(4)));
+      assertEquals(143, network.sequencer(4).stop(Duration.ofSeconds(30)));
       start(network, directory, 4, true);
       network.awaitReady(4);
-      network.awaitTransaction(1, network.node(4).submit(1, "after"));
+      network.api(1).awaitTransaction(network.api(4).submit(1, "after"));
       network.awaitReady(3);
-      assertTrue(network.log(ProcessNetwork.name(4)).contains("--first-start is set"));
+      assertTrue(network.sequencer(4).log().contains("--first-start is set"));
     }
   }
 }

@@ -3,10 +3,12 @@ package io.hotshot4j.examples.sequencer.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.ProcessNetwork;
+import io.hotshot4j.harness.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,34 +23,26 @@ class LauncherTest {
   /** The shell spells the name, because this JVM may itself run in the C locale. */
   @ParameterizedTest
   @ValueSource(strings = {"LC_ALL=C", "LC_ALL= LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8"})
-  void aNameWithAnUmlautWorksInAnyLocale(String locale) throws Exception {
-    shell(
+  void aNameWithAnUmlautWorksInAnyLocale(String locale) {
+    String script =
         "key=$1/$(printf 'schl\\303\\274ssel'); cd ..; CDPATH=. %s bin/keygen \"$key\" && rm \"$key\""
-            .formatted(locale));
+            .formatted(locale);
+    Program.run(new ProcessBuilder("sh", "-c", script, "sh", directory.toString()));
   }
 
   @Test
   void sighupReopensTheLogFile() throws Exception {
     Path log = directory.resolve("cdn-server.log");
-    try (ProcessNetwork network = new ProcessNetwork(directory, "--log-file=" + log)) {
-      network.startCdn(1);
-      Eventually.until("it listens", () -> network.log("cdn-server").contains("listening"));
+    try (ProcessNetwork network = new ProcessNetwork(directory, 1, "--log-file=" + log)) {
+      network.cdn().start();
+      network.cdn().awaitLog("listening");
       Files.move(log, directory.resolve("rotated"));
-      shell("kill -HUP " + network.pid("cdn-server"));
+      network.cdn().signal("HUP");
       // If the build runs under nohup, the signal is ignored, and the next line opens the file.
-      network.startSequencer(1);
+      network.start(1);
       Eventually.until("there is a new file", () -> Files.exists(log));
       assertTrue(Files.readString(directory.resolve("rotated")).contains("listening"));
-      assertEquals(143, network.stop("cdn-server"));
+      assertEquals(143, network.cdn().stop(Duration.ofSeconds(30)));
     }
-  }
-
-  private void shell(String script) throws IOException, InterruptedException {
-    Process shell =
-        new ProcessBuilder("sh", "-c", script, "sh", directory.toString())
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, shell.waitFor(), output);
   }
 }

@@ -7,8 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.Hosts;
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ProcessNetwork;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -33,11 +37,19 @@ class NetworkTest {
   private static final int OBSERVER = 5;
 
   private final List<String> decided = new ArrayList<>();
-  private ProcessNetwork network = new ProcessNetwork(Path.of("."));
+  private ProcessNetwork network = new ProcessNetwork(Path.of("."), 0);
 
   @BeforeAll
   void begin(@TempDir Path directory) {
-    network = new ProcessNetwork(directory, "--start-delay=1s", "--next-view-timeout=5s");
+    Hosts byName =
+        new Hosts() {
+          @Override
+          public String api(int node) {
+            return "localhost";
+          }
+        };
+    List<String> options = List.of("--start-delay=1s", "--next-view-timeout=5s");
+    network = new ProcessNetwork(directory, MEMBERS, byName, NodeApi.TIMEOUT, options);
   }
 
   @AfterAll
@@ -48,9 +60,9 @@ class NetworkTest {
   @Test
   @Order(1)
   void theApiServesBeforeTheCdnIsThere() {
-    NodeClient node = network.startSequencer(1);
+    NodeApi node = network.start(1);
     Eventually.until("node 1 serves", () -> node.get("/healthz").isPresent());
-    NodeClient.Answer ready = node.get("/readyz").orElseThrow();
+    NodeApi.Answer ready = node.get("/readyz").orElseThrow();
     assertEquals(503, ready.status());
     assertTrue(ready.body().path("message").asText().contains("tcp://localhost"), "" + ready);
   }
@@ -58,24 +70,24 @@ class NetworkTest {
   @Test
   @Order(2)
   void itSaysHowManyAreConnectedAndTakesTransactionsBeforeTheStart() {
-    network.startCdn(MEMBERS);
-    network.startSequencer(2);
-    network.startSequencer(3);
+    network.cdn().start();
+    network.start(2);
+    network.start(3);
     Eventually.until(
         "node 1 counts",
-        () -> network.node(1).get("/readyz").toString().contains("3/4 nodes connected"));
-    decided.add(network.node(1).submit(7, "before the start"));
-    assertEquals(0, network.height(1));
+        () -> network.api(1).get("/readyz").toString().contains("3/4 nodes connected"));
+    decided.add(network.api(1).submit(7, "before the start"));
+    assertEquals(0, network.api(1).height().orElse(0));
   }
 
   @Test
   @Order(3)
   void theNetworkStartsByItselfWithTheLastMember() {
     // J-19, HS-26. S-31: from outside, as a user of the demo would.
-    network.startSequencer(4);
+    network.start(4);
     for (int node = 1; node <= MEMBERS; node++) {
       network.awaitReady(node);
-      network.awaitTransaction(node, decided.get(0));
+      network.api(node).awaitTransaction(decided.get(0));
     }
   }
 
@@ -84,13 +96,15 @@ class NetworkTest {
   void whatOneNodeTakesEveryNodeAnswersAlike() {
     List<String> hashes = new ArrayList<>();
     for (int node = 1; node <= MEMBERS; node++) {
-      hashes.add(network.node(node).submit(node, "to node " + node));
+      hashes.add(network.api(node).submit(node, "to node " + node));
     }
     for (String hash : hashes) {
-      JsonNode answer = network.awaitTransaction(1, hash);
+      JsonNode answer = network.api(1).awaitTransaction(hash);
       for (int node = 2; node <= MEMBERS; node++) {
         assertEquals(
-            decidedPart(answer), decidedPart(network.awaitTransaction(node, hash)), "node " + node);
+            decidedPart(answer),
+            decidedPart(network.api(node).awaitTransaction(hash)),
+            "node " + node);
       }
     }
     decided.addAll(hashes);
@@ -99,15 +113,15 @@ class NetworkTest {
   @Test
   @Order(5)
   void aFurtherNodeObservesAndForwards() {
-    NodeClient observer = network.startSequencer(OBSERVER);
+    NodeApi observer = network.start(network.add());
     for (String hash : decided) {
       assertEquals(
-          decidedPart(network.awaitTransaction(1, hash)),
-          decidedPart(network.awaitTransaction(OBSERVER, hash)));
+          decidedPart(network.api(1).awaitTransaction(hash)),
+          decidedPart(network.api(OBSERVER).awaitTransaction(hash)));
     }
     String forwarded = observer.submit(5, "through the observer");
-    network.awaitTransaction(1, forwarded);
-    network.awaitTransaction(OBSERVER, forwarded);
+    network.api(1).awaitTransaction(forwarded);
+    network.api(OBSERVER).awaitTransaction(forwarded);
     decided.add(forwarded);
     network.awaitReady(OBSERVER);
     assertTrue(observer.get("/readyz").toString().contains("observer"));
@@ -124,14 +138,14 @@ class NetworkTest {
   @Test
   @Order(6)
   void c15_oneMemberIsKilledAndRestarted() {
-    network.kill(ProcessNetwork.name(2));
-    String without = network.node(1).submit(1, "while node 2 is dead");
-    network.awaitTransaction(3, without);
-    network.startSequencer(2);
-    JsonNode caughtUp = network.awaitTransaction(2, without);
-    assertEquals(decidedPart(network.awaitTransaction(1, without)), decidedPart(caughtUp));
-    String through = network.node(2).submit(1, "through node 2 again");
-    network.awaitTransaction(4, through);
+    network.sequencer(2).kill();
+    String without = network.api(1).submit(1, "while node 2 is dead");
+    network.api(3).awaitTransaction(without);
+    network.start(2);
+    JsonNode caughtUp = network.api(2).awaitTransaction(without);
+    assertEquals(decidedPart(network.api(1).awaitTransaction(without)), decidedPart(caughtUp));
+    String through = network.api(2).submit(1, "through node 2 again");
+    network.api(4).awaitTransaction(through);
     decided.addAll(List.of(without, through));
   }
 
@@ -140,11 +154,11 @@ class NetworkTest {
   @Order(7)
   void n11_theCdnServerIsKilledAndRestarted() {
     // T-9.
-    network.kill("cdn-server");
-    network.startCdn(MEMBERS);
-    String after = network.node(3).submit(1, "after the relay came back");
+    network.cdn().kill();
+    network.cdn().start();
+    String after = network.api(3).submit(1, "after the relay came back");
     for (int node = 1; node <= OBSERVER; node++) {
-      network.awaitTransaction(node, after);
+      network.api(node).awaitTransaction(after);
     }
     decided.add(after);
   }
@@ -153,46 +167,44 @@ class NetworkTest {
   @Test
   @Order(8)
   void c14_everythingIsStoppedAndStartedAgain() {
-    long before = network.height(1);
+    long before = network.api(1).height().orElse(0);
     for (int node = 1; node <= OBSERVER; node++) {
-      assertEquals(143, network.stop(ProcessNetwork.name(node)), "by SIGTERM");
-      assertFalse(network.log(ProcessNetwork.name(node)).contains("ERROR"), "node " + node);
+      assertEquals(143, network.sequencer(node).stop(Duration.ofSeconds(30)), "by SIGTERM");
+      assertFalse(network.sequencer(node).log().contains("ERROR"), "node " + node);
     }
-    network.stop("cdn-server");
-    network.startCdn(MEMBERS);
-    for (int node = 1; node <= MEMBERS; node++) {
-      network.startSequencer(node);
-    }
+    network.cdn().stop(Duration.ofSeconds(30));
+    network.cdn().start();
+    network.members().forEach(network::start);
     String again = "";
     for (int node = 1; node <= MEMBERS; node++) {
       network.awaitReady(node);
-      again = network.node(node).submit(9, "after the restart, " + node);
+      again = network.api(node).submit(9, "after the restart, " + node);
     }
-    network.awaitTransaction(1, again);
-    assertTrue(network.height(1) > before);
-    decided.forEach(hash -> network.awaitTransaction(4, hash));
+    network.api(1).awaitTransaction(again);
+    assertTrue(network.api(1).height().orElse(0) > before);
+    decided.forEach(hash -> network.api(4).awaitTransaction(hash));
   }
 
   @Test
   @Order(9)
   void anotherNumberOfNodesIsRefusedWithTheStateDirectory() {
-    network.kill("cdn-server");
+    network.cdn().kill();
     for (int node = 2; node <= MEMBERS; node++) {
-      network.kill(ProcessNetwork.name(node));
+      network.sequencer(node).kill();
     }
-    network.startCdn(MEMBERS + 1);
-    network.startSequencer(2);
-    assertEquals(1, network.awaitExit(ProcessNetwork.name(2)));
-    String log = network.log(ProcessNetwork.name(2));
+    network.announce(MEMBERS + 1);
+    network.cdn().start();
+    network.start(2);
+    assertEquals(1, network.sequencer(2).awaitEnd());
+    String log = network.sequencer(2).log();
     String last = log.substring(log.lastIndexOf("sequencer: "));
     assertTrue(last.contains(network.state(2).toString()), last);
     assertTrue(last.contains("has 4 members") && last.contains("for 5 nodes"), last);
     // One that runs already goes on serving and trying, and says why.
-    Eventually.until(
-        "node 1 says why", () -> network.log(ProcessNetwork.name(1)).contains("has 4 members"));
-    assertTrue(network.node(1).get("/healthz").isPresent());
+    network.sequencer(1).awaitLog("has 4 members");
+    assertTrue(network.api(1).get("/healthz").isPresent());
     Eventually.until(
         "node 1 says so to who asks",
-        () -> network.node(1).get("/readyz").toString().contains("has 4 members"));
+        () -> network.api(1).get("/readyz").toString().contains("has 4 members"));
   }
 }

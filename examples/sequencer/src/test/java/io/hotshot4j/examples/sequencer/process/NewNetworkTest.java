@@ -3,7 +3,9 @@ package io.hotshot4j.examples.sequencer.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ProcessNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,45 +25,36 @@ class NewNetworkTest {
     return network.state(node).resolve("genesis.json");
   }
 
-  private static void startAll(ProcessNetwork network) {
-    network.startCdn(MEMBERS);
-    for (int node = 1; node <= MEMBERS; node++) {
-      network.startSequencer(node);
-    }
-  }
-
   @Test
   void membersKilledAtTheirFirstStartBeginAtTheNextAndTheirGenesisFileOpensTheirState(
       @TempDir Path directory) throws IOException {
     try (ProcessNetwork network =
-        new ProcessNetwork(directory, "--start-delay=1s", "--next-view-timeout=5s")) {
-      startAll(network);
+        new ProcessNetwork(directory, MEMBERS, "--start-delay=1s", "--next-view-timeout=5s")) {
+      network.cdn().start();
+      network.members().forEach(network::start);
       for (int node = 1; node <= MEMBERS; node++) {
         int started = node;
         Eventually.until("a genesis", () -> Files.exists(genesis(network, started)));
-        network.kill(ProcessNetwork.name(node));
+        network.sequencer(node).kill();
       }
-      network.kill("cdn-server");
-      startAll(network);
-      for (int node = 1; node <= MEMBERS; node++) {
-        network.awaitReady(node);
-      }
-      String first = network.node(1).submit(1, "first");
-      network.awaitTransaction(2, first);
-      network.kill(ProcessNetwork.name(2));
+      network.cdn().kill();
+      network.start();
+      String first = network.api(1).submit(1, "first");
+      network.api(2).awaitTransaction(first);
+      network.sequencer(2).kill();
       Path given = Files.move(genesis(network, 2), directory.resolve("given.json"));
-      network.startSequencer(2);
-      assertEquals(1, network.awaitExit(ProcessNetwork.name(2)));
-      assertTrue(network.log(ProcessNetwork.name(2)).contains("--genesis"), "the way out");
+      network.start(2);
+      assertEquals(1, network.sequencer(2).awaitEnd());
+      assertTrue(network.sequencer(2).log().contains("--genesis"), "the way out");
       for (String option : List.of("--rejoin", "--retrieval=true")) {
         Files.deleteIfExists(genesis(network, 2));
-        network.startSequencer(2, "--genesis=" + given, option);
+        network.start(2, "--genesis=" + given, option);
         network.awaitReady(2);
         assertEquals(Files.readString(given), Files.readString(genesis(network, 2)));
-        network.awaitTransaction(2, network.node(2).submit(1, "with " + option));
-        network.kill(ProcessNetwork.name(2));
+        network.api(2).awaitTransaction(network.api(2).submit(1, "with " + option));
+        network.sequencer(2).kill();
       }
-      network.startSequencer(2);
+      network.start(2);
       network.awaitReady(2);
     }
   }
@@ -70,22 +63,22 @@ class NewNetworkTest {
   @Test
   void aQueryNodeThatIsFirstAfterARestartOfEverythingWaitsForTheMember(@TempDir Path directory) {
     try (ProcessNetwork network =
-        new ProcessNetwork(directory, "--start-delay=1s", "--next-view-timeout=5s")) {
-      network.startCdn(1);
-      network.startSequencer(1);
-      network.awaitReady(1);
-      String kept = network.node(1).submit(1, "kept");
-      network.awaitTransaction(1, kept);
-      network.kill(ProcessNetwork.name(1));
-      network.kill("cdn-server");
-      network.startCdn(1);
-      NodeClient query = network.startQueryNode(2);
+        new ProcessNetwork(directory, 1, "--start-delay=1s", "--next-view-timeout=5s")) {
+      network.start();
+      String kept = network.api(1).submit(1, "kept");
+      network.api(1).awaitTransaction(kept);
+      network.sequencer(1).kill();
+      network.cdn().kill();
+      network.cdn().start();
+      ProcessNetwork.Node other = network.other("query", Path.of("memory"));
+      other.program().start();
+      NodeApi query = other.api();
       Eventually.until(
           "it waits", () -> query.get("/readyz").toString().contains("0/1 nodes connected"));
-      network.startSequencer(1);
+      network.start(1);
       network.awaitReady(1);
-      network.awaitReady(2);
-      network.awaitTransaction(2, kept);
+      other.program().await("the query node is ready", query::isReady);
+      query.awaitTransaction(kept);
     }
   }
 }

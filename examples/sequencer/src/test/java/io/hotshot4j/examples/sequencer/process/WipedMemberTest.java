@@ -4,15 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.examples.sequencer.state.StateBackup;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.hotshot4j.harness.NodeApi;
+import io.hotshot4j.harness.ProcessNetwork;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,72 +25,52 @@ class WipedMemberTest {
 
   private void submit(ProcessNetwork network, int node, int count) {
     for (int i = 0; i < count; i++) {
-      submitted.add(network.node(node).submit(1, "transaction " + submitted.size()));
+      submitted.add(network.api(node).submit(1, "transaction " + submitted.size()));
     }
   }
 
   private void awaitAll(ProcessNetwork network, int... nodes) {
     for (int node : nodes) {
       for (String hash : submitted) {
-        network.awaitTransaction(node, hash);
+        network.api(node).awaitTransaction(hash);
       }
     }
   }
 
   private static void awaitMember(ProcessNetwork network, int node) {
-    Eventually.until(
-        "node " + node + " signs, log:\n" + network.log(ProcessNetwork.name(node)),
-        () ->
-            network
-                .node(node)
-                .get("/readyz")
-                .filter(answer -> answer.status() == 200)
-                .filter(answer -> answer.body().toString().contains("member"))
-                .isPresent());
-  }
-
-  private static void delete(Path directory) {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
+    network
+        .sequencer(node)
+        .await(
+            "node " + node + " signs",
+            () -> network.api(node).body("/readyz").toString().contains("member"));
   }
 
   @Test
   void c12AWipedMemberComesBackUnderLoadAndCarriesTheNetwork(@TempDir Path directory) {
     try (ProcessNetwork network =
-        new ProcessNetwork(directory, "--start-delay=1s", "--next-view-timeout=5s")) {
-      network.startCdn(MEMBERS);
-      for (int node = 1; node <= MEMBERS; node++) {
-        network.startSequencer(node);
-      }
-      for (int node = 1; node <= MEMBERS; node++) {
-        network.awaitReady(node);
-      }
+        new ProcessNetwork(directory, MEMBERS, "--start-delay=1s", "--next-view-timeout=5s")) {
+      network.start();
       submit(network, 1, 5);
       awaitAll(network, 1);
-      network.kill(ProcessNetwork.name(2));
+      network.sequencer(2).kill();
       submit(network, 3, 5);
-      delete(network.state(2).resolve("consensus"));
-      delete(network.state(2).resolve("query"));
-      network.startSequencer(2);
+      ProcessNetwork.wipe(network.state(2).resolve("consensus"));
+      ProcessNetwork.wipe(network.state(2).resolve("query"));
+      network.start(2);
       submit(network, 3, 5);
       awaitMember(network, 2);
       assertTrue(
-          network.log(ProcessNetwork.name(2)).contains("signs again in views above"),
+          network.sequencer(2).log().contains("signs again in views above"),
           "the log says from where on");
       submit(network, 3, 5);
       awaitAll(network, 1, 2);
-      network.kill(ProcessNetwork.name(3));
-      network.startSequencer(3, "--rejoin");
+      network.sequencer(3).kill();
+      network.start(3, "--rejoin");
       submit(network, 2, 5);
       awaitMember(network, 3);
       submit(network, 2, 5);
       awaitAll(network, 3);
-      network.kill(ProcessNetwork.name(1));
+      network.sequencer(1).kill();
       submit(network, 2, 5);
       awaitAll(network, 2, 3, 4);
       assertSameChain(network, 2, 3, 4);
@@ -103,19 +80,17 @@ class WipedMemberTest {
   @Test
   void theOnlyMemberContinuesFromItsBackup(@TempDir Path directory) {
     Path backup = directory.resolve("backup");
-    try (ProcessNetwork network = new ProcessNetwork(directory, "--start-delay=0s")) {
-      network.startCdn(1);
-      network.startSequencer(1);
-      network.awaitReady(1);
+    try (ProcessNetwork network = new ProcessNetwork(directory, 1, "--start-delay=0s")) {
+      network.start();
       submit(network, 1, 5);
       awaitAll(network, 1);
       StateBackup.write(network.state(1), backup, true, (what, done, total) -> {});
-      network.awaitTransaction(1, network.node(1).submit(1, "lost with the disk"));
-      network.kill(ProcessNetwork.name(1));
-      delete(network.state(1));
+      network.api(1).awaitTransaction(network.api(1).submit(1, "lost with the disk"));
+      network.sequencer(1).kill();
+      ProcessNetwork.wipe(network.state(1));
       assertTrue(
           StateBackup.restore(backup, network.state(1), (what, done, total) -> {}).needsForce());
-      network.startSequencer(1, "--force-rejoin");
+      network.start(1, "--force-rejoin");
       awaitMember(network, 1);
       submit(network, 1, 5);
       awaitAll(network, 1);
@@ -125,19 +100,19 @@ class WipedMemberTest {
   private static void assertSameChain(ProcessNetwork network, int... nodes) {
     long height = Long.MAX_VALUE;
     for (int node : nodes) {
-      height = Math.min(height, network.height(node));
+      height = Math.min(height, network.api(node).height().orElse(0));
     }
     for (long at = 1; at < height; at++) {
       String path = "/v0/availability/leaf/" + at;
-      JsonNode first = leaf(network.node(nodes[0]), path);
+      JsonNode first = leaf(network.api(nodes[0]), path);
       for (int node : nodes) {
-        assertEquals(first, leaf(network.node(node), path), "node " + node + ", height " + at);
+        assertEquals(first, leaf(network.api(node), path), "node " + node + ", height " + at);
       }
     }
   }
 
   /** Without the proof, which may have other signers. */
-  private static JsonNode leaf(NodeClient node, String path) {
+  private static JsonNode leaf(NodeApi node, String path) {
     return node.get(path).orElseThrow().body().path("leaf");
   }
 }

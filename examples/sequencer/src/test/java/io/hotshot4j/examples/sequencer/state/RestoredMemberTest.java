@@ -22,7 +22,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.sequencer.node.StateDirectory;
-import io.hotshot4j.examples.sequencer.process.Eventually;
+import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.query.store.SequencerApplication;

@@ -1,0 +1,284 @@
+package io.hotshot4j.harness;
+
+import io.hotshot4j.testkit.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A CDN server and sequencers, numbered from 1, as processes that the launchers start. None
+ * outlives {@link #close}. A changed setting applies to a process from its next start.
+ */
+public final class ProcessNetwork implements AutoCloseable {
+  /** Timing with which a network decides much sooner than with the defaults. */
+  public static final List<String> QUICK_TIMING =
+      List.of("--min-propose-time=20ms", "--max-propose-time=500ms", "--next-view-timeout=1s");
+
+  private final Path directory;
+  private final int size;
+  private final Hosts hosts;
+  private final Duration timeout;
+  private final int cdnPort = freePort();
+  private final Program cdn;
+  private final Map<Integer, Node> nodes = new ConcurrentSkipListMap<>();
+  private final List<Program> programs = new CopyOnWriteArrayList<>();
+  private final List<String> cdnOptions;
+  private final Map<Integer, List<String>> options = new ConcurrentHashMap<>();
+  private volatile Path bin = Program.launchers();
+  private volatile int announcedSize;
+  private volatile IntUnaryOperator route = node -> cdnPort;
+  private volatile boolean isCdnOnly;
+
+  /** A sequencer's process and its API. */
+  public record Node(Program program, NodeApi api) {}
+
+  /** Creates a network of {@code size} members on the loopback interface, without starting it. */
+  public ProcessNetwork(Path directory, int size, String... cdnOptions) {
+    this(directory, size, Hosts.LOOPBACK, NodeApi.TIMEOUT, List.of(cdnOptions));
+  }
+
+  /**
+   * Creates a network without starting it.
+   *
+   * @param directory for state and logs
+   * @param timeout the time limit of a request to a node
+   */
+  public ProcessNetwork(
+      Path directory, int size, Hosts hosts, Duration timeout, List<String> cdnOptions) {
+    this.directory = directory;
+    this.size = size;
+    this.announcedSize = size;
+    this.hosts = hosts;
+    this.timeout = timeout;
+    this.cdnOptions = List.copyOf(cdnOptions);
+    this.cdn = program("cdn-server", this::cdnCommand);
+    members().forEach(member -> add());
+  }
+
+  /**
+   * Returns a free port, within the system property {@code chaos.ports=FIRST-LAST} if it is set.
+   */
+  public static int freePort() {
+    String range = System.getProperty("chaos.ports");
+    if (range == null) {
+      return FreePorts.next();
+    }
+    try {
+      String[] ends = range.split("-", 2);
+      return FreePorts.next(Integer.parseInt(ends[0]), Integer.parseInt(ends[1]));
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new IllegalArgumentException(
+          "chaos.ports is '" + range + "'; must be a range of ports such as 20000-20099", e);
+    } catch (UncheckedIOException e) {
+      throw new ScenarioException("no free port found in " + range, e);
+    }
+  }
+
+  /** Returns the options of a CDN server with {@link #QUICK_TIMING} and no start delay. */
+  public static List<String> quick(String... more) {
+    return Stream.of(QUICK_TIMING, List.of("--start-delay=0s"), List.of(more))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Adds a node without starting it, and returns its number. Later nodes are not founders. */
+  public int add() {
+    int node = nodes.size() + 1;
+    nodes.put(node, create("sequencer-" + node, node, state(node)));
+    return node;
+  }
+
+  /** Creates a sequencer that has no number, with any state directory or {@code memory}. */
+  public Node other(String name, Path state) {
+    return create(name, Hosts.NO_NODE, state);
+  }
+
+  /** Replaces the additional options of a node. */
+  public void configure(int node, List<String> more) {
+    options.put(node, List.copyOf(more));
+  }
+
+  /** Uses the launchers of another build. */
+  public void install(Path launchers) {
+    bin = launchers;
+  }
+
+  /** Makes the CDN server expect another number of members. */
+  public void announce(int members) {
+    announcedSize = members;
+  }
+
+  /** Sets the port at which each numbered node reaches the CDN server, such as that of a proxy. */
+  public void route(IntUnaryOperator portOfNode) {
+    route = portOfNode;
+  }
+
+  /** Sets whether nodes send everything through the CDN server, instead of the default paths. */
+  public void cdnOnly(boolean only) {
+    isCdnOnly = only;
+  }
+
+  public boolean isCdnOnly() {
+    return isCdnOnly;
+  }
+
+  /** Starts the CDN server and the members, and waits until they are ready. */
+  public void start() {
+    start(Map.of());
+  }
+
+  /** The same, with additional environment variables for all. */
+  public void start(Map<String, String> environment) {
+    cdn.start(environment);
+    members().forEach(node -> sequencer(node).start(environment));
+    members().forEach(this::awaitReady);
+  }
+
+  /** Starts a node with these additional options from now on, and returns at once. */
+  public NodeApi start(int node, String... more) {
+    configure(node, List.of(more));
+    sequencer(node).start();
+    return api(node);
+  }
+
+  /** Returns the numbers of the members in the genesis. */
+  public List<Integer> members() {
+    return IntStream.rangeClosed(1, size).boxed().toList();
+  }
+
+  /** Returns how many faulty members the network tolerates. */
+  public int tolerated() {
+    return (size - 1) / 3;
+  }
+
+  /** Returns how many members are needed for progress. */
+  public int quorum() {
+    return size - tolerated();
+  }
+
+  /** Returns the members whose process is alive and not paused. */
+  public List<Integer> running() {
+    return members().stream().filter(node -> sequencer(node).isRunning()).toList();
+  }
+
+  /** Returns whether a member has been started and has not answered a request since. */
+  public boolean isBooting() {
+    return running().stream()
+        .anyMatch(node -> !api(node).hasAnsweredSince(sequencer(node).startNanos()));
+  }
+
+  /** Returns the directory for state and logs. */
+  public Path directory() {
+    return directory;
+  }
+
+  /** Returns the state directory of a node. */
+  public Path state(int node) {
+    return directory.resolve("state-" + node);
+  }
+
+  public Program cdn() {
+    return cdn;
+  }
+
+  public int cdnPort() {
+    return cdnPort;
+  }
+
+  public Program sequencer(int node) {
+    return find(node).program();
+  }
+
+  public NodeApi api(int node) {
+    return find(node).api();
+  }
+
+  /** Waits until a node is ready. A failure includes the node's reason and the end of its log. */
+  public void awaitReady(int node) {
+    try {
+      sequencer(node).await("node " + node + " is ready", api(node)::isReady);
+    } catch (ScenarioException e) {
+      throw new ScenarioException(e.getMessage() + "\n/readyz: " + api(node).get("/readyz"), e);
+    }
+  }
+
+  /** Waits until a node has reached a height. */
+  public void awaitHeight(int node, long height) {
+    sequencer(node)
+        .await(
+            "node " + node + " reaches height " + height,
+            () -> api(node).height().orElse(-1) >= height);
+  }
+
+  /** Deletes a directory of a node that is not running, except for the files in {@code kept}. */
+  public static void wipe(Path directory, Path... kept) {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        if (Stream.of(kept).noneMatch(each -> each.startsWith(file))) {
+          Files.delete(file);
+        }
+      }
+    } catch (IOException e) {
+      throw new ScenarioException("cannot delete " + directory + ": " + e, e);
+    }
+  }
+
+  @Override
+  public void close() {
+    programs.forEach(Program::signalKill);
+    programs.forEach(Program::close);
+  }
+
+  private Node create(String name, int node, Path state) {
+    NodeApi api = new NodeApi(node, hosts.api(node), freePort(), timeout);
+    return new Node(program(name, () -> command(node, api.port(), state)), api);
+  }
+
+  private Program program(String name, Supplier<List<String>> command) {
+    Path log = directory.resolve(name + ".log");
+    Program program = new Program(name, log, log, command);
+    programs.add(program);
+    return program;
+  }
+
+  private List<String> command(int node, int port, Path state) {
+    List<String> command = new ArrayList<>(hosts.prefix(node));
+    command.add(bin.resolve("sequencer").toString());
+    command.addAll(List.of("--port=" + port, "--host=" + hosts.api(node), "--storage=" + state));
+    int target = node == Hosts.NO_NODE ? cdnPort : route.applyAsInt(node);
+    hosts.cdn().ifPresent(host -> command.add("--cdn-url=tcp://" + host + ":" + target));
+    if (isCdnOnly) {
+      command.add("--transport=cdn");
+    }
+    command.addAll(options.getOrDefault(node, List.of()));
+    return command;
+  }
+
+  private List<String> cdnCommand() {
+    String program = bin.resolve("cdn-server").toString();
+    return Stream.concat(
+            Stream.of(program, "-p", "" + cdnPort, "-n", "" + announcedSize), cdnOptions.stream())
+        .toList();
+  }
+
+  private Node find(int node) {
+    Node found = nodes.get(node);
+    if (found == null) {
+      throw new IllegalArgumentException("node " + node + " does not exist");
+    }
+    return found;
+  }
+}
