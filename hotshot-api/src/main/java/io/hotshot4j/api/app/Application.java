@@ -105,8 +105,9 @@ public interface Application {
   }
 
   /**
-   * The former name of {@link #quotaKey}, whose default implementation calls this
-   * method. @deprecated override {@link #quotaKey} instead
+   * The former name of {@link #quotaKey}, whose default implementation calls this method.
+   *
+   * @deprecated override {@link #quotaKey} instead
    */
   @Deprecated
   default long sharer(Transaction transaction) {

@@ -90,7 +90,7 @@ class GuideCommandsTest {
   @Tag("slow")
   void prometheusTakesItsConfiguration() throws Exception {
     Files.copy(ROOT.resolve("examples/monitoring/alerts.yml"), directory.resolve("alerts.yml"));
-    Files.writeString(directory.resolve("prometheus.yml"), Guides.block("operator.md", "yaml"));
+    Files.writeString(directory.resolve("prometheus.yml"), Guides.block("maintenance.md", "yaml"));
     Guides.run(directory, "promtool", List.of("check", "config", "prometheus.yml"));
   }
 

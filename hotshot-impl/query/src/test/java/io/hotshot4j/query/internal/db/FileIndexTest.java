@@ -155,7 +155,7 @@ class FileIndexTest {
     }
   }
 
-  /** Tables in memory have schema 4. The rows take more than one step. */
+  /** Tables in memory have schema 4. The rows take more than one step (DB-15). */
   @Test
   void aPrunedDatabaseOfSchema4IsConverted() throws IOException, SQLException {
     try (QueryDatabase old = inTables()) {
