@@ -6,9 +6,11 @@ module io.hotshot4j.node {
   requires transitive io.hotshot4j.storage;
   requires io.hotshot4j.light;
   requires io.hotshot4j.support;
+  requires io.hotshot4j.vid;
   requires java.sql;
   requires org.bouncycastle.provider;
   requires org.slf4j;
 
   exports io.hotshot4j.node;
+  exports io.hotshot4j.node.chain;
 }

@@ -64,6 +64,15 @@ public final class StoredRecords {
   /** A snapshot: the state that the application produced after a block. */
   public record Snapshot(Block block, Bytes state) {}
 
+  /**
+   * A streamed snapshot, whose state is in a file.
+   *
+   * @param block the block after which it was taken
+   * @param name the file's name in the {@link io.hotshot4j.api.storage.SnapshotStore}
+   * @param length the file's length in bytes
+   */
+  public record Streamed(Block block, String name, long length) {}
+
   /** Decodes a block record. */
   public static Kept block(Bytes encoded) throws DecodeException {
     BlockRecord stored = BlockRecord.decode(encoded);
@@ -99,7 +108,15 @@ public final class StoredRecords {
         record.floor());
   }
 
-  /** Decodes a snapshot record. */
+  /** Decodes a snapshot record if it is {@linkplain Streamed streamed}, or else returns empty. */
+  public static Optional<Streamed> streamed(Bytes encoded) throws DecodeException {
+    SnapshotRecord stored = SnapshotRecord.decode(encoded);
+    return stored
+        .chunks()
+        .map(it -> new Streamed(stored.block(), it.name().toString(), it.length()));
+  }
+
+  /** Decodes a snapshot record that contains the state. */
   public static Snapshot snapshot(Bytes encoded) throws DecodeException {
     SnapshotRecord stored = SnapshotRecord.decode(encoded);
     return new Snapshot(stored.block(), stored.state());

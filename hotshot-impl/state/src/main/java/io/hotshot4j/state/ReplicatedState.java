@@ -4,11 +4,15 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.chain.ChainTools;
+import io.hotshot4j.state.internal.trie.ChunkReader;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -30,6 +34,11 @@ public interface ReplicatedState<R> extends AutoCloseable {
    */
   static <R> StateBuilder<R> builder(StateMachine<R> machine, StateBackend backend) {
     return new StateBuilder<>(machine, backend);
+  }
+
+  /** Returns the tools that back up, restore and check a home, and verify its snapshots. */
+  static ChainTools chainTools(Path home) {
+    return ChainTools.of(NodeHome.of(home)).snapshotVerifier(ChunkReader::new);
   }
 
   /**

@@ -75,7 +75,7 @@ enum Part {
   NODE(
       "hotshot-impl/node",
       "node..",
-      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, LIGHT, SUPPORT),
+      List.of(API, TRANSPORT, RUNTIME, CRYPTO, STORAGE, LIGHT, VID, SUPPORT),
       List.of("org.slf4j..")),
   SETTLEMENT(
       "hotshot-impl/settlement",

@@ -8,8 +8,9 @@ import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Passwords;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.cli.DerivedProgram;
-import io.hotshot4j.examples.sequencer.state.NewFile;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.file.NewFile;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -72,12 +73,12 @@ final class FeeKeyProgram implements Callable<Integer> {
   @Override
   public Integer call() {
     Bytes secret = Bytes.wrap(member().deriveSecret("ethereum"));
-    NewFile.write(
-        Objects.requireNonNull(file),
-        out -> {
-          out.write((secret.toHex() + "\n").getBytes(StandardCharsets.US_ASCII));
-          return this;
-        });
+    byte[] line = (secret.toHex() + "\n").getBytes(StandardCharsets.US_ASCII);
+    try {
+      NewFile.write(Objects.requireNonNull(file), out -> out.write(line));
+    } catch (IOException e) {
+      throw new ProgramException(String.valueOf(e.getMessage()), e);
+    }
     PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
     out.println(EthereumKey.of(secret).address());
     out.flush();

@@ -7,7 +7,7 @@ import io.hotshot4j.examples.common.file.FileFaults;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
-import io.hotshot4j.examples.sequencer.state.NewFile;
+import io.hotshot4j.support.internal.file.NewFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -69,12 +69,12 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
 
   /** Writes a new file that only its owner can read. */
   Path write(String name, String text) {
-    return NewFile.write(
-        file(name),
-        out -> {
-          out.write(text.getBytes(StandardCharsets.UTF_8));
-          return file(name);
-        });
+    try {
+      NewFile.write(file(name), out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+      return file(name);
+    } catch (IOException e) {
+      throw new DemoException(String.valueOf(e.getMessage()), e);
+    }
   }
 
   /** Runs a command of {@code evm-node} and returns its output. */

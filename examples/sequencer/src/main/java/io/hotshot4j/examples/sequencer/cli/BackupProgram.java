@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.common.cli.Version;
-import io.hotshot4j.examples.sequencer.node.StateDirectory;
-import io.hotshot4j.examples.sequencer.state.StateBackup;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.chain.ChainTools;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -41,9 +41,10 @@ final class BackupProgram extends StateProgram {
   void run() {
     Path from = Objects.requireNonNull(directory);
     Path to = Objects.requireNonNull(file);
-    say("saved " + timed(() -> StateBackup.write(from, to, withKey, progress())) + " to " + to);
+    ChainTools tools = tools(from);
+    say("saved " + timed(() -> withKey ? tools.backupWithKey(to) : tools.backup(to)) + " to " + to);
     if (!withKey) {
-      Path key = StateDirectory.look(from).key();
+      Path key = NodeHome.of(from).keyFile();
       say(
           "the backup does not include the key: back up "
               + (Files.exists(key) ? key : "the file given with --key")

@@ -1,11 +1,9 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.common.cli.Version;
-import io.hotshot4j.examples.sequencer.state.StateCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -26,9 +24,8 @@ final class CheckProgram extends StateProgram {
 
   @Override
   void run() {
-    Path checked = Objects.requireNonNull(directory);
     List<String> repairs = new ArrayList<>();
-    say("good: " + timed(() -> StateCheck.run(checked, progress(), repairs::add)));
+    say("good: " + timed(() -> tools(directory).check(repairs::add)));
     repairs.forEach(repair -> say("the next start repairs this crash damage: " + repair));
   }
 }

@@ -3,10 +3,7 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Version;
-import io.hotshot4j.examples.sequencer.state.ChainExport;
-import io.hotshot4j.examples.sequencer.state.ChainReport;
-import io.hotshot4j.examples.sequencer.state.NewFile;
-import java.io.BufferedOutputStream;
+import io.hotshot4j.node.chain.ChainReport;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -58,26 +55,18 @@ final class ExportProgram extends StateProgram {
   @Override
   void run() {
     Path target = Objects.requireNonNull(file);
-    boolean streams = target.toString().equals("-");
-    tell(
-        "exported "
-            + timed(() -> streams ? toStandardOutput() : NewFile.write(target, this::write)));
+    tell("exported " + timed(() -> export(target)));
   }
 
-  private ChainReport toStandardOutput() {
+  private ChainReport export(Path target) {
+    if (!target.toString().equals("-")) {
+      return tools(directory).export(target, optional(from), optional(to));
+    }
     try {
-      OutputStream out = new BufferedOutputStream(standardOutput, 1 << 20);
-      ChainReport report = write(out);
-      out.flush();
-      return report;
+      return tools(directory).export(standardOutput, optional(from), optional(to));
     } catch (IOException e) {
       throw new ProgramException("cannot write to standard output: " + e, e);
     }
-  }
-
-  private ChainReport write(OutputStream out) throws IOException {
-    return ChainExport.export(
-        Objects.requireNonNull(directory), out, optional(from), optional(to), progress());
   }
 
   private static OptionalLong optional(@Nullable Long value) {

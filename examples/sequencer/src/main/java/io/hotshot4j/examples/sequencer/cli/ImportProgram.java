@@ -3,16 +3,14 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
-import io.hotshot4j.examples.sequencer.state.ChainImport;
-import io.hotshot4j.examples.sequencer.state.ChainReport;
 import io.hotshot4j.light.Checkpoint;
-import java.io.BufferedInputStream;
+import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.node.chain.ChainTools;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -87,15 +85,15 @@ final class ImportProgram extends StateProgram {
   private ChainReport take() {
     Path source = Objects.requireNonNull(file);
     boolean streams = source.toString().equals("-");
-    try (InputStream in =
-        new BufferedInputStream(streams ? standardInput : Files.newInputStream(source), 1 << 20)) {
-      return ChainImport.run(
-          streams ? "standard input" : source.toString(),
-          in,
-          Objects.requireNonNull(directory),
-          Optional.ofNullable(genesis).map(GenesisFile::read),
-          Optional.ofNullable(checkpoint),
-          progress());
+    ChainTools tools = tools(directory);
+    if (genesis != null) {
+      tools.genesis(GenesisFile.read(genesis));
+    }
+    if (checkpoint != null) {
+      tools.checkpoint(checkpoint.height(), checkpoint.leaf());
+    }
+    try (InputStream in = streams ? standardInput : Files.newInputStream(source)) {
+      return tools.importChain(in, streams ? "standard input" : source.toString());
     } catch (IOException e) {
       throw new ProgramException("cannot read " + source + ": " + e, e);
     }

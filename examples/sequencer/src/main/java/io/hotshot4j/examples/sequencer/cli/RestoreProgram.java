@@ -5,9 +5,10 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.common.cli.Version;
-import io.hotshot4j.examples.sequencer.state.StateBackup;
+import io.hotshot4j.node.chain.Restored;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -36,11 +37,11 @@ final class RestoreProgram extends StateProgram {
   void run() {
     Path from = Objects.requireNonNull(file);
     Path to = Objects.requireNonNull(directory);
-    StateBackup.Restored[] restored = new StateBackup.Restored[1];
+    Restored[] restored = new Restored[1];
     String chain =
         timed(
             () -> {
-              restored[0] = StateBackup.restore(from, to, progress());
+              restored[0] = tools(to).restore(from);
               return restored[0].chain();
             });
     say("restored " + chain + " to " + to);
@@ -56,18 +57,21 @@ final class RestoreProgram extends StateProgram {
                     + " once with --force-rejoin, because the other members are not a quorum. Blocks"
                     + " decided after the backup are lost unless another member has them"
                 : "as usual"));
-    if (restored[0].smallNetwork() && !restored[0].needsForce()) {
+    Committee committee = restored[0].present().committee();
+    boolean smallNetwork =
+        IntStream.range(0, committee.size()).anyMatch(committee::isInEveryQuorum);
+    if (smallNetwork && !restored[0].needsForce()) {
       say(
           "to replace a member without which the others are not a quorum, use that member's key"
               + " instead and start once with --force-rejoin");
     }
-    if (restored[0].smallNetwork()) {
+    if (smallNetwork) {
       say("if no member has its state, stop all observers until the chain grows again");
     }
   }
 
   /** The advice that follows holds for these members only. */
-  private void sayEpoch(StateBackup.Restored restored) {
+  private void sayEpoch(Restored restored) {
     Membership present = restored.present();
     if (present.epoch().equals(Epoch.FIRST)) {
       return;

@@ -1,11 +1,15 @@
 package io.hotshot4j.examples.sequencer.cli;
 
+import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.LogLevel;
 import io.hotshot4j.examples.common.cli.Programs;
-import io.hotshot4j.examples.sequencer.state.ChainReport;
-import io.hotshot4j.examples.sequencer.state.Progress;
+import io.hotshot4j.examples.sequencer.state.SequencerChain;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.query.QueryException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -29,7 +33,8 @@ abstract class StateProgram implements Callable<Integer> {
           run();
           return this;
         },
-        QueryException.class);
+        QueryException.class,
+        NodeException.class);
     return 0;
   }
 
@@ -46,14 +51,22 @@ abstract class StateProgram implements Callable<Integer> {
     err.flush();
   }
 
-  final Progress progress() {
-    return new ProgressLines(Objects.requireNonNull(spec).commandLine().getErr(), System::nanoTime);
+  /** Returns the tools for a state directory, which print their progress. */
+  final ChainTools tools(@Nullable Path directory) {
+    PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
+    return SequencerChain.tools(Objects.requireNonNull(directory))
+        .progress(new ProgressLines(err, System::nanoTime));
   }
 
   /** Runs a job over a chain; says which blocks, and how fast it was. */
   static String timed(Supplier<ChainReport> job) {
     long begun = System.nanoTime();
-    ChainReport done = job.get();
+    ChainReport done;
+    try {
+      done = job.get();
+    } catch (NodeException e) {
+      throw new ProgramException(withOwnNames(String.valueOf(e.getMessage())), e);
+    }
     long millis = Math.max(1, Duration.ofNanos(System.nanoTime() - begun).toMillis());
     if (done.blocks() == 0) {
       return "no blocks";
@@ -65,5 +78,13 @@ abstract class StateProgram implements Callable<Integer> {
             done.bytes() / 1e6,
             millis / 1e3,
             done.bytes() / 1e3 / millis);
+  }
+
+  /** Adds the names of this program and its options, which the library does not know. */
+  private static String withOwnNames(String message) {
+    return message
+        .replace("; use '", "; use 'sequencer ")
+        .replace("of a node that has run", "of a sequencer that has run")
+        .replace("the key is elsewhere, omit it", "the node uses --key, omit --with-key");
   }
 }

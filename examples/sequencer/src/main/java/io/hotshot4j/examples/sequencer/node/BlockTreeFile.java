@@ -33,11 +33,6 @@ public final class BlockTreeFile {
     }
   }
 
-  /** Deletes the file if it exists. */
-  public static void delete(Path directory) throws IOException {
-    Files.deleteIfExists(directory.resolve(NAME));
-  }
-
   /** Replaces the file atomically. */
   public static void write(Path directory, BlockTree tree) throws IOException {
     Path next = directory.resolve(NAME + ".new");

@@ -18,8 +18,10 @@ import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.sequencer.node.AcceptedLog;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
-import io.hotshot4j.examples.sequencer.node.StateDirectory;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
 import java.io.IOException;
@@ -43,11 +45,11 @@ public final class Inspector {
   /** Blocks in which accepted transactions are looked for: the younger they are, the likelier. */
   private static final int MOST_SEARCHED = 10_000;
 
-  private final StateDirectory directory;
+  private final NodeHome directory;
   private final List<String> problems = new ArrayList<>();
   private final List<String> repairs = new ArrayList<>();
 
-  private Inspector(StateDirectory directory) {
+  private Inspector(NodeHome directory) {
     this.directory = directory;
   }
 
@@ -57,9 +59,9 @@ public final class Inspector {
    * @throws SequencerException if it does not exist or is not a state directory
    */
   public static Inspection inspect(Path path) {
-    StateDirectory directory = StateDirectory.look(path);
+    NodeHome directory = NodeHome.of(path).requireReadable();
     if (!directory.hasRun()
-        && !Files.exists(directory.key())
+        && !Files.exists(directory.keyFile())
         && !Files.exists(path.resolve("genesis.json"))) {
       throw new SequencerException(
           path + " is not the state directory of a sequencer: no genesis.json, key or blocks");
@@ -79,7 +81,7 @@ public final class Inspector {
           && !signed.get().genesis().equals(genesis.get().hash())) {
         problems.add("consensus/ belongs to the network with genesis " + signed.get().genesis());
       } else if (genesis.isPresent() && storage.isPresent()) {
-        latest = latestEpoch(genesis.get(), storage.get());
+        latest = latestEpoch();
       }
       return new Inspection(
           directory.path().toString(),
@@ -106,7 +108,7 @@ public final class Inspector {
         problems.add("genesis.json is missing: copy it from another node of the network");
       }
       return genesis;
-    } catch (SequencerException e) {
+    } catch (NodeException e) {
       problems.add(String.valueOf(e.getMessage()));
       return Optional.empty();
     }
@@ -118,10 +120,11 @@ public final class Inspector {
       return Optional.empty();
     }
     try {
-      StorageView storage = StoredState.view(directory);
-      if (!directory.isInUse()) {
-        repairs.addAll(storage.state().notes());
+      if (directory.isInUse()) {
+        return Optional.of(StorageView.openInUse(directory.consensus()));
       }
+      StorageView storage = StorageView.open(directory.consensus());
+      repairs.addAll(storage.state().notes());
       return Optional.of(storage);
     } catch (IOException e) {
       problems.add(String.valueOf(e.getMessage()));
@@ -148,9 +151,9 @@ public final class Inspector {
         : membership.committee().size();
   }
 
-  private Optional<Membership> latestEpoch(Genesis genesis, StorageView storage) {
+  private Optional<Membership> latestEpoch() {
     try {
-      Epochs epochs = StoredEnds.read(directory, genesis, storage);
+      Epochs epochs = ChainTools.of(directory).epochs();
       Membership latest = epochs.latest();
       if (!epochs.supports(latest)) {
         problems.add(
@@ -158,7 +161,7 @@ public final class Inspector {
                 .formatted(latest.epoch(), latest.protocolVersion()));
       }
       return Optional.of(latest);
-    } catch (IOException | SequencerException e) {
+    } catch (NodeException e) {
       problems.add(String.valueOf(e.getMessage()));
       return Optional.empty();
     }
@@ -182,10 +185,11 @@ public final class Inspector {
   }
 
   private Optional<StoredRecords.Signed> signed(StorageView storage) {
+    Optional<Bytes> record = storage.state().safetyRecord();
     try {
-      return StoredState.signed(storage);
-    } catch (SequencerException e) {
-      problems.add(String.valueOf(e.getMessage()));
+      return record.isEmpty() ? Optional.empty() : Optional.of(StoredRecords.signed(record.get()));
+    } catch (DecodeException e) {
+      problems.add("the safety record cannot be read: " + e.getMessage());
       return Optional.empty();
     }
   }
@@ -206,11 +210,11 @@ public final class Inspector {
   }
 
   private Inspection.Key key(Optional<Membership> latest, Optional<StoredRecords.Signed> signed) {
-    boolean hasFile = Files.exists(directory.key());
+    boolean hasFile = Files.exists(directory.keyFile());
     Optional<PublicKey> key = Optional.empty();
     if (hasFile) {
       try {
-        key = Optional.of(KeyFiles.read(directory.key(), Optional.empty()).publicKey());
+        key = Optional.of(KeyFiles.read(directory.keyFile(), Optional.empty()).publicKey());
       } catch (KeyFileException e) {
         // It is encrypted; the record may name it.
       }
@@ -264,12 +268,10 @@ public final class Inspector {
 
   private Inspection.Accepted accepted(Optional<StorageView> storage) {
     Set<Hash> waiting = new HashSet<>();
-    if (Files.exists(directory.accepted())) {
+    if (Files.exists(acceptedLog())) {
       try {
         AcceptedLog.read(
-            directory.accepted(),
-            PoolLimits.defaults(),
-            transaction -> waiting.add(transaction.hash()));
+            acceptedLog(), PoolLimits.defaults(), transaction -> waiting.add(transaction.hash()));
       } catch (IOException e) {
         problems.add("accepted.log cannot be read: " + e);
       }
@@ -304,7 +306,7 @@ public final class Inspector {
 
   private SortedMap<String, Long> bytes() {
     SortedMap<String, Long> bytes = new TreeMap<>();
-    for (Path place : List.of(directory.path(), directory.consensus(), directory.query())) {
+    for (Path place : List.of(directory.path(), directory.consensus(), query())) {
       if (Files.isDirectory(place)) {
         try (Stream<Path> files = Files.list(place)) {
           files
@@ -318,6 +320,14 @@ public final class Inspector {
     return bytes;
   }
 
+  private Path query() {
+    return directory.path().resolve("query");
+  }
+
+  private Path acceptedLog() {
+    return directory.path().resolve("accepted.log");
+  }
+
   /** A running node removes files at any time. */
   private static long size(Path file) {
     try {
@@ -329,7 +339,7 @@ public final class Inspector {
 
   private String kind(Path place, Path file) {
     String name = String.valueOf(file.getFileName());
-    if (place.equals(directory.query())) {
+    if (place.equals(query())) {
       return "query";
     }
     if (place.equals(directory.path())) {

@@ -5,14 +5,27 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.common.cli.LogLevel;
 import io.hotshot4j.examples.common.text.StrictJson;
 import io.hotshot4j.examples.sequencer.state.SampleChains;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.runtime.HotShot;
+import io.hotshot4j.storage.FileStorage;
+import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,6 +41,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
@@ -212,6 +227,9 @@ class StateProgramsTest {
     good("check", restored);
     fails("is not empty", "restore", with, restored);
     fails("is a backup; use 'sequencer restore'", "import", with, temporary.resolve("c"));
+    fails("not the state directory of a sequencer that has run", "check", temporary);
+    Files.delete(restored.resolve("key.pem"));
+    fails("omit --with-key", "backup", "--with-key", restored, temporary.resolve("d"));
   }
 
   @Test
@@ -248,6 +266,44 @@ class StateProgramsTest {
     Path target = temporary.resolve("target");
     fails("is damaged at block 20: checksum mismatch", "restore", backup, target);
     assertTrue(Files.notExists(target));
+  }
+
+  /** The library's tools serve such a home. These would write a file that they cannot read. */
+  @Test
+  void theChainOfAnotherApplicationIsRefusedBeforeAFileIsWritten() throws IOException {
+    NodeHome home = NodeHome.of(temporary.resolve("home"));
+    Genesis genesis = Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())));
+    home.store(genesis);
+    Application other =
+        new Application() {
+          @Override
+          public CompletionStage<Verdict> validate(ProposedBlock block) {
+            return CompletableFuture.completedStage(Verdict.accept(block.parentState()));
+          }
+
+          @Override
+          public CompletionStage<Void> onDecide(DecidedBlock block) {
+            return CompletableFuture.completedStage(null);
+          }
+        };
+    try (HotShotNode node =
+        HotShot.node(genesis)
+            .crypto(Ed25519.suite(home.key()))
+            .transport(MemoryNetwork.create().endpoint(home.publicKey().toPeerId()))
+            .storage(FileStorage.open(home.consensus()))
+            .application(other)
+            .start()) {
+      node.submitForReceipt(Transaction.ofUtf8("+1")).toCompletableFuture().join();
+    }
+    Path file = temporary.resolve("file");
+    String why = "the chain belongs to another application";
+    fails(why, "backup", home.path(), file);
+    fails(why, "export", home.path(), file);
+    fails(why, "check", home.path());
+    assertTrue(Files.notExists(file));
+
+    ChainTools.of(home).backup(file);
+    ChainTools.of(NodeHome.of(temporary.resolve("restored"))).restore(file);
   }
 
   @Test

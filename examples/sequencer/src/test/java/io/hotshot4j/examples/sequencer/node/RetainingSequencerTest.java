@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import static io.hotshot4j.examples.sequencer.state.SequencerChain.tools;
 import static io.hotshot4j.query.SampleChain.GENESIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,9 +10,6 @@ import ch.qos.logback.core.AppenderBase;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
-import io.hotshot4j.examples.sequencer.state.ChainExport;
-import io.hotshot4j.examples.sequencer.state.ChainImport;
-import io.hotshot4j.examples.sequencer.state.Progress;
 import io.hotshot4j.examples.sequencer.state.SampleChains;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.query.Retention;
@@ -41,7 +39,6 @@ import org.slf4j.LoggerFactory;
 
 /** A chain of 100 blocks is pruned to 30 on a full disk, and then moves to another node. */
 class RetainingSequencerTest {
-  private static final Progress QUIET = (what, done, total) -> {};
 
   private final HttpClient http = HttpClient.newHttpClient();
   private final List<String> logged = new CopyOnWriteArrayList<>();
@@ -105,10 +102,9 @@ class RetainingSequencerTest {
 
   private Path exportAndImport(Path from) throws Exception {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
-    ChainExport.export(from, file, OptionalLong.empty(), OptionalLong.empty(), QUIET);
+    tools(from).export(file, OptionalLong.empty(), OptionalLong.empty());
     Path to = temporary.resolve("new");
-    ChainImport.run(
-        "file", new ByteArrayInputStream(file.toByteArray()), to, Optional.empty(), QUIET);
+    tools(to).importChain(new ByteArrayInputStream(file.toByteArray()), "file");
     return to;
   }
 

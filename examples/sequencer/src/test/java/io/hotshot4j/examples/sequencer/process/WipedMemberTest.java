@@ -1,10 +1,10 @@
 package io.hotshot4j.examples.sequencer.process;
 
+import static io.hotshot4j.examples.sequencer.state.SequencerChain.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.examples.sequencer.state.StateBackup;
 import io.hotshot4j.harness.NodeApi;
 import io.hotshot4j.harness.ProcessNetwork;
 import java.nio.file.Path;
@@ -84,12 +84,11 @@ class WipedMemberTest {
       network.start();
       submit(network, 1, 5);
       awaitAll(network, 1);
-      StateBackup.write(network.state(1), backup, true, (what, done, total) -> {});
+      tools(network.state(1)).backupWithKey(backup);
       network.api(1).awaitTransaction(network.api(1).submit(1, "lost with the disk"));
       network.sequencer(1).kill();
       ProcessNetwork.wipe(network.state(1));
-      assertTrue(
-          StateBackup.restore(backup, network.state(1), (what, done, total) -> {}).needsForce());
+      assertTrue(tools(network.state(1)).restore(backup).needsForce());
       network.start(1, "--force-rejoin");
       awaitMember(network, 1);
       submit(network, 1, 5);

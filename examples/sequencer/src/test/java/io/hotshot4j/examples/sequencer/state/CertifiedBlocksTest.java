@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.state;
 
+import static io.hotshot4j.examples.sequencer.state.SequencerChain.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,7 +10,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
-import io.hotshot4j.examples.sequencer.node.SequencerException;
+import io.hotshot4j.node.NodeException;
 import io.hotshot4j.query.SampleChain;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,15 +42,13 @@ class CertifiedBlocksTest {
     BLOCKS.subList(0, 2).forEach(file::block);
     Path backup = Files.write(temporary.resolve("backup"), file.bytes());
     Path directory = temporary.resolve("restored");
-    StateBackup.restore(backup, directory, (what, done, total) -> {});
-    try (StoredState state = StoredState.open(directory)) {
-      assertEquals(2, state.last());
-      return state.storage().state().undecided();
-    }
+    tools(directory).restore(backup);
+    assertEquals(2, SampleFile.check(directory).last());
+    return SampleFile.undecided(directory);
   }
 
   private void assertRefused(String why, List<Bytes> certified) {
-    String message = assertThrows(SequencerException.class, () -> restore(certified)).getMessage();
+    String message = assertThrows(NodeException.class, () -> restore(certified)).getMessage();
     assertTrue(String.valueOf(message).contains(why), message);
   }
 

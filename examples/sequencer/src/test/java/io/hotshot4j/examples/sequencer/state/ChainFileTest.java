@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.state;
 
+import static io.hotshot4j.examples.sequencer.state.SequencerChain.tools;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,9 +12,11 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.examples.sequencer.node.SequencerException;
-import io.hotshot4j.examples.sequencer.node.StateDirectory;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.node.chain.Progress;
 import io.hotshot4j.query.SampleChain;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -24,7 +27,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,14 +34,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Chains come through files whole, and nothing else does. */
 class ChainFileTest {
   private static final List<DecidedBlock> BLOCKS = SampleFile.blocks(30);
-  private static final Progress QUIET = (what, done, total) -> {};
 
   @TempDir private Path temporary = Path.of(".");
 
   private static byte[] exported(Path directory, OptionalLong from, OptionalLong to)
       throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    ChainExport.export(directory, out, from, to, QUIET);
+    tools(directory).export(out, from, to);
     return out.toByteArray();
   }
 
@@ -48,25 +49,22 @@ class ChainFileTest {
   }
 
   private static String refusal(byte[] file, Path directory) {
-    SequencerException refused =
-        assertThrows(SequencerException.class, () -> SampleFile.load(file, directory));
+    NodeException refused =
+        assertThrows(NodeException.class, () -> SampleFile.load(file, directory));
     return refused.getMessage() + "";
   }
 
-  /** Why a file cannot be read to its end. */
-  private static String unreadable(byte[] file) {
-    SequencerException refused =
-        assertThrows(
-            SequencerException.class,
-            () -> {
-              ChainFileReader reader =
-                  new ChainFileReader(
-                      "file", new ByteArrayInputStream(file), ChainFile.Kind.EXPORT);
-              while (reader.next().isPresent()) {
-                // Not what is in it.
-              }
-            });
+  /** Why a file cannot be read to its end, which a restore tries before it writes anything. */
+  private String unreadable(byte[] file) throws IOException {
+    Path backup = Files.write(temporary.resolve("backup"), file);
+    Path target = temporary.resolve("target");
+    NodeException refused = assertThrows(NodeException.class, () -> tools(target).restore(backup));
+    assertTrue(Files.notExists(target));
     return refused.getMessage() + "";
+  }
+
+  private static byte[] smallBackup() {
+    return new SampleFile("HS4JBAK1", SampleChain.GENESIS, 1, 3).all(BLOCKS.subList(0, 3)).bytes();
   }
 
   @Test
@@ -77,7 +75,7 @@ class ChainFileTest {
     assertArrayEquals(
         SampleFile.of(BLOCKS.subList(9, 20)),
         exported(temporary, OptionalLong.of(10), OptionalLong.of(20)));
-    assertEquals(30, StateCheck.run(temporary, QUIET).blocks());
+    assertEquals(30, SampleFile.check(temporary).blocks());
   }
 
   @Test
@@ -95,17 +93,18 @@ class ChainFileTest {
   @Test
   void aFileThatIsCutOffIsToldWithItsHeight() throws IOException {
     byte[] file = SampleFile.of(BLOCKS.subList(0, 3));
-    for (int length = 0; length < file.length; length += 3) {
-      String why = unreadable(Arrays.copyOf(file, length));
+    byte[] backup = smallBackup();
+    for (int length = 0; length < backup.length; length += 3) {
+      String why = unreadable(Arrays.copyOf(backup, length));
       assertTrue(why.matches("(?s).*(too short|truncated at (block [123]|its beginning)).*"), why);
     }
     assertTrue(refusal(Arrays.copyOf(file, file.length + 1)).contains("data after the last block"));
     Path half = temporary.resolve("half");
     assertTrue(
         refusal(Arrays.copyOf(file, file.length - 1), half).contains("truncated at block 3"));
-    assertEquals(2, StateCheck.run(half, QUIET).last(), "those before are there");
+    assertEquals(2, SampleFile.check(half).last(), "those before are there");
     SampleFile.load(file, half);
-    assertEquals(3, StateCheck.run(half, QUIET).blocks());
+    assertEquals(3, SampleFile.check(half).blocks());
   }
 
   /** From a node that has forgotten the first blocks. */
@@ -153,11 +152,11 @@ class ChainFileTest {
               replace(running.resolve("consensus"), pruned.resolve("consensus"));
             }
           };
-      try (StateDirectory held = StateDirectory.open(running)) {
+      try (NodeHome held = NodeHome.of(running).lock()) {
         ChainReport report =
             job.equals("check")
-                ? StateCheck.run(held.path(), pruning)
-                : StateBackup.write(held.path(), temporary.resolve("file"), false, pruning);
+                ? tools(held.path()).progress(pruning).check(repair -> {})
+                : tools(held.path()).progress(pruning).backup(temporary.resolve("file"));
         assertEquals(270, report.first(), job);
         assertEquals(300, report.last(), job);
       }
@@ -174,8 +173,8 @@ class ChainFileTest {
   }
 
   @Test
-  void everyChangedByteIsFound() {
-    byte[] file = SampleFile.of(BLOCKS.subList(0, 3));
+  void everyChangedByteIsFound() throws IOException {
+    byte[] file = smallBackup();
     for (int at = 0; at < file.length; at++) {
       byte[] altered = file.clone();
       altered[at] ^= 1;
@@ -213,7 +212,7 @@ class ChainFileTest {
     Path directory = temporary.resolve(why.replace(' ', '-'));
     String refusal = refusal(SampleFile.of(blocks), directory);
     assertTrue(refusal.startsWith("block 10 of the file") && refusal.contains(why), refusal);
-    assertEquals(9, StateCheck.run(directory, QUIET).last(), "those below are good");
+    assertEquals(9, SampleFile.check(directory).last(), "those below are good");
   }
 
   /** After many views in a row in which a leader failed. */
@@ -224,27 +223,24 @@ class ChainFileTest {
       blocks.set(i, SampleFile.provenBy(BLOCKS.get(8), BLOCKS.get(i)));
     }
     SampleFile.load(SampleFile.of(blocks), temporary);
-    assertEquals(30, StateCheck.run(temporary, QUIET).last());
+    assertEquals(30, SampleFile.check(temporary).last());
     assertArrayEquals(
         SampleFile.of(blocks), exported(temporary, OptionalLong.empty(), OptionalLong.empty()));
     Path cut = temporary.resolve("short");
     SampleFile.load(SampleFile.of(blocks.subList(0, 6)), cut);
-    assertEquals(3, StateCheck.run(cut, QUIET).last(), "nothing proves the others yet");
+    assertEquals(3, SampleFile.check(cut).last(), "nothing proves the others yet");
   }
 
   @Test
   void aFileOfAnotherNetworkIsRefused() {
     byte[] file = SampleFile.of(BLOCKS);
-    SequencerException refused =
+    NodeException refused =
         assertThrows(
-            SequencerException.class,
+            NodeException.class,
             () ->
-                ChainImport.run(
-                    "file",
-                    new ByteArrayInputStream(file),
-                    temporary,
-                    Optional.of(SampleChain.DISPERSED),
-                    QUIET));
+                tools(temporary)
+                    .genesis(SampleChain.DISPERSED)
+                    .importChain(new ByteArrayInputStream(file), "file"));
     String why = refused.getMessage() + "";
     assertTrue(why.contains(SampleChain.GENESIS.hash().toString()), why);
     assertTrue(why.contains(SampleChain.DISPERSED.hash().toString()), why);
@@ -262,14 +258,14 @@ class ChainFileTest {
     claim[file.length + 1] = 0;
     claim[file.length + 2] = 0x7f;
     assertTrue(refusal(claim).contains("truncated at block 1"), refusal(claim));
-    head.record(9, Bytes.EMPTY);
-    assertTrue(refusal(head.bytes()).contains("type 9 is unknown"), refusal(head.bytes()));
+    head.record(10, Bytes.EMPTY);
+    assertTrue(refusal(head.bytes()).contains("type 10 is unknown"), refusal(head.bytes()));
   }
 
   @Test
   void anotherKindOfFileIsNamed() {
     String backup = refusal(new SampleFile("HS4JBAK1", SampleChain.GENESIS, 1, 0).bytes());
-    assertTrue(backup.contains("is a backup; use 'sequencer restore'"), backup);
+    assertTrue(backup.contains("is a backup; use 'restore'"), backup);
     String text = refusal(Bytes.ofUtf8("a text of somebody").toByteArray());
     assertTrue(text.contains("not an exported chain"), text);
   }

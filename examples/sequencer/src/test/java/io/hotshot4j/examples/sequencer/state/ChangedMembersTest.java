@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.state;
 
+import static io.hotshot4j.examples.sequencer.state.SequencerChain.tools;
 import static io.hotshot4j.query.SampleChain.keys;
 import static io.hotshot4j.query.SampleChain.transaction;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -24,8 +25,9 @@ import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.examples.sequencer.members.SampleEndings;
-import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.chain.Restored;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.StorageView;
@@ -43,7 +45,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The tools for state directories follow a chain through its epochs. */
 class ChangedMembersTest {
-  private static final Progress QUIET = (what, done, total) -> {};
   static final List<DecidedBlock> BLOCKS = blocks(new SampleChain(), 9);
   static final List<EpochEnd> ENDS = endsIn(BLOCKS);
 
@@ -84,7 +85,7 @@ class ChangedMembersTest {
 
   private static byte[] exported(Path directory, long from, long to) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    ChainExport.export(directory, out, OptionalLong.of(from), OptionalLong.of(to), QUIET);
+    tools(directory).export(out, OptionalLong.of(from), OptionalLong.of(to));
     return out.toByteArray();
   }
 
@@ -95,7 +96,7 @@ class ChangedMembersTest {
   }
 
   static void assertRefused(String why, Executable job) {
-    String message = String.valueOf(assertThrows(SequencerException.class, job).getMessage());
+    String message = String.valueOf(assertThrows(NodeException.class, job).getMessage());
     assertTrue(message.contains(why), message);
   }
 
@@ -108,7 +109,7 @@ class ChangedMembersTest {
   void aRangeCarriesTheEndsUpToItsLastBlock() throws IOException {
     for (int[] part : new int[][] {{1, 2}, {3, 3}, {4, 7}, {2, 8}, {9, 9}}) {
       SampleFile.load(range(part[0], part[1]), temporary);
-      assertEquals(part[1], StateCheck.run(temporary, QUIET).last());
+      assertEquals(part[1], SampleFile.check(temporary).last());
     }
     assertEquals(ENDS.stream().map(EpochEnd::encoded).toList(), storedEnds(temporary));
     assertArrayEquals(range(1, 9), exported(temporary, 1, 9));
@@ -127,14 +128,14 @@ class ChangedMembersTest {
     byte[] file = head("HS4JCHN1", ENDS, kept).snapshot(BLOCKS.get(7), below).all(kept).bytes();
     Path pruned = temporary.resolve("pruned");
     SampleFile.load(file, pruned);
-    StateBackup.write(pruned, temporary.resolve("backup"), false, QUIET);
+    tools(pruned).backup(temporary.resolve("backup"));
     Path restored = temporary.resolve("restored");
-    StateBackup.restore(temporary.resolve("backup"), restored, QUIET);
-    assertEquals(3, StateCheck.run(restored, QUIET).blocks());
+    tools(restored).restore(temporary.resolve("backup"));
+    assertEquals(3, SampleFile.check(restored).blocks());
     assertArrayEquals(file, exported(restored, 7, 9));
 
     Files.delete(restored.resolve("consensus/ends"));
-    assertRefused("lacks the end of epoch 1; replace", () -> StateCheck.run(restored, QUIET));
+    assertRefused("lacks the end of epoch 1; replace", () -> SampleFile.check(restored));
   }
 
   @Test
@@ -143,12 +144,12 @@ class ChangedMembersTest {
     Path ends = temporary.resolve("consensus/ends");
     byte[] content = Files.readAllBytes(ends);
     Files.delete(ends);
-    assertEquals(9, StateCheck.run(temporary, QUIET).blocks());
+    assertEquals(9, SampleFile.check(temporary).blocks());
     assertArrayEquals(range(1, 9), exported(temporary, 1, 9));
 
     content[content.length - 1] ^= 1;
     Files.write(ends, content);
-    assertRefused("ends is damaged at offset", () -> StateCheck.run(temporary, QUIET));
+    assertRefused("ends is damaged at offset", () -> SampleFile.check(temporary));
     Inspection found = Inspector.inspect(temporary);
     assertNull(found.epoch());
     assertTrue(found.problems().toString().contains("ends is damaged"), found.toString());
@@ -208,8 +209,29 @@ class ChangedMembersTest {
       SampleFile.load(range(1, present), directory);
       assertRefused("holds another chain", () -> SampleFile.load(file(second, other), directory));
       SampleFile.load(range(1, 9), directory);
-      assertEquals(9, StateCheck.run(directory, QUIET).last());
+      assertEquals(9, SampleFile.check(directory).last());
     }
+  }
+
+  @Test
+  void aNodeThatWasStoppedOnASecondChainIsToldHowToRejoin() throws IOException {
+    SampleChain other = new SampleChain();
+    EpochEnd second = endsIn(List.of(other.next(), other.ending(keys(20, 24)))).get(0);
+    assertRefused(
+        "ends has two ends of the first epoch: this node was stopped on a second chain",
+        () -> SampleFile.check(withExtraEnd("second", second)));
+    assertRefused(
+        "replace it with a copy", () -> SampleFile.check(withExtraEnd("same", ENDS.get(0))));
+  }
+
+  private Path withExtraEnd(String name, EpochEnd end) throws IOException {
+    Path directory = temporary.resolve(name);
+    SampleFile.load(range(1, 4), directory);
+    try (FileStorage storage = FileStorage.open(directory.resolve("consensus"))) {
+      storage.recover();
+      storage.keepEnd(end.encoded());
+    }
+    return directory;
   }
 
   @Test
@@ -237,16 +259,16 @@ class ChangedMembersTest {
       blocks.set(i, new DecidedBlock(blocks.get(i).block(), blocks.get(i).payload(), end.proof()));
     }
     SampleFile.load(file(List.of(), blocks.subList(0, 2)), temporary);
-    assertEquals(1, StateCheck.run(temporary, QUIET).last(), "nothing proves block 2 yet");
+    assertEquals(1, SampleFile.check(temporary).last(), "nothing proves block 2 yet");
     SampleFile.load(file(List.of(end), blocks), temporary);
-    assertEquals(5, StateCheck.run(temporary, QUIET).last());
+    assertEquals(5, SampleFile.check(temporary).last());
   }
 
-  private StateBackup.Restored restore(int last, int key) throws IOException {
+  private Restored restore(int last, int key) throws IOException {
     List<DecidedBlock> blocks = BLOCKS.subList(0, last);
     SampleFile file = head("HS4JBAK1", endsIn(blocks), blocks).record(2, key(key).encoded());
     Path backup = Files.write(temporary.resolve("backup"), file.all(blocks).bytes());
-    return StateBackup.restore(backup, temporary.resolve(last + "-" + key), QUIET);
+    return tools(temporary.resolve(last + "-" + key)).restore(backup);
   }
 
   private static PublicKey key(int number) {
@@ -255,11 +277,11 @@ class ChangedMembersTest {
 
   @Test
   void theMembersAfterTheLastBlockDecideWhoNeedsForce() throws IOException {
-    StateBackup.Restored amongFive = restore(5, 8);
-    assertFalse(amongFive.needsForce() || amongFive.smallNetwork());
+    Restored amongFive = restore(5, 8);
+    assertFalse(amongFive.needsForce() || amongFive.present().committee().isInEveryQuorum(0));
     assertTrue(restore(6, 8).needsForce());
-    StateBackup.Restored former = restore(9, 0);
-    assertTrue(former.smallNetwork() && !former.needsForce());
+    Restored former = restore(9, 0);
+    assertTrue(former.present().committee().isInEveryQuorum(0) && !former.needsForce());
     assertEquals(new Epoch(3), former.present().epoch());
     assertNull(Inspector.inspect(temporary.resolve("9-0")).key().member());
 
@@ -280,12 +302,10 @@ class ChangedMembersTest {
       Bytes child = storeChild(directory, BLOCKS.get(last - 1));
       Files.writeString(directory.resolve("end-signatures"), "of " + last);
       Path backup = temporary.resolve("backup" + last);
-      StateBackup.write(directory, backup, false, QUIET);
+      tools(directory).backup(backup);
       Path restored = temporary.resolve("restored" + last);
-      StateBackup.restore(backup, restored, QUIET);
-      try (StoredState state = StoredState.open(restored)) {
-        assertEquals(last == 7 ? List.of(child) : List.of(), state.storage().state().undecided());
-      }
+      tools(restored).restore(backup);
+      assertEquals(last == 7 ? List.of(child) : List.of(), SampleFile.undecided(restored));
       assertEquals("of " + last, Files.readString(restored.resolve("end-signatures")));
     }
   }

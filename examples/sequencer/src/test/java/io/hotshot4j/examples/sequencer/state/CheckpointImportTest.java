@@ -6,14 +6,16 @@ import static io.hotshot4j.examples.sequencer.state.ChangedMembersTest.assertRef
 import static io.hotshot4j.examples.sequencer.state.ChangedMembersTest.file;
 import static io.hotshot4j.examples.sequencer.state.ChangedMembersTest.head;
 import static io.hotshot4j.examples.sequencer.state.ChangedMembersTest.range;
+import static io.hotshot4j.examples.sequencer.state.SequencerChain.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.DecidedBlock;
-import io.hotshot4j.examples.sequencer.node.StateDirectory;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.chain.Progress;
 import io.hotshot4j.query.SampleChain;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,9 +35,11 @@ class CheckpointImportTest {
   @TempDir private Path directory = Path.of(".");
 
   private static void load(byte[] file, Path path, int epoch, Progress progress) {
-    Optional<Checkpoint> checkpoint = Optional.of(Checkpoint.of(ENDS.get(epoch - 1)));
-    ChainImport.run(
-        "file", new ByteArrayInputStream(file), path, Optional.empty(), checkpoint, progress);
+    Checkpoint trusted = Checkpoint.of(ENDS.get(epoch - 1));
+    tools(path)
+        .checkpoint(trusted.height(), trusted.leaf())
+        .progress(progress)
+        .importChain(new ByteArrayInputStream(file), "file");
   }
 
   /** The first committee has certified another block 1. */
@@ -56,17 +59,16 @@ class CheckpointImportTest {
   }
 
   private void assertUnusableUntilAnImportSucceeds() {
-    assertRefused(UNFINISHED, () -> StateDirectory.open(directory).close());
-    assertRefused(UNFINISHED, () -> StateCheck.run(directory, QUIET));
-    assertRefused(
-        UNFINISHED, () -> StateBackup.write(directory, directory.resolve("copy"), false, QUIET));
+    assertRefused(UNFINISHED, () -> NodeHome.of(directory).lock().close());
+    assertRefused(UNFINISHED, () -> SampleFile.check(directory));
+    assertRefused(UNFINISHED, () -> tools(directory).backup(directory.resolve("copy")));
     assertTrue(Inspector.inspect(directory).problems().toString().contains(UNFINISHED));
     assertRefused(UNFINISHED, () -> SampleFile.load(range(1, 9), directory));
     assertRefused(UNFINISHED, () -> load(range(1, 9), directory, 1, QUIET));
 
     load(range(1, 9), directory, 2, QUIET);
-    StateDirectory.open(directory).close();
-    assertEquals(9, StateCheck.run(directory, QUIET).last());
+    NodeHome.of(directory).lock().close();
+    assertEquals(9, SampleFile.check(directory).last());
   }
 
   @Test
@@ -75,17 +77,18 @@ class CheckpointImportTest {
     assertRefused("block 2 of the file", () -> load(forged(), directory, 2, QUIET));
     try (Stream<Path> files = Files.list(directory)) {
       assertEquals(
-          List.of("key.pem", "lock"), files.map(it -> "" + it.getFileName()).sorted().toList());
+          List.of("key.pem", "lock", "lock.jvm"),
+          files.map(it -> "" + it.getFileName()).sorted().toList());
     }
     load(range(1, 9), directory, 2, QUIET);
-    assertEquals(9, StateCheck.run(directory, QUIET).last());
+    assertEquals(9, SampleFile.check(directory).last());
   }
 
   @Test
   void aFailedExtensionBlocksTheDirectoryOnlyIfItHasWritten() {
     SampleFile.load(range(1, 1), directory);
     assertRefused("has a different block", () -> load(forged(), directory, 2, QUIET));
-    assertEquals(1, StateCheck.run(directory, QUIET).last());
+    assertEquals(1, SampleFile.check(directory).last());
 
     List<DecidedBlock> broken = new ArrayList<>(BLOCKS);
     broken.set(3, BLOCKS.get(4));
@@ -115,11 +118,11 @@ class CheckpointImportTest {
   void aSnapshotNeedsACommitteeThatIsLinkedToTheCheckpoint() {
     assertRefused(
         "nothing links the members of epoch 2", () -> load(pruned(4, 5), directory, 2, QUIET));
-    assertTrue(StateDirectory.isUnused(directory));
+    assertTrue(NodeHome.of(directory).isUnused());
     for (int[] good : new int[][] {{2, 2, 2}, {3, 5, 2}, {4, 5, 1}, {4, 7, 2}, {8, 8, 2}}) {
       Path path = directory.resolve(good[0] + "-" + good[1]);
       load(pruned(good[0], good[1]), path, good[2], QUIET);
-      assertEquals(9, StateCheck.run(path, QUIET).last());
+      assertEquals(9, SampleFile.check(path).last());
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.sequencer.state;
 
 import static io.hotshot4j.examples.sequencer.state.ChangedMembersTest.assertRefused;
+import static io.hotshot4j.examples.sequencer.state.SequencerChain.tools;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The tools for state directories take both forms of commit proof, each where it is valid. */
 class CommitVotesFileTest {
-  private static final Progress QUIET = (what, done, total) -> {};
 
   private final SampleChain chain = new SampleChain(SampleChain.GENESIS.withProtocolVersion(2));
 
@@ -51,12 +51,12 @@ class CommitVotesFileTest {
   private void assertSurvives(byte[] file) throws IOException {
     Path restored = temporary.resolve("restored");
     SampleFile.load(file, temporary.resolve("imported"));
-    StateBackup.write(temporary.resolve("imported"), temporary.resolve("backup"), false, QUIET);
-    StateBackup.restore(temporary.resolve("backup"), restored, QUIET);
-    assertEquals(3, StateCheck.run(restored, QUIET).last());
+    tools(temporary.resolve("imported")).backup(temporary.resolve("backup"));
+    tools(restored).restore(temporary.resolve("backup"));
+    assertEquals(3, SampleFile.check(restored).last());
     assertEquals(2, Objects.requireNonNull(Inspector.inspect(restored).epoch()).protocolVersion());
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    ChainExport.export(restored, out, OptionalLong.empty(), OptionalLong.empty(), QUIET);
+    tools(restored).export(out, OptionalLong.empty(), OptionalLong.empty());
     assertArrayEquals(file, out.toByteArray());
   }
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.state;
 
+import static io.hotshot4j.examples.sequencer.state.SequencerChain.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,8 +22,8 @@ import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.sequencer.node.StateDirectory;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.query.store.SequencerApplication;
@@ -55,7 +56,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RestoredMemberTest {
   private static final List<KeyPair> KEYS = SampleChain.keys(0, 5);
   private static final Genesis GENESIS = SampleChain.GENESIS;
-  private static final Progress QUIET = (what, done, total) -> {};
 
   /** Blocks come by themselves. */
   private static final Timing QUICK =
@@ -164,14 +164,14 @@ class RestoredMemberTest {
     Path original = temporary.resolve("original");
     long known;
     // Kept open, as a sequencer does: so the state is seen to be in use.
-    try (StateDirectory directory = StateDirectory.open(original)) {
+    try (NodeHome directory = NodeHome.of(original).lock()) {
       directory.store(GENESIS);
-      KeyFiles.write(directory.key(), KEYS.get(key), Optional.empty());
+      KeyFiles.write(directory.keyFile(), KEYS.get(key), Optional.empty());
       HotShotNode node = start(suite, directory.consensus());
       node.submit(SampleChain.transaction(1, "a")).toCompletableFuture().join();
       Eventually.until("blocks", () -> node.status().decidedHeight().value() > 20);
       Eventually.until("votes", () -> witness.signed.size() > 5);
-      known = StateBackup.write(original, backup, true, QUIET).last();
+      known = tools(original).backupWithKey(backup).last();
       long vote = witness.lastVote.get();
       Eventually.until("later votes", () -> witness.lastVote.get() > vote + 20);
       node.close();
@@ -179,9 +179,8 @@ class RestoredMemberTest {
     assertTrue(known >= 20, "blocks up to " + known);
 
     Path restored = temporary.resolve("restored");
-    assertEquals(
-        key == 0 ? 1 : 2, StateBackup.restore(backup, restored, QUIET).present().epoch().value());
-    assertTrue(StateCheck.run(original, QUIET).last() > known);
+    assertEquals(key == 0 ? 1 : 2, tools(restored).restore(backup).present().epoch().value());
+    assertTrue(SampleFile.check(original).last() > known);
     assertEquals(-1, Files.mismatch(original.resolve("key.pem"), restored.resolve("key.pem")));
     long last = witness.lastVote.get();
     HotShotNode node = start(suite, restored.resolve("consensus"));
@@ -209,17 +208,17 @@ class RestoredMemberTest {
     Eventually.until("later blocks", () -> heir.status().decidedHeight().value() > end + 2);
     nodes.forEach(HotShotNode::close);
     Path original = temporary.resolve("4");
-    try (StateDirectory directory = StateDirectory.open(original)) {
+    try (NodeHome directory = NodeHome.of(original).lock()) {
       directory.store(GENESIS);
     }
-    long known = StateBackup.write(original, temporary.resolve("backup"), false, QUIET).last();
+    long known = tools(original).backup(temporary.resolve("backup")).last();
 
     Path restored = temporary.resolve("restored");
-    assertTrue(StateBackup.restore(temporary.resolve("backup"), restored, QUIET).needsForce());
+    assertTrue(tools(restored).restore(temporary.resolve("backup")).needsForce());
     HotShotNode node = start(Ed25519.suite(KEYS.get(4)), restored.resolve("consensus"), true);
     node.submit(SampleChain.transaction(1, "a")).toCompletableFuture().join();
     Eventually.until("new blocks", () -> node.status().decidedHeight().value() > known + 2);
     node.close();
-    assertTrue(StateCheck.run(restored, QUIET).last() > known + 2);
+    assertTrue(SampleFile.check(restored).last() > known + 2);
   }
 }

@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.sequencer.state;
 
+import static io.hotshot4j.examples.sequencer.state.SequencerChain.tools;
+
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -8,15 +10,17 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.storage.GenesisFile;
+import io.hotshot4j.storage.StorageView;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /** Files of chains as {@code doc/spec/chain-file.md} says, byte by byte. */
@@ -106,12 +110,17 @@ final class SampleFile {
   }
 
   static ChainReport load(byte[] file, Path directory) {
-    return ChainImport.run(
-        "file",
-        new ByteArrayInputStream(file),
-        directory,
-        Optional.empty(),
-        (what, done, total) -> {});
+    return tools(directory).importChain(new ByteArrayInputStream(file), "file");
+  }
+
+  static ChainReport check(Path directory) {
+    return tools(directory).check(repair -> {});
+  }
+
+  static List<Bytes> undecided(Path directory) throws IOException {
+    try (StorageView view = StorageView.open(directory.resolve("consensus"))) {
+      return view.state().undecided();
+    }
   }
 
   /** A block that only a later one proves. */

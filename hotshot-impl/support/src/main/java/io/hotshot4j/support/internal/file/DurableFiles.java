@@ -36,7 +36,11 @@ public final class DurableFiles {
   /** Creates or replaces a file. If the content fails, the file stays as it was. */
   public static void write(Path file, Content content, FileAttribute<?>... attributes)
       throws IOException {
-    Path draft = file.resolveSibling("." + UUID.randomUUID() + ".new");
+    writeVia(file.resolveSibling("." + UUID.randomUUID() + ".new"), file, content, attributes);
+  }
+
+  static void writeVia(Path draft, Path file, Content content, FileAttribute<?>... attributes)
+      throws IOException {
     try {
       try (FileChannel channel =
           FileChannel.open(

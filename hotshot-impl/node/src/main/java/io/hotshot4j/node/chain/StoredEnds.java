@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.sequencer.state;
+package io.hotshot4j.node.chain;
 
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.storage.StoredBlock;
@@ -9,8 +9,8 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.sequencer.node.SequencerException;
-import io.hotshot4j.examples.sequencer.node.StateDirectory;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.storage.StorageView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,25 +18,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads and verifies the ends of past epochs in a state directory. */
+/** Reads and verifies the ends of past epochs in a home. */
 final class StoredEnds {
   private static final String REMEDY =
       "; replace it with a copy of that file from another node of this network";
 
   private StoredEnds() {}
 
-  private static Epochs verify(StateDirectory directory, Genesis genesis, List<Bytes> ends) {
+  private static Epochs verify(NodeHome home, Genesis genesis, List<Bytes> ends) {
     Epochs epochs = new Epochs(genesis, Ed25519.quorumScheme());
     for (Bytes end : ends) {
       Optional<String> objection = append(epochs, end);
       if (objection.isPresent() && isSecondEnd(epochs, end)) {
-        throw new SequencerException(
-            file(directory)
+        throw new NodeException(
+            file(home)
                 + " has two ends of the first epoch: this node was stopped on a second chain. Move"
                 + " its state directory away, keep its key, and start it with --existing-network");
       }
       if (objection.isPresent()) {
-        throw new SequencerException(file(directory) + ": " + objection.get() + REMEDY);
+        throw new NodeException(file(home) + ": " + objection.get() + REMEDY);
       }
     }
     return epochs;
@@ -72,27 +72,24 @@ final class StoredEnds {
    * file lacks from the decided blocks.
    *
    * @throws IOException if the file is damaged
-   * @throws SequencerException if an end is invalid or lost
+   * @throws NodeException if an end is invalid or lost
    */
-  static Epochs read(StateDirectory directory, Genesis genesis, StorageView storage)
-      throws IOException {
-    Epochs epochs = verify(directory, genesis, storage.ends());
-    long first = storage.lowestDecided().map(BlockHeight::value).orElse(1L);
-    long last = storage.state().lastDecided().map(BlockHeight::value).orElse(0L);
-    Optional<ChainBlock> top = block(storage, last);
+  static Epochs read(NodeHome home, Genesis genesis, StorageView storage) throws IOException {
+    Epochs epochs = verify(home, genesis, storage.ends());
+    Optional<ChainBlock> top = block(storage, last(storage));
     while (top.filter(block -> isPast(block, epochs.latest().epoch())).isPresent()) {
       Epoch epoch = epochs.latest().epoch();
-      Optional<EpochEnd> end = search(storage, epoch, first, last);
+      Optional<EpochEnd> end = search(storage, epoch);
       if (end.isEmpty() || epochs.add(end.get()).isPresent()) {
-        throw new SequencerException(file(directory) + " lacks the end of epoch " + epoch + REMEDY);
+        throw new NodeException(file(home) + " lacks the end of epoch " + epoch + REMEDY);
       }
     }
     return epochs;
   }
 
-  private static Optional<EpochEnd> search(StorageView storage, Epoch epoch, long from, long to) {
-    long low = from;
-    long high = to;
+  private static Optional<EpochEnd> search(StorageView storage, Epoch epoch) {
+    long low = first(storage);
+    long high = last(storage);
     while (low < high) {
       long middle = (low + high) >>> 1;
       if (block(storage, middle).filter(block -> isPast(block, epoch)).isPresent()) {
@@ -122,7 +119,15 @@ final class StoredEnds {
     }
   }
 
-  private static Path file(StateDirectory directory) {
-    return directory.consensus().resolve("ends");
+  static long first(StorageView storage) {
+    return storage.lowestDecided().map(BlockHeight::value).orElse(1L);
+  }
+
+  static long last(StorageView storage) {
+    return storage.state().lastDecided().map(BlockHeight::value).orElse(0L);
+  }
+
+  private static Path file(NodeHome home) {
+    return home.consensus().resolve("ends");
   }
 }

@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.sequencer.state;
+package io.hotshot4j.node.chain;
 
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.Block;
@@ -15,19 +15,24 @@ import java.util.Optional;
  * @param kept the block, its payload and the records needed to store it again
  * @param proof the proof that it is final
  * @param encodedProof the proof as it was stored
+ * @param bytes the size of both records
  */
-record ChainBlock(StoredRecords.Kept kept, CommitProof proof, Bytes encodedProof) {
+record ChainBlock(StoredRecords.Kept kept, CommitProof proof, Bytes encodedProof, long bytes) {
   static ChainBlock of(StoredBlock stored) throws DecodeException {
     return new ChainBlock(
-        StoredRecords.block(stored.block()), StoredRecords.proof(stored.proof()), stored.proof());
+        StoredRecords.block(stored.block()),
+        StoredRecords.proof(stored.proof()),
+        stored.proof(),
+        (long) stored.block().length() + stored.proof().length());
   }
 
-  /** What is needed of it once its payload has been looked at. */
+  /** Returns a copy that holds less memory, for use after the payload is verified. */
   ChainBlock withoutPayload() {
     return new ChainBlock(
         new StoredRecords.Kept(kept.block(), Optional.empty(), List.of(), List.of()),
         proof,
-        Bytes.EMPTY);
+        Bytes.EMPTY,
+        bytes);
   }
 
   Block block() {

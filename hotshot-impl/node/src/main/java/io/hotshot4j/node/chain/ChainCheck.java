@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.sequencer.state;
+package io.hotshot4j.node.chain;
 
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.types.Block;
@@ -8,19 +8,15 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
-import io.hotshot4j.api.types.EpochHistory;
-import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.examples.sequencer.members.MembersSnapshot;
-import io.hotshot4j.examples.sequencer.node.ExecutedChain;
-import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.light.PayloadVerifier;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.VidScheme;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,69 +26,44 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChainCheck {
   private static final Hash CLOSING = BlockHeader.closing().commitment();
+  private static final String FOREIGN = ", or the chain belongs to another application";
 
   private final Epochs epochs;
+  private final Function<Payload, Hash> commitment;
+  private final Function<Block, Optional<String>> states;
 
-  /** Whether headers commit to an execution's state, which only a node can check. */
-  private final boolean isExecuted;
+  /** The block of the snapshot, which must be in the chain. */
+  private final Optional<Block> snapshot;
 
-  /** The block below the next one; absent before one that begins a chain. */
+  /** The parent of the next block, if it is known. */
   private @Nullable Leaf last;
 
-  /** Over the blocks below the next one, once it is known. */
-  private @Nullable BlockTree tree;
-
-  private Hash lastState;
-
-  /** The block that the proofs of those before it are about. */
+  /** The highest block that the proofs so far are about. */
   private @Nullable Leaf proven;
 
-  private @Nullable Snapshot snapshot;
-
-  /** A block that has to come, with the tree over those below it. */
-  private record Snapshot(Block block, BlockTree below) {
-    boolean isOf(Block found) {
-      return found.equals(block)
-          && below.size() == block.height().value()
-          && below.root().equals(block.header().stateCommitment());
+  /**
+   * Begins a check. The epochs must include the ends among the blocks.
+   *
+   * @param parent the block before the first one, if it is known to be in the chain
+   */
+  ChainCheck(
+      Settings settings, Epochs epochs, Optional<Block> parent, Optional<Snapshot> snapshot) {
+    this.epochs = epochs;
+    this.commitment = settings.commitment;
+    this.snapshot = snapshot.map(Snapshot::block);
+    this.last = parent.map(Block::leaf).orElse(null);
+    try {
+      this.states = settings.stateRule.begin(epochs, parent, snapshot.map(Snapshot::encoded));
+    } catch (DecodeException e) {
+      throw Snapshot.unreadable(e);
     }
   }
 
-  /** Of the blocks from the first one on; the epochs must include the ends among them. */
-  ChainCheck(Epochs epochs) {
-    this.epochs = epochs;
-    Genesis genesis = epochs.latest().genesis();
-    this.isExecuted = ExecutedChain.is(genesis);
-    this.last = genesis.block().leaf();
-    this.tree = BlockTree.EMPTY.append(genesis.block().commitment());
-    this.lastState = genesis.block().header().stateCommitment();
-  }
-
-  /** Begins with a later block, whatever is below it. */
-  void beginAnywhere() {
-    last = null;
-    tree = null;
-  }
-
-  /** Goes on from a block that is known to be in the chain. */
-  void beginBehind(Block known) {
-    last = known.leaf();
-    lastState = known.header().stateCommitment();
-    tree = null;
-  }
-
-  /** The block of a snapshot has to be in the chain, and the tree in it over those below. */
-  void expect(Bytes encoded) throws DecodeException {
-    StoredRecords.Snapshot stored = StoredRecords.snapshot(encoded);
-    MembersSnapshot.verify(stored.block(), stored.state(), epochs);
-    snapshot = new Snapshot(stored.block(), BlockTree.decode(MembersSnapshot.tree(stored.state())));
-  }
-
-  /** What is wrong with a block by itself. */
+  /** Returns why a block is invalid by itself, if it is. */
   Optional<String> objection(ChainBlock said) {
     return objectionToEpoch(said.block())
         .or(() -> objectionToProof(said.block(), said.proof()))
-        .or(() -> objectionToPayload(epochs, said.kept()));
+        .or(() -> objectionToPayload(said.kept()));
   }
 
   private Optional<String> objectionToEpoch(Block block) {
@@ -148,7 +119,7 @@ final class ChainCheck {
         && proof.subject().header().equals(CLOSING);
   }
 
-  /** The block that a proof stands for. A closing leaf never comes, so it proves nothing. */
+  /** Returns the block that a proof makes final. A closing leaf is never in the chain. */
   private Leaf subjectOf(CommitProof proof) {
     return epochs
         .end(proof.childQc().epoch())
@@ -157,27 +128,41 @@ final class ChainCheck {
         .orElse(proof.subject());
   }
 
-  /** What is wrong with the payload of a block. */
-  static Optional<String> objectionToPayload(EpochHistory epochs, StoredRecords.Kept kept) {
+  /** Returns why a block's payload does not match its header, if it does not. */
+  Optional<String> objectionToPayload(StoredRecords.Kept kept) {
     Membership membership = epochs.at(kept.block().height());
-    Optional<Bytes> payload = kept.payload();
-    if (payload.isEmpty()) {
+    if (kept.payload().isEmpty()) {
       return membership.genesis().availability().isDispersed()
           ? Optional.empty()
           : Optional.of("its payload is missing");
     }
-    PayloadVerifier payloads =
-        new PayloadVerifier(
-            membership.genesis(),
-            bytes -> VidScheme.of(membership.committee()).commitment(bytes, NamespaceRanges.NONE));
-    return payloads.payload(kept.block().header(), payload.get()).isPresent()
+    return matches(membership, kept.block().header(), kept.payload().get())
         ? Optional.empty()
-        : Optional.of("its payload does not match the commitment in its header");
+        : Optional.of("its payload does not match the commitment in its header" + FOREIGN);
   }
 
-  /** What is wrong with a block as the next one. */
-  Optional<String> follow(ChainBlock next) {
+  private boolean matches(Membership membership, BlockHeader header, Bytes encoded) {
+    try {
+      Payload payload = Payload.decode(encoded, membership.genesis().maxTransactions());
+      return encoded.length() == header.payloadLength()
+          && payload.transactions().size() == header.transactionCount()
+          && commitment.apply(payload).equals(header.payloadCommitment())
+          && (!membership.genesis().availability().isDispersed()
+              || encoded.isEmpty()
+              || VidScheme.of(membership.committee())
+                  .commitment(encoded, NamespaceRanges.NONE)
+                  .equals(header.vidCommitment()));
+    } catch (DecodeException e) {
+      return false;
+    }
+  }
+
+  /** Returns why a block cannot be the next one, if it cannot. */
+  Optional<String> follow(long height, ChainBlock next) {
     Block block = next.block();
+    if (block.height().value() != height) {
+      return Optional.of("found block " + block.height() + " instead");
+    }
     Leaf parent = last;
     if (parent != null && !block.leaf().isChildOf(parent)) {
       return Optional.of("its parent is not the previous block");
@@ -189,51 +174,23 @@ final class ChainCheck {
       return Optional.of(
           "the commit proof of the earlier blocks names a different block at this height");
     }
-    BlockTree below = tree;
-    Snapshot expected = snapshot;
-    if (isExecuted) {
-      if (block.header().payloadLength() == 0 && parent != null && !repeatsState(block)) {
-        return Optional.of("it is empty, but changes the state commitment");
-      }
-    } else if (below != null && !hasRoot(block, below)) {
-      return Optional.of("its block Merkle root is not " + below.root());
-    }
-    if (expected != null && block.height().equals(expected.block().height())) {
-      if (!expected.isOf(block)) {
-        return Optional.of("the snapshot at this height belongs to another chain");
-      }
-      below = expected.below();
-      snapshot = null;
+    if (snapshot
+        .filter(at -> at.height().equals(block.height()) && !at.equals(block))
+        .isPresent()) {
+      return Optional.of("the snapshot at this height belongs to another chain");
     }
     Leaf subject = subjectOf(next.proof());
     if (awaited == null || subject.height().isAfter(awaited.height())) {
       proven = subject;
     }
     last = block.leaf();
-    lastState = block.header().stateCommitment();
-    tree = below == null ? null : below.append(block.commitment());
-    return Optional.empty();
+    return states.apply(block);
   }
 
-  /** In an empty block the engine may repeat the root of the one below. */
-  private boolean hasRoot(Block block, BlockTree below) {
-    return block.header().stateCommitment().equals(below.root()) || repeatsState(block);
-  }
-
-  private boolean repeatsState(Block block) {
-    return block.header().payloadLength() == 0
-        && block.header().stateCommitment().equals(lastState);
-  }
-
-  /** Whether every block so far is final: the last ones may be so by one that is still to come. */
+  /** Returns whether all blocks so far are final; the last ones may await a later block. */
   boolean isProven() {
     Leaf awaited = proven;
     Leaf latest = last;
     return awaited == null || latest == null || !awaited.height().isAfter(latest.height());
-  }
-
-  /** Whether the snapshot, if there is one, was of a block that has come. */
-  boolean hasMetSnapshot() {
-    return snapshot == null;
   }
 }

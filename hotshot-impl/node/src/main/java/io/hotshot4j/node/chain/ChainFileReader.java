@@ -1,4 +1,4 @@
-package io.hotshot4j.examples.sequencer.state;
+package io.hotshot4j.node.chain;
 
 import io.hotshot4j.api.crypto.Epochs;
 import io.hotshot4j.api.storage.StoredBlock;
@@ -6,20 +6,22 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.sequencer.node.GenesisFile;
-import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.storage.GenesisFile;
+import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -31,39 +33,43 @@ import org.jspecify.annotations.Nullable;
 final class ChainFileReader {
   private static final int MAX_GENESIS_BYTES = 4 << 20;
 
-  private final String name;
+  final String name;
+  final ChainFile.Kind kind;
+  final Genesis genesis;
+
+  /** The epochs that the file's ends declare. */
+  final Epochs epochs;
+
+  final long first;
+  final long last;
+
+  /** The records of the certified blocks above the last one. */
+  final List<Bytes> certified = new ArrayList<>();
+
   private final DataInputStream in;
-  private final Genesis genesis;
-  private final Epochs epochs;
-  private final long first;
-  private final long last;
-  private @Nullable PublicKey member;
-  private @Nullable Bytes key;
-  private @Nullable Bytes endSignatures;
-  private @Nullable Bytes snapshot;
-  private final List<Bytes> certified = new ArrayList<>();
+  private final Settings settings;
+  private final Map<Byte, Bytes> extras = new HashMap<>();
   private @Nullable Bytes tree;
+  private @Nullable PublicKey member;
   private long next;
   private long read;
 
-  /** The record read last. */
+  // The record that was read last.
   private byte type;
-
   private Bytes data = Bytes.EMPTY;
 
-  /** Whether it is the next block: what stands before the blocks ends there. */
-  private boolean ahead;
-
   /**
-   * Reads what stands before the blocks.
+   * Reads the records before the blocks, and that of the first block.
    *
-   * @param name of the file, for messages
-   * @throws SequencerException if it is no such file, or damaged
+   * @param name the file name, for messages
+   * @throws NodeException if the file is of another kind, or damaged
    */
-  ChainFileReader(String name, InputStream in, ChainFile.Kind kind) {
+  ChainFileReader(String name, InputStream in, ChainFile.Kind kind, Settings settings) {
     this.name = name;
-    this.in = new DataInputStream(in);
-    requireKind(kind);
+    this.kind = kind;
+    this.settings = settings;
+    this.in = new DataInputStream(new BufferedInputStream(in, 1 << 20));
+    requireKind();
     record(null);
     try {
       if (type != ChainFile.CHAIN) {
@@ -77,46 +83,41 @@ final class ChainFileReader {
         throw new DecodeException(
             "it declares an invalid range of blocks, " + first + " to " + last);
       }
-    } catch (DecodeException | IllegalArgumentException | SequencerException e) {
+    } catch (DecodeException | IllegalArgumentException e) {
       throw damaged(String.valueOf(e.getMessage()));
     }
     next = first;
     epochs = new Epochs(genesis, Ed25519.quorumScheme());
-    while (readExtra()) {
-      // One after the other.
+    for (record(genesis); type != ChainFile.BLOCK; record(genesis)) {
+      keepExtra();
     }
   }
 
-  private void requireKind(ChainFile.Kind kind) {
+  private void requireKind() {
     byte[] magic = new byte[kind.magic().length];
     try {
       in.readFully(magic);
     } catch (EOFException e) {
-      throw new SequencerException(name + " is not " + kind.what + ": it is too short", e);
+      throw new NodeException(name + " is not " + kind.what + ": it is too short", e);
     } catch (IOException e) {
       throw unreadable(e);
     }
     if (!Arrays.equals(magic, kind.magic())) {
       for (ChainFile.Kind other : ChainFile.Kind.values()) {
         if (Arrays.equals(magic, other.magic())) {
-          throw new SequencerException(name + " is " + other.what + "; use '" + other.reader + "'");
+          throw new NodeException(name + " is " + other.what + "; use '" + other.reader + "'");
         }
       }
-      throw new SequencerException(
+      throw new NodeException(
           name + " is not " + kind.what + " in a format that this version supports");
     }
   }
 
-  /** Reads a record; false if that is a block. */
-  private boolean readExtra() {
-    record(genesis);
+  private void keepExtra() {
     switch (type) {
       case ChainFile.MEMBER -> member = publicKey();
-      case ChainFile.KEY -> key = data;
-      case ChainFile.SNAPSHOT -> {
-        tree = snapshot;
-        snapshot = data;
-      }
+      case ChainFile.KEY, ChainFile.END_SIGNATURES -> extras.put(type, data);
+      case ChainFile.SNAPSHOT -> tree = extras.put(type, data);
       case ChainFile.CERTIFIED -> {
         if (certified.size() == CommitProof.MAX_PATH) {
           throw damaged("it has more than " + CommitProof.MAX_PATH + " certified blocks");
@@ -126,16 +127,11 @@ final class ChainFileReader {
       case ChainFile.END -> {
         Optional<String> objection = StoredEnds.append(epochs, data);
         if (objection.isPresent()) {
-          throw new SequencerException(name + " cannot be used: " + objection.get());
+          throw new NodeException(name + " cannot be used: " + objection.get());
         }
       }
-      case ChainFile.END_SIGNATURES -> endSignatures = data;
-      default -> {
-        ahead = true;
-        return false;
-      }
+      default -> throw misplaced("a block");
     }
-    return true;
   }
 
   private PublicKey publicKey() {
@@ -146,50 +142,17 @@ final class ChainFileReader {
     }
   }
 
-  Genesis genesis() {
-    return genesis;
-  }
-
-  /** The epochs that the file's ends declare. */
-  EpochHistory epochs() {
-    return epochs;
-  }
-
-  /** The node's file of signatures on those ends; unverified. */
-  Optional<Bytes> endSignatures() {
-    return Optional.ofNullable(endSignatures);
-  }
-
-  /** Height of the first block. */
-  long first() {
-    return first;
-  }
-
-  /** Height of the last one. */
-  long last() {
-    return last;
-  }
-
-  /** The node whose backup this is. */
+  /** Returns the node whose backup this is. */
   Optional<PublicKey> member() {
     return Optional.ofNullable(member);
   }
 
-  /** The key file of that node. */
-  Optional<Bytes> key() {
-    return Optional.ofNullable(key);
+  /** Returns the unverified key file, signatures on ends, or snapshot record. */
+  Optional<Bytes> extra(byte wanted) {
+    return Optional.ofNullable(extras.get(wanted));
   }
 
-  Optional<Bytes> snapshot() {
-    return Optional.ofNullable(snapshot);
-  }
-
-  /** Returns the records of the certified blocks above the last one. */
-  List<Bytes> certified() {
-    return List.copyOf(certified);
-  }
-
-  /** The block tree near the first block; unverified. */
+  /** Returns the unverified block tree near the first block. */
   Optional<BlockTree> tree() {
     try {
       return tree == null ? Optional.empty() : Optional.of(BlockTree.decode(tree));
@@ -198,64 +161,66 @@ final class ChainFileReader {
     }
   }
 
-  /** Bytes of records so far. */
+  /** Returns the size of the records so far. */
   long read() {
     return read;
   }
 
   /**
-   * The block at the next height; absent behind the last one.
+   * Returns the block at the next height, or empty after the last one.
    *
-   * @throws SequencerException naming the height, if the file is cut off or damaged there
+   * @throws NodeException naming the height, if the file is truncated or damaged there
    */
   Optional<StoredBlock> next() {
     if (next > last) {
-      requireEnd();
       return Optional.empty();
     }
-    if (!ahead) {
+    if (next > first) {
       record(genesis);
     }
-    ahead = false;
-    StoredBlock block = block();
-    next++;
-    return Optional.of(block);
-  }
-
-  private StoredBlock block() {
+    if (type != ChainFile.BLOCK) {
+      throw misplaced("a block");
+    }
     try {
-      if (type != ChainFile.BLOCK) {
-        throw new DecodeException("it has a record of type " + type + " in place of a block");
-      }
       CanonicalReader reader = new CanonicalReader(data);
       Bytes record = reader.bytes(reader.remaining(), "length of a block record");
-      return new StoredBlock(record, reader.raw(reader.remaining()));
+      StoredBlock block = new StoredBlock(record, reader.raw(reader.remaining()));
+      next++;
+      return Optional.of(block);
     } catch (DecodeException e) {
       throw damaged(String.valueOf(e.getMessage()));
     }
   }
 
-  private void requireEnd() {
-    try {
-      if (in.read() >= 0) {
-        throw damaged("there is data after the last block");
-      }
-    } catch (IOException e) {
-      throw unreadable(e);
+  /** Reads the rest of the file after the blocks: the chunks of a streamed snapshot, if any. */
+  void finish(Snapshot.Sink chunks) throws IOException {
+    Bytes snapshot = extras.get(ChainFile.SNAPSHOT);
+    if (snapshot != null) {
+      Snapshot.of(snapshot).copyChunks(settings, this::nextChunk, chunks);
     }
+    if (in.read() >= 0) {
+      throw damaged("there is data after the last block");
+    }
+  }
+
+  private Bytes nextChunk() {
+    record(genesis);
+    if (type != ChainFile.CHUNK) {
+      throw misplaced("a chunk of the snapshot");
+    }
+    return data;
   }
 
   private void record(@Nullable Genesis known) {
     try {
       type = in.readByte();
       int length = in.readInt();
-      long limit = known == null ? MAX_GENESIS_BYTES : ChainFile.limit(type, known);
+      long limit = known == null ? MAX_GENESIS_BYTES : ChainFile.limit(type, known, settings);
       if (limit == 0) {
         throw damaged("a record of type " + type + " is unknown to this version");
       }
       if (length < 0 || length > limit) {
-        throw damaged(
-            "a record of type %s has %s bytes; the limit is %s".formatted(type, length, limit));
+        throw damaged(ChainFile.tooLong(type, length, limit));
       }
       byte[] bytes = in.readNBytes(length);
       CRC32C crc = ChainFile.checksum(type, length);
@@ -269,22 +234,25 @@ final class ChainFileReader {
       data = Bytes.wrap(bytes);
       read += length;
     } catch (EOFException e) {
-      throw new SequencerException(name + " is truncated " + place(), e);
+      throw new NodeException(name + " is truncated " + place(), e);
     } catch (IOException e) {
       throw unreadable(e);
     }
   }
 
-  private SequencerException damaged(String why) {
-    return new SequencerException(name + " is damaged " + place() + ": " + why);
+  private NodeException misplaced(String expected) {
+    return damaged("it has a record of type " + type + " in place of " + expected);
   }
 
-  private SequencerException unreadable(IOException cause) {
-    return new SequencerException("cannot read " + name + ": " + cause, cause);
+  private NodeException damaged(String why) {
+    return new NodeException(name + " is damaged " + place() + ": " + why);
   }
 
-  /** While the first record is read there are no heights yet. */
+  private NodeException unreadable(IOException cause) {
+    return new NodeException("cannot read " + name + ": " + cause, cause);
+  }
+
   private String place() {
-    return next == 0 ? "at its beginning" : "at block " + next;
+    return next == 0 ? "at its beginning" : next > last ? "after its blocks" : "at block " + next;
   }
 }

@@ -1,0 +1,134 @@
+package io.hotshot4j.node.chain;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.runtime.StoredRecords;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/**
+ * Writes the chain in a home to a stream. It applies the reader's rules to the headers and to one
+ * payload, so that wrong settings show now and not when the file is needed.
+ */
+final class ChainExport {
+  private final StoredState state;
+  private final Settings settings;
+  private final ChainFileWriter file;
+
+  ChainExport(StoredState state, Settings settings, OutputStream out) {
+    if (state.last() < state.first()) {
+      throw new NodeException(
+          state.home.path() + " has no blocks yet: only key.pem needs a backup");
+    }
+    this.state = state;
+    this.settings = settings;
+    this.file = new ChainFileWriter(out, state.genesis, settings);
+  }
+
+  /** Writes blocks and their proofs, for any node to import. */
+  ChainReport export(OptionalLong from, OptionalLong to) throws IOException {
+    long first = from.orElse(state.first());
+    long last = to.orElse(state.last());
+    if (first < state.first() || last > state.last() || first > last) {
+      throw new NodeException(
+          "%s has blocks %s to %s, not %s to %s"
+              .formatted(state.home.path(), state.first(), state.last(), first, last));
+    }
+    file.begin(ChainFile.Kind.EXPORT, first, last);
+    return chain(first, last, StoredRecords.Kept::common);
+  }
+
+  /**
+   * Writes a backup, which adds the node's public key, its payload shares and optionally its
+   * private key. The safety record is omitted, because a copy is stale as soon as it is written.
+   */
+  ChainReport backup(boolean withKey) throws IOException {
+    if (settings.needsSnapshot && state.first() > 1 && state.snapshot.isEmpty()) {
+      throw new NodeException(
+          "%s begins with block %s and has no snapshot, so a backup could not rebuild the state"
+              .formatted(state.home.path(), state.first()));
+    }
+    file.begin(ChainFile.Kind.BACKUP, state.first(), state.last());
+    Optional<PublicKey> member = StoredState.signed(state.storage).flatMap(it -> it.key());
+    if (member.isPresent()) {
+      file.record(ChainFile.MEMBER, member.get().encoded());
+    }
+    if (withKey && !copy(ChainFile.KEY, state.home.keyFile())) {
+      throw new NodeException(
+          state.home.keyFile()
+              + " does not exist: if the key is elsewhere, omit it and back up that file separately");
+    }
+    copy(ChainFile.END_SIGNATURES, state.home.path().resolve(ChainFile.END_SIGNATURES_FILE));
+    for (Bytes block : CertifiedBlocks.toBackUp(state)) {
+      file.record(ChainFile.CERTIFIED, block);
+    }
+    return chain(state.first(), state.last(), StoredRecords.Kept::own);
+  }
+
+  /** Writes a file of the home as a record, and returns whether the file exists. */
+  private boolean copy(byte type, Path source) throws IOException {
+    try {
+      file.record(type, Bytes.wrap(Files.readAllBytes(source)));
+      return true;
+    } catch (NoSuchFileException e) {
+      return false;
+    }
+  }
+
+  /** A missing or unreadable tree costs only the proofs of the blocks below the snapshot. */
+  private Optional<BlockTree> blockTree() {
+    try (var in = Files.newInputStream(state.home.path().resolve(ChainFile.BLOCK_TREE_FILE))) {
+      return Optional.of(BlockTree.decode(Bytes.wrap(in.readNBytes(1 << 12))));
+    } catch (IOException | DecodeException e) {
+      return Optional.empty();
+    }
+  }
+
+  private ChainReport chain(long first, long last, Function<StoredRecords.Kept, List<Bytes>> parts)
+      throws IOException {
+    for (EpochEnd end : state.epochs.ends(Epoch.FIRST, Integer.MAX_VALUE)) {
+      if (end.block().height().value() <= last) {
+        file.record(ChainFile.END, end.encoded());
+      }
+    }
+    // A node can begin with the snapshot only if it gets all later blocks too.
+    Optional<Snapshot> snapshot =
+        state.snapshot.filter(any -> first == state.first() && last == state.last());
+    if (snapshot.isPresent()) {
+      // Earlier releases use only the last record of this type, so they skip the tree.
+      Optional<BlockTree> tree = blockTree();
+      if (tree.isPresent()) {
+        file.record(ChainFile.SNAPSHOT, tree.get().encoded());
+      }
+      file.record(ChainFile.SNAPSHOT, snapshot.get().encoded());
+    }
+    ChainCheck check = state.check(settings, first, snapshot);
+    boolean hasSeenPayload = false;
+    for (long height = first; height <= last; height++) {
+      ChainBlock block = state.block(height);
+      if (!hasSeenPayload && block.kept().payload().filter(it -> !it.isEmpty()).isPresent()) {
+        hasSeenPayload = true;
+        state.require(height, check.objectionToPayload(block.kept()));
+      }
+      state.require(height, check.follow(height, block));
+      file.block(parts.apply(block.kept()), block.encodedProof());
+      settings.progress.at("blocks written", height - first + 1, last - first + 1);
+    }
+    if (snapshot.isPresent()) {
+      state.readChunks(settings, (offset, chunk) -> file.record(ChainFile.CHUNK, chunk));
+    }
+    return new BlockRange(first, last, file.written());
+  }
+}

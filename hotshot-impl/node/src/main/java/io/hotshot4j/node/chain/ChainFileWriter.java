@@ -1,0 +1,69 @@
+package io.hotshot4j.node.chain;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.storage.GenesisFile;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/** Writes a chain file sequentially. The caller closes the stream. */
+final class ChainFileWriter {
+  private final DataOutputStream out;
+  private final Genesis genesis;
+  private final Settings settings;
+  private long written;
+
+  ChainFileWriter(OutputStream out, Genesis genesis, Settings settings) {
+    this.out = new DataOutputStream(out);
+    this.genesis = genesis;
+    this.settings = settings;
+  }
+
+  void begin(ChainFile.Kind kind, long first, long last) throws IOException {
+    out.write(kind.magic());
+    Bytes text = Bytes.ofUtf8(GenesisFile.format(genesis));
+    record(ChainFile.CHAIN, List.of(new CanonicalWriter(16).i64(first).i64(last).toBytes(), text));
+  }
+
+  /** Writes the next block, given the parts of its record. */
+  void block(List<Bytes> parts, Bytes proof) throws IOException {
+    List<Bytes> all = new ArrayList<>(parts);
+    all.add(0, new CanonicalWriter(4).i32(parts.stream().mapToInt(Bytes::length).sum()).toBytes());
+    all.add(proof);
+    record(ChainFile.BLOCK, all);
+  }
+
+  /** Writes a record, unless a reader would refuse its size. */
+  void record(byte type, Bytes data) throws IOException {
+    long limit = ChainFile.limit(type, genesis, settings);
+    if (data.length() > limit) {
+      throw new NodeException(ChainFile.tooLong(type, data.length(), limit));
+    }
+    record(type, List.of(data));
+  }
+
+  private void record(byte type, List<Bytes> parts) throws IOException {
+    int length = parts.stream().mapToInt(Bytes::length).sum();
+    CRC32C crc = ChainFile.checksum(type, length);
+    out.writeByte(type);
+    out.writeInt(length);
+    for (Bytes part : parts) {
+      byte[] bytes = part.toByteArray();
+      crc.update(bytes);
+      out.write(bytes);
+    }
+    out.writeInt((int) crc.getValue());
+    written += length;
+  }
+
+  /** Returns the size of the records so far. */
+  long written() {
+    return written;
+  }
+}

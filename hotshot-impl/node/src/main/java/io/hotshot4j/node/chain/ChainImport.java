@@ -1,0 +1,360 @@
+package io.hotshot4j.node.chain;
+
+import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.RecoveredState;
+import io.hotshot4j.api.storage.SnapshotStore;
+import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.storage.FileStorage;
+import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.support.internal.file.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Imports a chain from an untrusted file into a node's storage. A block is written once it is known
+ * to be final and to extend the previous block. An interrupted import can be repeated with the same
+ * file. A node can also start on a partial import, unless it had a checkpoint ({@link
+ * ImportGuard}), or the chain begins above block 1 and its snapshot has not been imported yet.
+ */
+final class ChainImport {
+  /** The number of blocks that are verified in parallel. */
+  private static final int AT_ONCE = 256;
+
+  /** Their total size, which the last one may exceed. */
+  private static final long BYTES_AT_ONCE = 8 << 20;
+
+  /** The maximum number of consecutive blocks that only a later one proves. */
+  private static final int MAX_UNPROVEN = 1 << 16;
+
+  private final Path place;
+  private final Settings settings;
+  private final ChainFileReader file;
+  private final FileStorage storage;
+  private final ImportGuard guard;
+  private final Epochs epochs;
+  private final ChainCheck check;
+  private final RecoveredState before;
+
+  /** The highest block that was stored before. */
+  private final long present;
+
+  /** The first epoch whose end is not in the storage. */
+  private Epoch unended;
+
+  private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
+  private List<WriteBatch.DecidedRecord> unproven = new ArrayList<>();
+
+  /** The snapshot that a node needs to begin with the file's first block, until it is stored. */
+  private Optional<Snapshot> snapshot = Optional.empty();
+
+  /** Why the file ends early. It is thrown once the blocks before that are written. */
+  private @Nullable NodeException early;
+
+  private ChainImport(
+      Path place,
+      Settings settings,
+      ChainFileReader file,
+      FileStorage storage,
+      Epochs epochs,
+      ImportGuard guard)
+      throws IOException {
+    this.place = place;
+    this.settings = settings;
+    this.file = file;
+    this.storage = storage;
+    this.guard = guard;
+    this.epochs = epochs;
+    this.before = storage.recover();
+    this.present = before.lastDecided().map(BlockHeight::value).orElse(0L);
+    this.unended = new Epoch(Epoch.FIRST.value() + storage.ends().size());
+    addEnds();
+    this.check = beginCheck();
+  }
+
+  /**
+   * Imports a file into a new home, or into one that holds an earlier import.
+   *
+   * @throws NodeException with the height of the first error
+   */
+  static ChainReport run(NodeHome target, Settings settings, ChainFileReader file)
+      throws IOException {
+    settings.genesis.ifPresent(genesis -> requireSame(file, genesis, "the expected genesis"));
+    settings.checkpoint.ifPresent(trusted -> ImportGuard.requireCheckpoint(file, trusted));
+    try (NodeHome home = target.lockForImport()) {
+      Path place = home.path();
+      home.genesis().ifPresent(genesis -> requireSame(file, genesis, "the genesis in " + place));
+      Epochs epochs = importedEpochs(home, file.genesis);
+      ImportGuard guard = new ImportGuard(home, settings.checkpoint);
+      try {
+        if (!home.hasRun()) {
+          guard.beforeWrite();
+        }
+        home.store(file.genesis);
+        ChainReport report;
+        try (FileStorage storage = FileStorage.open(home.consensus())) {
+          report = new ChainImport(place, settings, file, storage, epochs, guard).run();
+        }
+        guard.release();
+        return report;
+      } catch (NodeException | IOException e) {
+        throw guard.undo(String.valueOf(e.getMessage()), e);
+      } catch (CompletionException e) {
+        throw guard.undo("cannot write to " + place + ": " + e.getCause(), e);
+      }
+    }
+  }
+
+  private static void requireSame(ChainFileReader file, Genesis known, String which) {
+    if (!file.genesis.equals(known)) {
+      throw new NodeException(
+          "%s belongs to the network with genesis %s, but %s is %s"
+              .formatted(file.name, file.genesis.hash(), which, known.hash()));
+    }
+  }
+
+  /** Returns the epochs of what was imported before. */
+  private static Epochs importedEpochs(NodeHome home, Genesis genesis) throws IOException {
+    if (!home.hasRun()) {
+      return new Epochs(genesis, Ed25519.quorumScheme());
+    }
+    try (StorageView view = StorageView.open(home.consensus())) {
+      requireImported(home, view);
+      return StoredEnds.read(home, genesis, view);
+    }
+  }
+
+  /** An import must never replace the safety record of a node that may have signed. */
+  private static void requireImported(NodeHome home, StorageView view) {
+    boolean isImported =
+        StoredState.signed(view)
+            .map(signed -> signed.key().isEmpty())
+            .orElse(view.state().lastDecided().isEmpty());
+    if (!isImported) {
+      throw new NodeException(
+          home.path()
+              + " belongs to a node that has already run and gets its blocks from the network:"
+              + " specify a new directory");
+    }
+  }
+
+  private ChainReport run() throws IOException {
+    WriteBatch recordLost = StoredRecords.withoutMemory(file.genesis, file.member());
+    if (before.safetyRecord().isEmpty()) {
+      append(recordLost, Durability.SYNCED);
+    }
+    long height = file.first;
+    for (List<ChainBlock> blocks = read(height); !blocks.isEmpty(); blocks = read(height)) {
+      List<Optional<String>> objections = blocks.parallelStream().map(check::objection).toList();
+      for (int i = 0; i < blocks.size(); i++, height++) {
+        require(height, objections.get(i));
+        take(height, blocks.get(i));
+      }
+      written.join(); // This limits the blocks that wait for the disk.
+      if (snapshot.flatMap(Snapshot::file).isEmpty()) {
+        keepSnapshot(height);
+      }
+      settings.progress.at("blocks imported", height - file.first, file.last - file.first + 1);
+    }
+    if (!file.certified.isEmpty() && file.kind == ChainFile.Kind.BACKUP) {
+      long last = height - 1 - unproven.size();
+      CommitProof proof = stored(last).orElseThrow(() -> fault(last, "it is missing")).proof();
+      append(CertifiedBlocks.toRestore(file.certified, proof, check), Durability.BUFFERED);
+    }
+    // Again, because the record also says how much of the log is durable, which exposes damage.
+    append(recordLost, Durability.SYNCED);
+    written.join();
+    keepChunks();
+    keepSnapshot(height);
+    if (snapshot.isPresent()) {
+      throw fault(file.last, "the snapshot refers to a block that is not in the file");
+    }
+    return new BlockRange(file.first, height - 1 - unproven.size(), file.read());
+  }
+
+  /** A former committee could sign a second end, so the file must agree with the directory. */
+  private void addEnds() {
+    for (EpochEnd end : file.epochs.ends(Epoch.FIRST, Integer.MAX_VALUE)) {
+      Block block = end.block();
+      boolean isOther =
+          stored(block.height().value()).filter(it -> !it.block().equals(block)).isPresent();
+      if (isOther || epochs.add(end).isPresent()) {
+        throw new NodeException(
+            "the file ends epoch %s with block %s, but %s holds another chain: check where both came from"
+                .formatted(end.epoch(), block.height(), place));
+      }
+    }
+  }
+
+  /** Each end is stored before its block, but not before a block of the file has reached it. */
+  private void keepEnds(BlockHeight reached) throws IOException {
+    while (epochs.at(reached.next()).epoch().compareTo(unended) > 0) {
+      storage.keepEnd(epochs.end(unended).orElseThrow().encoded());
+      unended = unended.next();
+    }
+  }
+
+  private ChainCheck beginCheck() {
+    Optional<Block> parent =
+        file.first == 1
+            ? Optional.of(file.genesis.block())
+            : stored(file.first - 1).map(ChainBlock::block);
+    if (parent.isEmpty()) {
+      // The stored blocks may be the beginning of the same file.
+      boolean begins = present == 0 || stored(file.first).isPresent();
+      snapshot = file.extra(ChainFile.SNAPSHOT).filter(any -> begins).map(Snapshot::of);
+      // A backup has no snapshot if the application keeps its own state.
+      if (snapshot.isEmpty() && (file.kind != ChainFile.Kind.BACKUP || settings.needsSnapshot)) {
+        throw new NodeException(
+            "the file begins with block %s, but %s%s: import the earlier blocks first"
+                .formatted(
+                    file.first,
+                    place,
+                    present == 0 ? " has no blocks" : " ends with block " + present));
+      }
+    }
+    return new ChainCheck(settings, epochs, parent, snapshot);
+  }
+
+  /** Returns the next blocks, or none after the last one. */
+  private List<ChainBlock> read(long from) {
+    List<ChainBlock> blocks = new ArrayList<>();
+    long until = file.read() + BYTES_AT_ONCE;
+    try {
+      while (early == null && blocks.size() < AT_ONCE && file.read() <= until) {
+        Optional<StoredBlock> next = file.next();
+        if (next.isEmpty()) {
+          break;
+        }
+        blocks.add(decoded(from + blocks.size(), next.get()));
+      }
+    } catch (NodeException e) {
+      early = e;
+    }
+    if (blocks.isEmpty() && early != null) {
+      throw early;
+    }
+    return blocks;
+  }
+
+  private Optional<ChainBlock> stored(long height) {
+    return storage.decided(new BlockHeight(height)).map(block -> decoded(height, block));
+  }
+
+  private static ChainBlock decoded(long height, StoredBlock stored) {
+    try {
+      return ChainBlock.of(stored);
+    } catch (DecodeException e) {
+      throw fault(height, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void take(long height, ChainBlock next) throws IOException {
+    Block block = next.block();
+    require(height, check.follow(height, next));
+    if (height < present) {
+      return;
+    }
+    if (height == present && stored(height).filter(it -> it.block().equals(block)).isEmpty()) {
+      throw fault(height, place + " has a different block at this height");
+    }
+    if (height > present) {
+      guard.beforeWrite();
+    }
+    keepEnds(block.height());
+    if (height == present) {
+      return;
+    }
+    unproven.add(
+        new WriteBatch.DecidedRecord(
+            block.height(), block.commitment(), sameAsBefore(next.encodedProof())));
+    if (unproven.size() > MAX_UNPROVEN) {
+      throw fault(
+          height, "no proof of finality for it or the " + MAX_UNPROVEN + " blocks before it");
+    }
+    List<Bytes> parts =
+        file.kind == ChainFile.Kind.BACKUP ? next.kept().own() : next.kept().common();
+    append(
+        new WriteBatch(
+            Optional.empty(),
+            List.of(new WriteBatch.BlockRecord(block.commitment(), block.view(), parts)),
+            check.isProven() ? unproven : List.of()),
+        Durability.BUFFERED);
+    if (check.isProven()) {
+      unproven = new ArrayList<>();
+    }
+  }
+
+  /** Blocks that the same later one proves share their long proof, to save memory. */
+  private Bytes sameAsBefore(Bytes proof) {
+    Bytes previous = unproven.isEmpty() ? proof : unproven.get(unproven.size() - 1).proof();
+    return previous.equals(proof) ? previous : proof;
+  }
+
+  private void append(WriteBatch batch, Durability durability) {
+    if (written.isCompletedExceptionally()) {
+      written.join();
+    }
+    written = storage.append(batch, durability).toCompletableFuture();
+  }
+
+  /** Reads the rest of the file, and stores the chunks of a streamed snapshot that is needed. */
+  private void keepChunks() throws IOException {
+    SnapshotStore store = storage.snapshotStore().orElseThrow();
+    Optional<String> name = snapshot.flatMap(Snapshot::file).map(StoredRecords.Streamed::name);
+    file.finish(
+        (offset, chunk) -> {
+          if (name.isPresent()) {
+            store.write(name.get(), offset, new CanonicalWriter(4).bytes(chunk).toBytes());
+          }
+        });
+    if (name.isPresent()) {
+      store.sync(name.get());
+    }
+  }
+
+  /** Stores the snapshot record if its block is among those below this height. */
+  private void keepSnapshot(long reached) throws IOException {
+    long height = snapshot.map(it -> it.block().height().value()).orElse(0L);
+    if (snapshot.isPresent() && file.first <= height && height < reached) {
+      Optional<BlockTree> tree = file.tree();
+      if (tree.isPresent()) {
+        DurableFiles.write(
+            place.resolve(ChainFile.BLOCK_TREE_FILE), tree.get().encoded().toByteArray());
+      }
+      storage.keepSnapshot(snapshot.get().encoded());
+      snapshot = Optional.empty();
+    }
+  }
+
+  private static void require(long height, Optional<String> objection) {
+    if (objection.isPresent()) {
+      throw fault(height, objection.get());
+    }
+  }
+
+  private static NodeException fault(long height, @Nullable String what) {
+    return new NodeException("block " + height + " of the file: " + what);
+  }
+}

@@ -1,0 +1,211 @@
+package io.hotshot4j.node.chain;
+
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.app.SnapshotVerifier;
+import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.support.internal.file.NewFile;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Backs up, restores, checks, exports and imports the chain in a home whose network signs with
+ * Ed25519. Backups, checks and exports also work while the node runs, in this process or another. A
+ * job that fails throws a {@link NodeException}. Not thread-safe.
+ */
+public final class ChainTools {
+  /** A job starts over if the node prunes one of its blocks, but reading is faster than pruning. */
+  private static final int ATTEMPTS = 10;
+
+  private final NodeHome home;
+  private final Settings settings = new Settings();
+
+  private interface Job<T> {
+    T run() throws IOException;
+  }
+
+  private interface Writing {
+    ChainReport with(ChainExport export) throws IOException;
+  }
+
+  private ChainTools(NodeHome home) {
+    this.home = Objects.requireNonNull(home, "home");
+  }
+
+  /** Returns the tools for a home, without accessing it. */
+  public static ChainTools of(NodeHome home) {
+    return new ChainTools(home);
+  }
+
+  /** Sets {@link io.hotshot4j.api.app.Application#commit}, if the application overrides it. */
+  public ChainTools commitment(Function<Payload, Hash> commit) {
+    settings.commitment = Objects.requireNonNull(commit, "commit");
+    return this;
+  }
+
+  /**
+   * Sets {@link io.hotshot4j.api.app.StreamingSnapshotApplication#snapshotVerifier}. Without it, a
+   * streamed snapshot is not verified until a node starts from it.
+   */
+  public ChainTools snapshotVerifier(Function<Hash, SnapshotVerifier> factory) {
+    settings.verifiers = Optional.of(factory);
+    settings.needsSnapshot = true;
+    return this;
+  }
+
+  /** Sets the node's {@link NodeOptions#maxSnapshotBytes}, if it is not the default. */
+  public ChainTools maxSnapshotBytes(int bytes) {
+    settings.maxSnapshotBytes =
+        NodeOptions.defaults().withMaxSnapshotBytes(bytes).maxSnapshotBytes();
+    settings.needsSnapshot = true;
+    return this;
+  }
+
+  /** Sets how state commitments are verified. By default that is left to the node. */
+  public ChainTools stateRule(StateRule rule) {
+    settings.stateRule = Objects.requireNonNull(rule, "rule");
+    return this;
+  }
+
+  /** Sets the genesis that a file must have. By default it is the home's, if the home has one. */
+  public ChainTools genesis(Genesis expected) {
+    settings.genesis = Optional.of(expected);
+    return this;
+  }
+
+  /**
+   * Sets the last block of an epoch that a file must contain, which protects against a chain that
+   * former members have forged. No node starts from the blocks of such a job until it succeeds.
+   */
+  public ChainTools checkpoint(BlockHeight height, Hash leaf) {
+    settings.checkpoint = Optional.of(new Checkpoint(height, leaf));
+    return this;
+  }
+
+  /** Sets the receiver of progress reports. */
+  public ChainTools progress(Progress receiver) {
+    settings.progress = Objects.requireNonNull(receiver, "receiver");
+    return this;
+  }
+
+  /**
+   * Durably writes a new file with the genesis, the blocks and, if the chain is pruned, the
+   * snapshot. It contains neither the private key nor the safety record.
+   */
+  public ChainReport backup(Path file) {
+    return write(file, export -> export.backup(false));
+  }
+
+  /** Like {@link #backup}, but includes {@code key.pem} exactly as it is stored. */
+  public ChainReport backupWithKey(Path file) {
+    return write(file, export -> export.backup(true));
+  }
+
+  /**
+   * Verifies a backup and durably fills the home, which must be missing or empty. A member that
+   * starts on it signs nothing until a quorum of the other members has reported its progress.
+   */
+  public Restored restore(Path file) {
+    return run(1, () -> Restore.run(home, settings, file));
+  }
+
+  /**
+   * Verifies every checksum, end of an epoch, certificate and payload in the home.
+   *
+   * @param repairs receives what the next start would repair, such as a truncated write
+   */
+  public ChainReport check(Consumer<String> repairs) {
+    return run(ATTEMPTS, () -> HomeCheck.run(home, settings, repairs));
+  }
+
+  /**
+   * Durably writes a new file with blocks and their proofs, which any new node can import.
+   *
+   * @param from the first height; the lowest stored height if empty
+   * @param to the last height; the highest stored height if empty
+   */
+  public ChainReport export(Path file, OptionalLong from, OptionalLong to) {
+    return write(file, export -> export.export(from, to));
+  }
+
+  /**
+   * Exports to a stream, which stays open. Fails if the node prunes one of the blocks meanwhile.
+   */
+  public ChainReport export(OutputStream out, OptionalLong from, OptionalLong to)
+      throws IOException {
+    try {
+      OutputStream buffered = new BufferedOutputStream(out, 1 << 20);
+      ChainReport report = write(buffered, export -> export.export(from, to));
+      buffered.flush();
+      return report;
+    } catch (BlockPrunedException e) {
+      throw new NodeException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Verifies an untrusted export and stores it in a new home, or in one that holds only earlier
+   * imports. An interrupted import can be repeated. The stream stays open.
+   *
+   * @param name the name of the stream, for messages
+   */
+  public ChainReport importChain(InputStream in, String name) {
+    var file = new ChainFileReader(name, in, ChainFile.Kind.EXPORT, settings);
+    return run(1, () -> ChainImport.run(home, settings, file));
+  }
+
+  /** Verifies and returns the epochs that a node would start with. */
+  public Epochs epochs() {
+    return run(
+        1,
+        () -> {
+          Genesis genesis = StoredState.genesis(home);
+          try (StorageView storage = StorageView.openInUse(home.consensus())) {
+            return StoredEnds.read(home, genesis, storage);
+          }
+        });
+  }
+
+  private ChainReport write(Path file, Writing writing) {
+    AtomicReference<ChainReport> report = new AtomicReference<>();
+    return run(
+        ATTEMPTS,
+        () -> {
+          NewFile.write(file, out -> report.set(write(out, writing)));
+          return Objects.requireNonNull(report.get());
+        });
+  }
+
+  private ChainReport write(OutputStream out, Writing writing) throws IOException {
+    try (StoredState state = StoredState.open(home)) {
+      return writing.with(new ChainExport(state, settings, out));
+    }
+  }
+
+  private static <T> T run(int attempts, Job<T> job) {
+    try {
+      return job.run();
+    } catch (BlockPrunedException | IOException e) {
+      if (e instanceof BlockPrunedException && attempts > 1) {
+        return run(attempts - 1, job);
+      }
+      throw new NodeException(String.valueOf(e.getMessage()), e);
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.hotshot4j.node.chain;
+
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeHome;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+
+/** Checks a whole home against its genesis: every byte of the log, every block, the snapshot. */
+final class HomeCheck {
+  /** The number of blocks that are verified in parallel. Their payloads do not stay in memory. */
+  private static final int AT_ONCE = 256;
+
+  private HomeCheck() {}
+
+  static ChainReport run(NodeHome home, Settings settings, Consumer<String> repairs)
+      throws IOException {
+    try (StoredState state = StoredState.open(home)) {
+      ChainReport report = run(state, settings);
+      if (!home.isInUse()) {
+        state.storage.state().notes().forEach(repairs);
+      }
+      return report;
+    }
+  }
+
+  private static ChainReport run(StoredState state, Settings settings) throws IOException {
+    Progress progress = settings.progress;
+    long total = state.storage.logBytes() >> 20;
+    AtomicLong read = new AtomicLong();
+    state.storage.checkLog(
+        more -> progress.at("MiB of the log read", read.addAndGet(more) >> 20, total));
+    long first = state.first();
+    long last = state.last();
+    ChainCheck check = state.check(settings, first, state.snapshot);
+    long bytes = 0;
+    for (long height = first; height <= last; ) {
+      LongStream heights = LongStream.range(height, Math.min(height + AT_ONCE, last + 1));
+      for (Supplier<ChainBlock> result :
+          heights.parallel().mapToObj(each -> verify(state, check, each)).toList()) {
+        ChainBlock block = result.get();
+        state.require(height, check.follow(height, block));
+        bytes += block.bytes();
+        height++;
+      }
+      progress.at("blocks checked", height - first, last - first + 1);
+    }
+    if (!check.isProven()) {
+      throw state.fault(last, "it has no proof of finality");
+    }
+    state.readChunks(settings, (offset, chunk) -> {});
+    return new BlockRange(first, last, bytes);
+  }
+
+  /** Returns the block or its error as a supplier, so that the lowest error is the one reported. */
+  private static Supplier<ChainBlock> verify(StoredState state, ChainCheck check, long height) {
+    try {
+      ChainBlock block = state.block(height);
+      state.require(height, check.objection(block));
+      ChainBlock small = block.withoutPayload();
+      return () -> small;
+    } catch (NodeException | BlockPrunedException e) {
+      return () -> {
+        throw e;
+      };
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package io.hotshot4j.node.chain;
+
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import java.util.Optional;
+
+/** The result of a restore. */
+public interface Restored {
+  /** Returns the restored blocks. */
+  ChainReport chain();
+
+  /** Returns the epoch that follows the last block. */
+  Membership present();
+
+  /** Returns the public key of the node that was backed up, if the backup names it. */
+  Optional<PublicKey> member();
+
+  /** Returns whether the backup included the private key. */
+  boolean hasKey();
+
+  /**
+   * Returns whether the other members of that epoch are not a quorum without this node. It then
+   * needs one start with {@link io.hotshot4j.runtime.NodeBuilder#forceRejoin}.
+   */
+  boolean needsForce();
+}

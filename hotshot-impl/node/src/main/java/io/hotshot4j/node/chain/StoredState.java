@@ -1,0 +1,220 @@
+package io.hotshot4j.node.chain;
+
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.runtime.StoredRecords;
+import io.hotshot4j.storage.StorageView;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A read-only view of the chain in a home that may be in use. Any thread may read blocks. */
+final class StoredState implements Closeable {
+  /** A running node replaces its snapshot and prunes the blocks below it. */
+  private static final int ATTEMPTS = 10;
+
+  final NodeHome home;
+  final Genesis genesis;
+  final StorageView storage;
+
+  /** The verified epochs, which may reach further than the blocks. */
+  final Epochs epochs;
+
+  /** The snapshot, if the chain is pruned. A complete chain is enough to rebuild the state. */
+  final Optional<Snapshot> snapshot;
+
+  /** Open from the start, because a running node deletes the file after its next snapshot. */
+  private final DataInputStream chunks;
+
+  private StoredState(
+      NodeHome home, Genesis genesis, StorageView storage, Optional<Snapshot> snapshot)
+      throws IOException {
+    this.home = home;
+    this.genesis = genesis;
+    this.storage = storage;
+    this.snapshot = snapshot;
+    Hash found = signed(storage).map(StoredRecords.Signed::genesis).orElse(genesis.hash());
+    if (!found.equals(genesis.hash())) {
+      throw new NodeException(
+          "%s belongs to the network with genesis %s, but genesis.json has hash %s"
+              .formatted(home.consensus(), found, genesis.hash()));
+    }
+    this.epochs = StoredEnds.read(home, genesis, storage);
+    Optional<Path> file =
+        snapshot
+            .flatMap(Snapshot::file)
+            .map(it -> home.consensus().resolve("snapshot-" + it.name()));
+    this.chunks =
+        new DataInputStream(
+            file.isPresent() ? Files.newInputStream(file.get()) : InputStream.nullInputStream());
+  }
+
+  /**
+   * Opens the chain as it is now.
+   *
+   * @throws NodeException if there is no chain, or it cannot be read
+   */
+  static StoredState open(NodeHome home) {
+    Optional<String> unfinished = home.requireReadable().unfinishedImport();
+    if (unfinished.isPresent()) {
+      throw new NodeException(unfinished.get());
+    }
+    Genesis genesis = genesis(home);
+    String problem = "a snapshot of a block that is not in its chain";
+    Optional<Snapshot> earlier = Optional.empty();
+    for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+      StorageView storage = null;
+      try {
+        StorageView view = storage = view(home);
+        Optional<Snapshot> latest =
+            StoredEnds.first(view) > 1 ? view.snapshot().map(Snapshot::of) : Optional.empty();
+        // The latest one may be newer than the view, but the one before the view was opened is not.
+        Optional<Snapshot> usable =
+            Stream.concat(latest.stream(), earlier.stream())
+                .filter(it -> it.block().height().value() >= StoredEnds.first(view))
+                .filter(it -> it.block().height().value() <= StoredEnds.last(view))
+                .findFirst();
+        earlier = latest;
+        if (latest.isEmpty() || usable.isPresent()) {
+          StoredState state = new StoredState(home, genesis, view, usable);
+          storage = null;
+          return state;
+        }
+      } catch (NoSuchFileException e) {
+        problem = "lost the file " + e.getFile();
+      } catch (IOException e) {
+        throw new NodeException(String.valueOf(e.getMessage()), e);
+      } finally {
+        if (storage != null) {
+          storage.close();
+        }
+      }
+    }
+    throw new NodeException(home.path() + " has " + problem + ": start the node once");
+  }
+
+  /** Returns the genesis of a home that has a chain. */
+  static Genesis genesis(NodeHome home) {
+    if (!home.hasRun()) {
+      throw new NodeException(
+          home.path()
+              + " is not the state directory of a node that has run: consensus/ is missing");
+    }
+    String missing = " has no genesis.json: copy it from another node of the network";
+    return home.genesis().orElseThrow(() -> new NodeException(home.path() + missing));
+  }
+
+  private static StorageView view(NodeHome home) throws IOException {
+    return home.isInUse()
+        ? StorageView.openInUse(home.consensus())
+        : StorageView.open(home.consensus());
+  }
+
+  /** Decodes the safety record, if there is one. Throws a NodeException if it is damaged. */
+  static Optional<StoredRecords.Signed> signed(StorageView storage) {
+    Optional<Bytes> record = storage.state().safetyRecord();
+    try {
+      return record.isEmpty() ? Optional.empty() : Optional.of(StoredRecords.signed(record.get()));
+    } catch (DecodeException e) {
+      throw new NodeException("the safety record cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the lowest stored height, which is above {@link #last} if nothing is decided. */
+  long first() {
+    return StoredEnds.first(storage);
+  }
+
+  long last() {
+    return StoredEnds.last(storage);
+  }
+
+  /** Begins a check of the blocks from a height on. */
+  ChainCheck check(Settings settings, long first, Optional<Snapshot> among) {
+    return new ChainCheck(
+        settings, epochs, Optional.of(genesis.block()).filter(any -> first == 1), among);
+  }
+
+  /** Returns a block, or throws with its height and file. */
+  ChainBlock block(long height) {
+    try {
+      return ChainBlock.of(
+          storage
+              .decided(new BlockHeight(height))
+              .orElseThrow(() -> new DecodeException("it is missing")));
+    } catch (UncheckedIOException | DecodeException e) {
+      if (isPruned(height)) {
+        throw new BlockPrunedException(height, e);
+      }
+      // The message of an UncheckedIOException begins with the name of a class.
+      throw fault(height, String.valueOf(e.getMessage()).replaceFirst("^[\\w.]+Exception: ", ""));
+    }
+  }
+
+  private boolean isPruned(long height) {
+    if (!home.isInUse()) {
+      return false;
+    }
+    try (StorageView now = view(home)) {
+      return StoredEnds.first(now) > height;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Reads the chunks of the snapshot, if it is streamed. Call this once. */
+  void readChunks(Settings settings, Snapshot.Sink sink) throws IOException {
+    if (snapshot.isPresent()) {
+      snapshot.get().copyChunks(settings, this::nextChunk, sink);
+    }
+  }
+
+  private Bytes nextChunk() throws IOException, DecodeException {
+    try {
+      int length = chunks.readInt();
+      if (length < 1 || length > StreamingSnapshotApplication.MAX_CHUNK_BYTES) {
+        throw new DecodeException("a chunk cannot have " + length + " bytes");
+      }
+      byte[] chunk = new byte[length];
+      chunks.readFully(chunk);
+      return Bytes.wrap(chunk);
+    } catch (EOFException e) {
+      throw new DecodeException("its file is truncated");
+    }
+  }
+
+  /** Throws if there is an objection to the block at a height. */
+  void require(long height, Optional<String> objection) {
+    if (objection.isPresent()) {
+      throw fault(height, objection.get());
+    }
+  }
+
+  NodeException fault(long height, String what) {
+    Path files = home.consensus();
+    Path place = storage.fileOf(new BlockHeight(height)).map(files::resolve).orElse(files);
+    return new NodeException("block " + height + " in " + place + ": " + what);
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (storage) {
+      chunks.close();
+    }
+  }
+}
