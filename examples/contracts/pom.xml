@@ -31,6 +31,11 @@
       <artifactId>hotshot-light</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-settlement</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -50,4 +50,6 @@ module io.hotshot4j.support {
       io.hotshot4j.transport.cdn,
       io.hotshot4j.transport.nats,
       io.hotshot4j.transport.tcp;
+  exports io.hotshot4j.support.internal.thread to
+      io.hotshot4j.settlement;
 }

@@ -22,6 +22,9 @@ class ForgeTest {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final Path COMMITTED =
       Path.of("src/main/resources/io/hotshot4j/examples/contracts");
+  private static final Path PUBLISHED =
+      Path.of(
+          "../../hotshot-impl/settlement/src/main/resources/io/hotshot4j/settlement/internal/l1");
 
   @Test
   void contractsPassTheirTestsAndAreTheCommittedOnes() throws Exception {
@@ -36,9 +39,9 @@ class ForgeTest {
 
     run(List.of(forge.toString(), "test"));
     assertAll(
-        () -> assertIsCommitted("LightClient"),
-        () -> assertIsCommitted("Rollup"),
-        () -> assertIsCommitted("ExecutionBlocks"));
+        () -> assertIsCommitted("LightClient", PUBLISHED),
+        () -> assertIsCommitted("Rollup", COMMITTED),
+        () -> assertIsCommitted("ExecutionBlocks", COMMITTED));
   }
 
   private static void run(List<String> command) throws IOException, InterruptedException {
@@ -59,7 +62,7 @@ class ForgeTest {
     }
   }
 
-  private static void assertIsCommitted(String contract) throws IOException {
+  private static void assertIsCommitted(String contract, Path directory) throws IOException {
     String file = contract + ".json";
     JsonNode compiled =
         JSON.readTree(TARGET.resolve("forge/out/" + contract + ".sol/" + file).toFile());
@@ -73,7 +76,7 @@ class ForgeTest {
             .formatted(String.join(",\n", abi), bytecode);
     Path written = Files.createDirectories(TARGET.resolve("compiled")).resolve(file);
     Files.writeString(written, text);
-    Path committed = COMMITTED.resolve(file);
+    Path committed = directory.resolve(file);
     assertTrue(
         Files.exists(committed) && Files.readString(committed).equals(text),
         committed + " is not what the sources compile to; copy " + written + " there");

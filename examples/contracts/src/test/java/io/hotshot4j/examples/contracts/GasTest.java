@@ -7,8 +7,9 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.ethereum.FinalizedState;
-import io.hotshot4j.examples.ethereum.StateCertificate;
+import io.hotshot4j.settlement.internal.l1.Deployer;
+import io.hotshot4j.settlement.internal.signing.StateCertificate;
+import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
@@ -75,7 +76,7 @@ class GasTest {
     String client =
         chain.deploy(
             with(
-                Contracts.lightClient(),
+                Deployer.lightClientCode(),
                 new AbiWriter().word(GENESIS).number(1).word(committee.hash())));
     String rollup =
         chain.deploy(

@@ -15,15 +15,17 @@ import io.hotshot4j.examples.l2adaptor.rpc.Backend;
 import io.hotshot4j.examples.l2adaptor.rpc.RpcServer;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
 import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
-import io.hotshot4j.examples.l2adaptor.writer.BatchWriter;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
-import io.hotshot4j.examples.l2adaptor.writer.Settlement;
-import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
+import io.hotshot4j.examples.l2adaptor.writer.RollupPhases;
+import io.hotshot4j.examples.l2adaptor.writer.RollupReader;
 import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
-import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.settlement.internal.l1.BatchWriter;
+import io.hotshot4j.settlement.internal.l1.FinalityPoller;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -83,7 +85,7 @@ public final class Adaptor implements AutoCloseable {
           () -> TransactionBatches.of(hotshot, id, feed::reached, feed::stage, release2);
       Optional<BatchWriter> writer =
           settings.writer().map(how -> add(write(how, settings, hotshot, id, feed, phase1.get())));
-      Optional<Settlement> settlement =
+      Optional<FinalityPoller> settlement =
           settings
               .contract()
               .filter(where -> !where.providers().isEmpty())
@@ -119,14 +121,16 @@ public final class Adaptor implements AutoCloseable {
   private static Optional<ContractFacts> check(
       ContractSettings where, AdaptorSettings settings, Hash genesis, long namespace) {
     return KnownContract.check(
-        where.providers().stream().map(url -> new JsonRpcClient(url, CHECK_TIMEOUT)).toList(),
+        where.providers().stream().map(url -> new JsonRpc(url, CHECK_TIMEOUT)).toList(),
         where.address(),
         settings.storage(),
         new KnownContract.Expected(genesis, namespace, settings.firstHeight()));
   }
 
-  private static Settlement follow(ContractSettings where, TransactionBatches phase1) {
-    return Settlement.start(where.providers(), where.address(), where.interval(), phase1::parts);
+  private static FinalityPoller follow(ContractSettings where, TransactionBatches phase1) {
+    return new FinalityPoller(
+            where.providers(), where.interval(), new RollupReader(where.address(), phase1::parts))
+        .start();
   }
 
   /**
@@ -158,15 +162,8 @@ public final class Adaptor implements AutoCloseable {
                 () ->
                     new IllegalArgumentException(
                         "writing to L1 requires a funded account: set --sequencer-mnemonic"));
-    return BatchWriter.start(
-        how,
-        key,
-        hotshot,
-        id,
-        new Rules(id.chainId()),
-        progress,
-        phase1,
-        () -> new StateSignatures(hotshot.genesis(), settings.sequencers()));
+    return RollupPhases.startWriter(
+        how, key, hotshot, id, new Rules(id.chainId()), progress, phase1, settings.sequencers());
   }
 
   @Override

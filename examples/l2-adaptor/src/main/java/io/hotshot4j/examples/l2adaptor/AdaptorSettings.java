@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.setup.ContractSettings;
-import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.net.URI;
@@ -74,7 +74,7 @@ public record AdaptorSettings(
         storage,
         writer,
         key,
-        writer.map(how -> new ContractSettings(how.rollup(), how.providers(), how.interval())),
+        writer.map(how -> new ContractSettings(how.contract(), how.providers(), how.interval())),
         Optional.empty(),
         new Terms(
             key.map(EthereumKey::address).orElse(EthereumAddress.ZERO),

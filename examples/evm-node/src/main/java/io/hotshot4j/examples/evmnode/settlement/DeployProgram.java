@@ -8,11 +8,9 @@ import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.cli.Values;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
-import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SequencerException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -54,11 +52,10 @@ final class DeployProgram extends Subcommand {
     Genesis genesis =
         Programs.expecting(() -> GenesisFile.read(genesisFile), SequencerException.class);
     Membership first = firstEpoch(genesis);
-    EthereumCommittee committee = new StateSignatures(genesis, nodes).committee(first);
     note(
         "Deploying 2 contracts for genesis %s, from epoch %s on."
             .formatted(genesis.hash(), first.epoch()));
-    EthereumAddress lightClient = deployment.lightClient(genesis, first.epoch(), committee);
+    EthereumAddress lightClient = deployment.lightClient(first, nodes);
     say("light client " + lightClient);
     say("execution blocks " + deployment.executionBlocks(lightClient));
   }

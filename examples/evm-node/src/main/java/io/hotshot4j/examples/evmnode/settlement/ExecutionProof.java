@@ -5,8 +5,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.ethereum.FinalizedState;
-import io.hotshot4j.examples.l2adaptor.writer.LightClient;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import java.io.IOException;
 
@@ -20,10 +20,11 @@ import java.io.IOException;
  */
 record ExecutionProof(FinalizedState state, long slot, Block block, Bytes path) {
   /** Proves a block against the light client's newest state in an L1 block. */
-  static ExecutionProof fetch(NodeApi node, Block block, LightClient lightClient, String l1Block)
+  static ExecutionProof fetch(
+      NodeApi node, Block block, LightClientContract lightClient, String l1Block)
       throws IOException, DecodeException {
     long height = block.height().value();
-    LightClient.Newest newest =
+    LightClientContract.Newest newest =
         lightClient
             .newest(l1Block)
             .filter(it -> it.height() > 0)
@@ -55,12 +56,13 @@ record ExecutionProof(FinalizedState state, long slot, Block block, Bytes path) 
 
   /** Returns the data of the call that proves a hash. */
   Bytes call(Hash blockHash) {
-    return state
-        .write(new AbiWriter().word(blockHash))
+    AbiWriter arguments = new AbiWriter().word(blockHash);
+    state.words().forEach(arguments::word);
+    return arguments
         .number(slot)
         .bytes(block.leaf().write(new CanonicalWriter(128)).toBytes())
         .bytes(path)
         .bytes(block.header().write(new CanonicalWriter(256)).toBytes())
-        .call("prove(bytes32," + LightClient.STATE + ",uint256,bytes,bytes,bytes)");
+        .call("prove(bytes32," + LightClientContract.STATE + ",uint256,bytes,bytes,bytes)");
   }
 }

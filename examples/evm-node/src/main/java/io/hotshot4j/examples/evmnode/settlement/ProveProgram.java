@@ -6,15 +6,15 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.text.Urls;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.cli.Subcommand;
 import io.hotshot4j.examples.l2adaptor.cli.Values;
-import io.hotshot4j.examples.l2adaptor.writer.LightClient;
-import io.hotshot4j.examples.l2adaptor.writer.Problems;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.internal.l1.Problems;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.ConnectException;
@@ -86,10 +86,10 @@ final class ProveProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException {
-    JsonRpcClient l1 = new JsonRpcClient(providers.get(0), L1Arguments.TIMEOUT);
-    LightClient lightClient = lightClient(l1);
+    JsonRpc l1 = new JsonRpc(providers.get(0), L1Arguments.TIMEOUT);
+    LightClientContract lightClient = lightClient(l1);
     // All reads name one block, because the light client may get a new state between them.
-    BigInteger l1Number = JsonRpcClient.quantity(l1.call("eth_blockNumber"), "the L1 provider");
+    BigInteger l1Number = l1.call("eth_blockNumber").quantity();
     Map<String, String> nodesByProblem = new LinkedHashMap<>();
     for (URI node : nodes) {
       try {
@@ -106,10 +106,10 @@ final class ProveProgram extends Subcommand {
             .collect(Collectors.joining("; ")));
   }
 
-  private LightClient lightClient(JsonRpcClient l1) throws IOException {
+  private LightClientContract lightClient(JsonRpc l1) throws IOException {
     try {
-      return LightClient.usedBy(l1, contract);
-    } catch (JsonRpcException e) {
+      return LightClientContract.usedBy(l1, contract);
+    } catch (RpcErrorException e) {
       throw new IOException(
           "%s does not name a light client (%s); check --execution-blocks"
               .formatted(contract, Problems.text(e)),
@@ -118,7 +118,7 @@ final class ProveProgram extends Subcommand {
   }
 
   /** Prints the result only if the contract accepts this node's proof. */
-  private void prove(NodeApi node, JsonRpcClient l1, LightClient lightClient, BigInteger l1Number)
+  private void prove(NodeApi node, JsonRpc l1, LightClientContract lightClient, BigInteger l1Number)
       throws IOException, DecodeException {
     lightClient.requireGenesis(node.genesis());
     Block carrier = node.carrier(number);
@@ -129,11 +129,11 @@ final class ProveProgram extends Subcommand {
     try {
       Map<String, String> request = Map.of("to", contract.toString(), "data", "0x" + call.toHex());
       String height = "0x" + new AbiWriter().number(carrier.height().value()).toBytes().toHex();
-      if (!l1.call("eth_call", request, l1Block).asText().equalsIgnoreCase(height)) {
+      if (!l1.call("eth_call", request, l1Block).text().equalsIgnoreCase(height)) {
         throw new IOException(
             contract + " did not return the block's height; check --execution-blocks");
       }
-    } catch (JsonRpcException e) {
+    } catch (RpcErrorException e) {
       throw new IOException(refusal(e, hash, proof), e);
     }
     say("execution block %d has hash %s".formatted(number, hash));
@@ -152,8 +152,9 @@ final class ProveProgram extends Subcommand {
     }
   }
 
-  private static String refusal(JsonRpcException error, Hash hash, ExecutionProof proof) {
-    if (error.data().asText().startsWith(WRONG_HASH)) {
+  private static String refusal(RpcErrorException error, Hash hash, ExecutionProof proof)
+      throws IOException {
+    if (error.data().isText() && error.data().text().startsWith(WRONG_HASH)) {
       return "the contract refuses the hash %s: HotShot block %s commits to %s"
           .formatted(hash, proof.block().height(), proof.block().header().stateCommitment());
     }

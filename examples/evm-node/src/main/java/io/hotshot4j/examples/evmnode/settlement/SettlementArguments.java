@@ -6,7 +6,7 @@ import io.hotshot4j.examples.l2adaptor.cli.GasArguments;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.examples.l2adaptor.cli.Values;
-import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.net.URI;

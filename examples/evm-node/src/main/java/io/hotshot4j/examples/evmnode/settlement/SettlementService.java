@@ -1,16 +1,25 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.l2adaptor.writer.BatchWriter;
-import io.hotshot4j.examples.l2adaptor.writer.Settlement;
-import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.query.QueryException;
+import io.hotshot4j.settlement.internal.l1.BatchWriter;
+import io.hotshot4j.settlement.internal.l1.FinalityPoller;
+import io.hotshot4j.settlement.internal.l1.HttpCertificates;
+import io.hotshot4j.settlement.internal.l1.SettledHeights;
+import io.hotshot4j.settlement.internal.l1.StateUpdates;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -24,10 +33,10 @@ public final class SettlementService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SettlementService.class);
   private static final String PREFIX = "hotshot.settlement.";
 
-  private final Settlement follower;
+  private final FinalityPoller follower;
   private final Optional<BatchWriter> writer;
 
-  private SettlementService(Settlement follower, Optional<BatchWriter> writer) {
+  private SettlementService(FinalityPoller follower, Optional<BatchWriter> writer) {
     this.follower = follower;
     this.writer = writer;
   }
@@ -45,26 +54,29 @@ public final class SettlementService implements AutoCloseable {
       Consumer<BlockHeight> onSettled,
       MeterRegistry registry) {
     WriterSettings l1 = settings.l1();
-    LOG.info("following the light client {} on L1", l1.rollup());
+    LOG.info("following the light client {} on L1", l1.contract());
+    Genesis genesis = node.epochs().latest().genesis();
     SettledHeights heights =
         new SettledHeights(
-            l1.rollup(),
-            node.epochs().latest().genesis().hash(),
-            height -> own(node, rootBelow, height),
+            l1.contract(),
+            genesis.hash(),
+            () -> decidedHeight(node),
+            height -> node.decided(new BlockHeight(height)).map(DecidedBlock::block),
+            block -> root(rootBelow, block),
             settings.finalizes() ? onSettled : height -> {});
+    Function<EthereumKey, BatchWriter> writer =
+        key ->
+            new BatchWriter(
+                l1,
+                l1.account(key),
+                new StateUpdates(
+                    node.epochs(),
+                    () -> decidedHeight(node),
+                    new HttpCertificates(genesis, settings.members())));
     SettlementService service =
         new SettlementService(
-            Settlement.start(l1.providers(), l1.interval(), heights),
-            settings
-                .account()
-                .map(
-                    key ->
-                        BatchWriter.startForLightClient(
-                            l1,
-                            key,
-                            node.epochs(),
-                            () -> decidedHeight(node),
-                            settings.members())));
+            new FinalityPoller(l1.providers(), l1.interval(), heights).start(),
+            settings.account().map(writer).map(BatchWriter::start));
     service.register(registry);
     return service;
   }
@@ -73,16 +85,12 @@ public final class SettlementService implements AutoCloseable {
     return node.status().decidedHeight().value();
   }
 
-  private static Optional<SettledHeights.Own> own(
-      HotShotNode node, LongFunction<Hash> rootBelow, long height) {
-    if (height > decidedHeight(node)) {
+  private static Optional<Hash> root(LongFunction<Hash> rootBelow, Block block) {
+    try {
+      return Optional.of(rootBelow.apply(block.height().value()));
+    } catch (QueryException e) {
       return Optional.empty();
     }
-    return node.decided(new BlockHeight(height))
-        .map(
-            decided ->
-                new SettledHeights.Own(
-                    decided.block().header().timestampMillis(), rootBelow.apply(height)));
   }
 
   private void register(MeterRegistry registry) {

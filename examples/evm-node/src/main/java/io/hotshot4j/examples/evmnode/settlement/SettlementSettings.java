@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
-import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.net.URI;
 import java.util.List;
@@ -24,6 +24,6 @@ public record SettlementSettings(
   /** Omits the key and the URLs, which may hold secrets. */
   @Override
   public String toString() {
-    return "SettlementSettings[lightClient=" + l1.rollup() + ", finalizes=" + finalizes + "]";
+    return "SettlementSettings[lightClient=" + l1.contract() + ", finalizes=" + finalizes + "]";
   }
 }

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.evmnode.settlement;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.examples.ethereum.BoundedHttp;
@@ -51,9 +52,12 @@ final class Server implements AutoCloseable {
 
   static Server provider(Rpc rpc) throws IOException {
     return new Server(
-        exchange ->
-            new BoundedHttp.Answer(
-                200, JSON.writeValueAsBytes(rpc.answer(JSON.readTree(exchange.getRequestBody())))));
+        exchange -> {
+          JsonNode request = JSON.readTree(exchange.getRequestBody());
+          ObjectNode response = JSON.valueToTree(rpc.answer(request));
+          response.set("id", request.get("id"));
+          return new BoundedHttp.Answer(200, JSON.writeValueAsBytes(response));
+        });
   }
 
   /** Returns a node that gives an honest node's answers to other routes than those requested. */

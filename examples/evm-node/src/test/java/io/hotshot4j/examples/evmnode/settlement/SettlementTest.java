@@ -11,11 +11,14 @@ import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
 import io.hotshot4j.examples.l2adaptor.cli.L1Arguments;
-import io.hotshot4j.examples.l2adaptor.writer.BatchWriter;
-import io.hotshot4j.examples.l2adaptor.writer.LightClient;
-import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
+import io.hotshot4j.settlement.internal.l1.BatchWriter;
+import io.hotshot4j.settlement.internal.l1.HttpCertificates;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.internal.l1.StateUpdates;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -169,7 +172,8 @@ class SettlementTest {
       contracts = deploy(l1, chain, "--sequencer-url=" + url(newcomer));
       assertEquals(
           2,
-          new LightClient(l1.direct, contracts.lightClient())
+          new LightClientContract(
+                  new JsonRpc(l1.url(), L1Arguments.TIMEOUT), contracts.lightClient())
               .newest("latest")
               .orElseThrow()
               .epoch());
@@ -225,13 +229,13 @@ class SettlementTest {
               Long.MAX_VALUE,
               Long.MAX_VALUE);
       try (HotShotClient hotshot = HotShotClient.of(chain.genesis(), List.of(url(writer)));
+          HttpCertificates members = new HttpCertificates(chain.genesis(), urls);
           BatchWriter once =
-              BatchWriter.startForLightClient(
+              new BatchWriter(
                   settings,
-                  Mnemonic.account(LocalL1.MNEMONIC, 1),
-                  hotshot.epochs(),
-                  () -> height,
-                  urls)) {
+                  settings.account(Mnemonic.account(LocalL1.MNEMONIC, 1)),
+                  new StateUpdates(hotshot.epochs(), () -> height, members))) {
+        once.start();
         chain.await("the state is posted", () -> once.writtenUntil() == height);
       }
     }

@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.ProgramException;
@@ -11,9 +10,7 @@ import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.setup.Activator;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
-import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -109,10 +106,8 @@ final class DeployProgram extends Subcommand {
     if (phase == 1) {
       rollup = deployment.operatedRollup(namespace, firstHeight, genesis.hash());
     } else {
-      Membership current = hotshot.epochs().latest();
-      EthereumCommittee committee =
-          new StateSignatures(genesis, network.sequencers).committee(current);
-      EthereumAddress lightClient = deployment.lightClient(genesis, current.epoch(), committee);
+      EthereumAddress lightClient =
+          deployment.lightClient(hotshot.epochs().latest(), network.sequencers);
       say("light client " + lightClient);
       rollup = deployment.rollup(namespace, lightClient, firstHeight, genesis.hash());
     }

@@ -2,9 +2,9 @@ package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Secret;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,15 +41,15 @@ public final class L1Arguments {
   }
 
   /** Returns a client for each provider, of which there must be at least one. */
-  public List<JsonRpcClient> clients() {
+  public List<JsonRpc> clients() {
     return clients(providers);
   }
 
-  static List<JsonRpcClient> clients(List<URI> providers) {
+  static List<JsonRpc> clients(List<URI> providers) {
     if (providers.isEmpty()) {
       throw new ProgramException("--l1-provider is required: the JSON-RPC URL of L1");
     }
-    return providers.stream().map(provider -> new JsonRpcClient(provider, TIMEOUT)).toList();
+    return providers.stream().map(provider -> new JsonRpc(provider, TIMEOUT)).toList();
   }
 
   /** Returns the key that pays, which must be given. */

@@ -3,13 +3,14 @@ package io.hotshot4j.examples.l2adaptor.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.ChainBuilder;
 import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
 import io.hotshot4j.examples.l2adaptor.writer.PostedBlocks;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcException;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -51,7 +52,7 @@ final class RebuildProgram extends Subcommand {
 
   @Override
   protected void run() throws IOException, InterruptedException {
-    List<JsonRpcClient> l1 = L1Arguments.clients(providers);
+    List<JsonRpc> l1 = L1Arguments.clients(providers);
     if (KnownContract.read(l1, contract.address).isOfRelease2()) {
       throw new ProgramException(
           contract.address
@@ -72,13 +73,13 @@ final class RebuildProgram extends Subcommand {
     say("state root " + head.path("stateRoot").asText());
   }
 
-  private PostedBlocks download(List<JsonRpcClient> l1) throws IOException, InterruptedException {
+  private PostedBlocks download(List<JsonRpc> l1) throws IOException, InterruptedException {
     List<String> problems = new ArrayList<>();
-    for (JsonRpcClient provider : l1) {
+    for (JsonRpc provider : l1) {
       try {
         return PostedBlocks.download(provider, contract.address, PAUSE);
-      } catch (IOException | JsonRpcException e) {
-        problems.add(provider.server() + ": " + e.getMessage());
+      } catch (IOException e) {
+        problems.add((e instanceof RpcException ? "" : provider + ": ") + e.getMessage());
       }
     }
     throw new IOException("nothing was executed; " + String.join("; ", problems));

@@ -3,7 +3,6 @@ package io.hotshot4j.examples.l2adaptor.cli;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.l2adaptor.chain.Activation;
 import io.hotshot4j.examples.l2adaptor.chain.Approval;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
@@ -13,6 +12,7 @@ import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Map;
@@ -98,11 +98,9 @@ final class UpgradeProgram extends Subcommand {
     }
   }
 
-  private long deploymentNonce(JsonRpcClient provider, EthereumAddress account) throws IOException {
+  private long deploymentNonce(JsonRpc provider, EthereumAddress account) throws IOException {
     BigInteger count =
-        JsonRpcClient.quantity(
-            provider.call("eth_getTransactionCount", account.toString(), "latest"),
-            "the L1 provider");
+        provider.call("eth_getTransactionCount", account.toString(), "latest").quantity();
     return LongStream.range(0, count.min(MAX_NONCES).longValue())
         .filter(nonce -> account.created(nonce).equals(contract.address))
         .findFirst()

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.l2adaptor.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
@@ -12,13 +13,13 @@ import io.hotshot4j.examples.l2adaptor.feed.Position;
 import io.hotshot4j.examples.l2adaptor.setup.Activator;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.l2adaptor.writer.FixedBlocks;
-import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -88,7 +89,8 @@ public final class RollupDemo {
   private void start(Path anvil, Wallet wallet, Optional<Integer> port)
       throws IOException, InterruptedException {
     int first = demo.network("demo-rollup", port, 3);
-    JsonRpcClient chain = node("l1", first, anvil, List.of("--block-time", "2"));
+    node("l1", first, anvil, List.of("--block-time", "2"));
+    JsonRpc chain = new JsonRpc(local(first), PATIENCE);
     JsonRpcClient rollup =
         node(
             "rollup-node",
@@ -147,7 +149,7 @@ public final class RollupDemo {
     }
   }
 
-  private EthereumAddress deploy(JsonRpcClient chain, Hash genesis, List<URI> sequencers)
+  private EthereumAddress deploy(JsonRpc chain, Hash genesis, List<URI> sequencers)
       throws IOException, InterruptedException {
     EthereumKey key = Mnemonic.account(MNEMONIC, 0);
     Deployment deployment = new Deployment(chain, key);
@@ -157,9 +159,8 @@ public final class RollupDemo {
         rollup = deployment.operatedRollup(CHAIN, 1, genesis);
         demo.say("deployed the rollup contract " + rollup + " on L1; one operator posts to it");
       } else {
-        StateSignatures signatures = new StateSignatures(client.genesis(), sequencers);
         EthereumAddress lightClient =
-            deployment.lightClient(client.genesis(), signatures.committee());
+            deployment.lightClient(Membership.of(client.genesis()), sequencers);
         rollup = deployment.rollup(CHAIN, lightClient, 1, genesis);
         demo.say(
             "deployed the rollup contract " + rollup + " on L1, with light client " + lightClient);
@@ -174,7 +175,7 @@ public final class RollupDemo {
       int port,
       Hash genesis,
       List<URI> sequencers,
-      JsonRpcClient chain,
+      JsonRpc chain,
       JsonRpcClient rollup,
       EthereumAddress contract) {
     demo.start(
@@ -199,11 +200,7 @@ public final class RollupDemo {
   }
 
   private void show(
-      Wallet wallet,
-      URI adaptor,
-      JsonRpcClient chain,
-      JsonRpcClient rollup,
-      EthereumAddress contract)
+      Wallet wallet, URI adaptor, JsonRpc chain, JsonRpcClient rollup, EthereumAddress contract)
       throws IOException, InterruptedException {
     EthereumAddress receiver = Mnemonic.account(MNEMONIC, 1).address();
     JsonNode sent = wallet.transfer(adaptor, CHAIN, MNEMONIC, receiver);

@@ -2,9 +2,9 @@ package io.hotshot4j.examples.l2adaptor.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
-import io.hotshot4j.examples.l2adaptor.writer.BatchWriter;
-import io.hotshot4j.examples.l2adaptor.writer.Settlement;
 import io.hotshot4j.examples.sequencer.metrics.Meters;
+import io.hotshot4j.settlement.internal.l1.BatchWriter;
+import io.hotshot4j.settlement.internal.l1.FinalityPoller;
 import io.javalin.http.Context;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -55,7 +55,7 @@ final class AdaptorMeters implements AutoCloseable {
         () -> writer.problem().isEmpty() ? 0 : 1);
   }
 
-  private void watch(Settlement settlement) {
+  private void watch(FinalityPoller settlement) {
     gauge(
         "l1.failing",
         "1 while the finalized state cannot be read from L1.",

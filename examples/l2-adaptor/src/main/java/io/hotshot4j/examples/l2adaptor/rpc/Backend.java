@@ -4,8 +4,8 @@ import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
-import io.hotshot4j.examples.l2adaptor.writer.BatchWriter;
-import io.hotshot4j.examples.l2adaptor.writer.Settlement;
+import io.hotshot4j.settlement.internal.l1.BatchWriter;
+import io.hotshot4j.settlement.internal.l1.FinalityPoller;
 import java.util.Optional;
 
 /** The parts of the adaptor that its server answers from. */
@@ -15,4 +15,4 @@ public record Backend(
     Outbox outbox,
     Progress progress,
     Optional<BatchWriter> writer,
-    Optional<Settlement> settlement) {}
+    Optional<FinalityPoller> settlement) {}

@@ -2,13 +2,13 @@ package io.hotshot4j.examples.l2adaptor.setup;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.file.Directories;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
+import io.hotshot4j.settlement.internal.l1.Problems;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -53,7 +53,7 @@ public final class KnownContract {
    * @return empty if there are no providers and nothing is stored
    */
   public static Optional<ContractFacts> check(
-      List<JsonRpcClient> providers,
+      List<JsonRpc> providers,
       EthereumAddress address,
       Optional<Path> directory,
       Expected expected) {
@@ -63,7 +63,7 @@ public final class KnownContract {
             .map(KnownContract::load)
             .filter(it -> it.address().equals(address));
     if (stored.isPresent()) {
-      Map<ContractFacts, JsonRpcClient> answers = ask(providers, address, new ArrayList<>());
+      Map<ContractFacts, JsonRpc> answers = ask(providers, address, new ArrayList<>());
       if (!answers.isEmpty() && !answers.containsKey(stored.get())) {
         throw new IllegalArgumentException(
             ("the contract at %s is not the one recorded in %s: check --l1-provider or, if the"
@@ -86,15 +86,15 @@ public final class KnownContract {
   }
 
   /** Reads a contract. At least one provider must answer, and all that do must agree. */
-  public static ContractFacts read(List<JsonRpcClient> providers, EthereumAddress address) {
+  public static ContractFacts read(List<JsonRpc> providers, EthereumAddress address) {
     List<String> problems = new ArrayList<>();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       problems.clear();
-      Map<ContractFacts, JsonRpcClient> answers = ask(providers, address, problems);
+      Map<ContractFacts, JsonRpc> answers = ask(providers, address, problems);
       if (answers.size() > 1) {
         throw new IllegalArgumentException(
             "%s describe different contracts at %s: remove the wrong one from --l1-provider"
-                .formatted(answers.values().stream().map(JsonRpcClient::server).toList(), address));
+                .formatted(answers.values().stream().map(JsonRpc::server).toList(), address));
       }
       if (answers.size() == 1) {
         return answers.keySet().iterator().next();
@@ -105,18 +105,15 @@ public final class KnownContract {
             .formatted(String.join("; ", problems)));
   }
 
-  private static Map<ContractFacts, JsonRpcClient> ask(
-      List<JsonRpcClient> providers, EthereumAddress address, List<String> problems) {
-    Map<ContractFacts, JsonRpcClient> answers = new LinkedHashMap<>();
-    for (JsonRpcClient provider : providers) {
+  private static Map<ContractFacts, JsonRpc> ask(
+      List<JsonRpc> providers, EthereumAddress address, List<String> problems) {
+    Map<ContractFacts, JsonRpc> answers = new LinkedHashMap<>();
+    for (JsonRpc provider : providers) {
       try {
         answers.putIfAbsent(ContractFacts.read(provider, address), provider);
-      } catch (ConnectException e) {
-        problems.add("cannot connect to " + provider.server());
       } catch (IOException e) {
-        problems.add(String.valueOf(e.getMessage()));
-      } catch (JsonRpcException e) {
-        problems.add(provider.server() + ": " + e.getMessage());
+        boolean unreachable = e instanceof RpcException rpc && rpc.isUnreachable();
+        problems.add(unreachable ? "cannot connect to " + provider : Problems.text(e));
       }
     }
     return answers;

@@ -2,9 +2,10 @@ package io.hotshot4j.examples.l2adaptor.writer;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.settlement.internal.l1.Contract;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,13 +27,9 @@ public record ContractFacts(
    * Reads a contract. Its code shows which functions it has, because a failed call does not: that
    * may be the provider's fault.
    */
-  public static ContractFacts read(JsonRpcClient provider, EthereumAddress address)
-      throws IOException {
+  public static ContractFacts read(JsonRpc provider, EthereumAddress address) throws IOException {
     String code =
-        provider
-            .call("eth_getCode", address.toString(), "latest")
-            .asText()
-            .toLowerCase(Locale.ROOT);
+        provider.call("eth_getCode", address.toString(), "latest").text().toLowerCase(Locale.ROOT);
     if (!has(code, "sequencedUntil()")) {
       throw new IOException(
           provider.server()
@@ -47,7 +44,7 @@ public record ContractFacts(
       return new ContractFacts(address, namespace, genesis(rollup), Optional.of(firstHeight));
     }
     Optional<Hash> genesis = Optional.empty();
-    if (rollup.operator().isEmpty()) {
+    if (operator(rollup).isEmpty()) {
       EthereumAddress lightClient = Contract.addressAt(rollup.read("lightClient()", 1), 0);
       genesis = genesis(new Contract(provider, lightClient));
     }
@@ -62,6 +59,12 @@ public record ContractFacts(
   /** Returns the first height. Release 2 read a namespace from height 1, whatever the contract. */
   public long start() {
     return firstHeight.orElse(1L);
+  }
+
+  /** Returns a rollup contract's operator; empty in phase 2. */
+  static Optional<EthereumAddress> operator(Contract rollup) throws IOException {
+    return Optional.of(Contract.addressAt(rollup.read("operator()", 1), 0))
+        .filter(operator -> !operator.equals(EthereumAddress.ZERO));
   }
 
   private static boolean has(String code, String function) {

@@ -1,11 +1,12 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.settlement.internal.l1.Contract;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -26,23 +27,23 @@ public final class FixedBlocks {
   public record Fixed(String transaction, String what, Hash accumulator) {}
 
   /** Of the contract at an address. */
-  public FixedBlocks(JsonRpcClient provider, EthereumAddress rollup) {
+  public FixedBlocks(JsonRpc provider, EthereumAddress rollup) {
     this.contract = new Contract(provider, rollup);
   }
 
   /** The L1 transaction that has fixed what the block at a height has of the rollup. */
   public Optional<Fixed> find(long height) throws IOException {
     String sequenced = Keccak.hash(Bytes.ofUtf8(SEQUENCED)) + "";
-    JsonNode events =
+    Json events =
         contract
             .provider()
             .call(
                 "eth_getLogs",
                 Map.of("address", contract.address().toString(), "fromBlock", "0x0"));
-    for (JsonNode event : events) {
-      Bytes words = Bytes.ofHex(event.path("data").asText());
+    for (Json event : events.items()) {
+      Bytes words = event.field("data").bytes();
       long from = Contract.number(words, 0);
-      boolean isRange = event.path("topics").path(0).asText().equals(sequenced);
+      boolean isRange = event.field("topics").byteArrays().indexOf(Bytes.ofHex(sequenced)) == 0;
       long until = isRange ? Contract.number(words, 1) : from + 1;
       if (height >= from && height < until) {
         String what =
@@ -50,7 +51,7 @@ public final class FixedBlocks {
                 ? "a commitment to blocks " + from + " up to but excluding " + until
                 : "the transactions of block " + from;
         Hash accumulator = Hash.of(contract.read("accumulator()", 1).toByteArray());
-        return Optional.of(new Fixed(event.path("transactionHash").asText(), what, accumulator));
+        return Optional.of(new Fixed(event.field("transactionHash").text(), what, accumulator));
       }
     }
     return Optional.empty();

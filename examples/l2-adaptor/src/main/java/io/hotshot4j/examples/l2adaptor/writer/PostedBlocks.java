@@ -1,16 +1,17 @@
 package io.hotshot4j.examples.l2adaptor.writer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.chain.Inputs;
+import io.hotshot4j.settlement.internal.l1.Contract;
+import io.hotshot4j.settlement.internal.l1.Problems;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Keccak;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -68,11 +69,10 @@ public final class PostedBlocks implements AutoCloseable {
    *
    * @param pause how much longer to wait after each consecutive failure of the provider
    */
-  public static PostedBlocks download(
-      JsonRpcClient provider, EthereumAddress rollup, Duration pause)
+  public static PostedBlocks download(JsonRpc provider, EthereumAddress rollup, Duration pause)
       throws IOException, InterruptedException {
     Contract contract = new Contract(provider, rollup);
-    if (contract.operator().isEmpty()) {
+    if (ContractFacts.operator(contract).isEmpty()) {
       throw new IOException(
           rollup + " is a phase 2 contract, which holds no transactions: run an adaptor instead");
     }
@@ -90,16 +90,16 @@ public final class PostedBlocks implements AutoCloseable {
     long from = Contract.number(contract.read("deployedAt()", 1), 0);
     // In this order, the accumulator is that of a block at or below the last one.
     Hash accumulator = Hash.of(contract.read("accumulator()", 1).toByteArray());
-    long last = Account.number(contract.provider().call("eth_blockNumber")).longValue();
+    long last = contract.provider().call("eth_blockNumber").counter();
     long page = MAX_PAGE;
     int failures = 0;
     int successes = 0;
     while (from <= last && !sum.equals(accumulator)) {
       long to = from + Math.min(page - 1, last - from);
-      JsonNode events;
+      List<Json> events;
       try {
         events = events(contract, from, to);
-      } catch (IOException | JsonRpcException e) {
+      } catch (IOException e) {
         if (++failures == MAX_FAILURES) {
           throw new IOException(
               "cannot get the events of L1 block " + from + ": " + Problems.text(e), e);
@@ -110,7 +110,7 @@ public final class PostedBlocks implements AutoCloseable {
         continue;
       }
       for (int i = 0; i < events.size() && !sum.equals(accumulator); i++) {
-        add(events.path(i));
+        add(events.get(i));
       }
       from = to + 1;
       failures = 0;
@@ -124,7 +124,7 @@ public final class PostedBlocks implements AutoCloseable {
     out.flush();
   }
 
-  private static JsonNode events(Contract contract, long from, long to) throws IOException {
+  private static List<Json> events(Contract contract, long from, long to) throws IOException {
     return contract
         .provider()
         .call(
@@ -137,15 +137,16 @@ public final class PostedBlocks implements AutoCloseable {
                 "fromBlock",
                 "0x" + Long.toHexString(from),
                 "toBlock",
-                "0x" + Long.toHexString(to)));
+                "0x" + Long.toHexString(to)))
+        .items();
   }
 
   /** An event's data is the height, the part's number, an offset, a length and the part. */
-  private void add(JsonNode event) throws IOException {
+  private void add(Json event) throws IOException {
     Bytes words;
     try {
-      words = Bytes.ofHex(event.path("data").asText());
-    } catch (IllegalArgumentException e) {
+      words = event.field("data").bytes();
+    } catch (IOException e) {
       words = Bytes.EMPTY;
     }
     if (words.length() < 4 * WORD || Contract.number(words, 3) > words.length() - 4 * WORD) {

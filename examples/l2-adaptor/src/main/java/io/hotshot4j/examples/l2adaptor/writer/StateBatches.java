@@ -4,8 +4,12 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.examples.ethereum.FinalizedState;
-import io.hotshot4j.examples.l2adaptor.writer.StateSignatures.Signers;
+import io.hotshot4j.settlement.internal.l1.Batches;
+import io.hotshot4j.settlement.internal.l1.Contract;
+import io.hotshot4j.settlement.internal.l1.EpochEnds;
+import io.hotshot4j.settlement.internal.l1.LightClientContract;
+import io.hotshot4j.settlement.internal.signing.Certificates;
+import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,15 +24,6 @@ import java.util.function.Supplier;
  * <p>The {@linkplain EpochEnds ends of epochs} come first, whether or not there is a batch.
  */
 final class StateBatches implements Batches {
-  /** The source of signed states. Its methods return the state, committee and signatures. */
-  interface Certificates {
-    /** Returns the certificate of the state at a height of the current epoch. */
-    AbiWriter at(Signers signers, long height) throws IOException;
-
-    /** Returns the certificate of the state at the end of a past epoch. */
-    AbiWriter atEnd(Signers signers) throws IOException;
-  }
-
   private final LongSupplier hotshotHeight;
   private final EpochEnds ends;
   private final Backlog backlog;
@@ -53,20 +48,21 @@ final class StateBatches implements Batches {
 
   @Override
   public Optional<Batch> next(Contract rollup) throws IOException, InterruptedException {
-    LightClient lightClient = LightClient.usedBy(rollup.provider(), rollup.address());
+    LightClientContract lightClient =
+        LightClientContract.usedBy(rollup.provider(), rollup.address());
     return ends.next(
         lightClient, (epoch, finalized) -> within(epoch, finalized, rollup, lightClient));
   }
 
   private Optional<Batch> within(
-      Membership epoch, long finalized, Contract rollup, LightClient lightClient)
+      Membership epoch, long finalized, Contract rollup, LightClientContract lightClient)
       throws IOException, InterruptedException {
     long height = hotshotHeight.getAsLong();
     boolean isNewer = EpochEnds.isNewer(height, epoch, finalized);
     long written = Contract.number(rollup.read("sequencedUntil()", 1), 0);
     if (backlog.hasTransaction(written, isNewer ? height : Math.min(height, finalized))) {
       AbiWriter state = isNewer ? ends.signed(lightClient, epoch, height) : noState();
-      return Optional.of(new Batch(state.call("sequence" + LightClient.ARGUMENTS), false));
+      return Optional.of(new Batch(state.call("sequence" + LightClientContract.ARGUMENTS), false));
     }
     if (isNewer && isOld(lightClient)) {
       return Optional.of(lightClient.update(ends.signed(lightClient, epoch, height), false));
@@ -76,14 +72,15 @@ final class StateBatches implements Batches {
 
   /** Given a state that is not newer, the rollup contract uses the light client's own. */
   private static AbiWriter noState() {
-    return new FinalizedState(0, 0, Hash.ZERO, Hash.ZERO, 0, 0, Hash.ZERO)
-        .write(new AbiWriter())
-        .bytes(Bytes.EMPTY)
-        .bytes(Bytes.EMPTY);
+    AbiWriter arguments = new AbiWriter();
+    new FinalizedState(0, 0, Hash.ZERO, Hash.ZERO, 0, 0, Hash.ZERO)
+        .words()
+        .forEach(arguments::word);
+    return arguments.bytes(Bytes.EMPTY).bytes(Bytes.EMPTY);
   }
 
   /** The light client measures the age, so it is L1's clock that counts, as for the hatch. */
-  private boolean isOld(LightClient lightClient) throws IOException {
+  private boolean isOld(LightClientContract lightClient) throws IOException {
     return !maxStateAge.isZero() && lightClient.isOlderThan(maxStateAge.toSeconds());
   }
 }

@@ -8,6 +8,8 @@ import io.hotshot4j.examples.l2adaptor.chain.Derivation;
 import io.hotshot4j.examples.l2adaptor.chain.Inputs;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
+import io.hotshot4j.settlement.internal.l1.Batches;
+import io.hotshot4j.settlement.internal.l1.Contract;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

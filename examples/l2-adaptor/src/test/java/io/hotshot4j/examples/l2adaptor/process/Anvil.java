@@ -5,6 +5,7 @@ import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -72,6 +73,10 @@ final class Anvil implements AutoCloseable {
   JsonNode block(Object which) throws IOException {
     String tag = which instanceof Number number ? "0x%x".formatted(number.longValue()) : "" + which;
     return rpc.call("eth_getBlockByNumber", tag, false);
+  }
+
+  JsonRpc provider() {
+    return new JsonRpc(address(), Duration.ofSeconds(20));
   }
 
   JsonRpcClient rpc() {

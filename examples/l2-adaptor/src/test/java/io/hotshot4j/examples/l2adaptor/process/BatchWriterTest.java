@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.l2adaptor.Envelope;
@@ -16,13 +17,13 @@ import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.Feed;
 import io.hotshot4j.examples.l2adaptor.process.FaultyProvider.Fault;
-import io.hotshot4j.examples.l2adaptor.writer.BatchWriter;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.l2adaptor.writer.PostedBlocks;
-import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
+import io.hotshot4j.examples.l2adaptor.writer.RollupPhases;
 import io.hotshot4j.examples.l2adaptor.writer.TransactionBatches;
-import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.settlement.internal.l1.BatchWriter;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
@@ -84,15 +85,11 @@ class BatchWriterTest {
     return Mnemonic.account(Wallet.MNEMONIC, number);
   }
 
-  private StateSignatures signatures() {
-    return new StateSignatures(hotshot.genesis(), hotshot.addresses(0));
-  }
-
   private BatchWriter writer(int account, URI... providers) {
     RollupId id =
         new RollupId(hotshot.genesis().hash(), Wallet.CHAIN, Wallet.CHAIN, 1, Optional.of(rollup));
     Rules rules = new Rules(Wallet.CHAIN);
-    return BatchWriter.start(
+    return RollupPhases.startWriter(
         new WriterSettings(
             List.of(providers),
             rollup,
@@ -113,7 +110,7 @@ class BatchWriterTest {
             Optional.empty()),
         TransactionBatches.of(
             client, id, () -> client.height() + 1, () -> Optional.of(Stage.USED), false),
-        this::signatures);
+        hotshot.addresses(0));
   }
 
   /** One that can be executed, and one that cannot and is left out on L1, too. */
@@ -165,9 +162,9 @@ class BatchWriterTest {
 
   @Test
   void statesOfTwoWriters() throws Exception {
-    Deployment deployment = new Deployment(chain.rpc(), account(0));
+    Deployment deployment = new Deployment(chain.provider(), account(0));
     EthereumAddress lightClient =
-        deployment.lightClient(hotshot.genesis(), signatures().committee());
+        deployment.lightClient(Membership.of(hotshot.genesis()), List.of());
     rollup = deployment.rollup(Wallet.CHAIN, lightClient, 1, hotshot.genesis().hash());
     BatchWriter other = writer(1, chain.address());
     tryEverything(writer(0, provider.address(), chain.address()), 0);
@@ -186,7 +183,7 @@ class BatchWriterTest {
   @Test
   void transactionsOfAnOperator() throws Exception {
     rollup =
-        new Deployment(chain.rpc(), account(0))
+        new Deployment(chain.provider(), account(0))
             .operatedRollup(Wallet.CHAIN, 1, hotshot.genesis().hash());
     tryEverything(writer(0, provider.address(), chain.address()), 0);
     order();
@@ -198,7 +195,7 @@ class BatchWriterTest {
     told.close();
 
     List<Bytes> posted = new ArrayList<>();
-    try (PostedBlocks blocks = PostedBlocks.download(chain.rpc(), rollup, Duration.ZERO)) {
+    try (PostedBlocks blocks = PostedBlocks.download(chain.provider(), rollup, Duration.ZERO)) {
       blocks.forEach(
           new Rules(Wallet.CHAIN),
           block -> block.transactions().forEach(it -> posted.add(it.transaction().encoded())));

@@ -14,23 +14,22 @@ import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.ethereum.BoundedHttp;
-import io.hotshot4j.examples.ethereum.FinalizedState;
 import io.hotshot4j.examples.ethereum.JsonRpcException;
-import io.hotshot4j.examples.ethereum.StateCertificate;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
-import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
-import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
 import io.hotshot4j.examples.sequencer.members.Change;
 import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.members.Seat;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerGateway;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
+import io.hotshot4j.settlement.internal.signing.StateCertificate;
+import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
@@ -68,9 +67,9 @@ class ChangingMembersTest {
         Anvil l2 = Anvil.rollup(Wallet.CHAIN)) {
       Genesis genesis = hotshot.genesis();
       List<URI> urls = new ArrayList<>(hotshot.addresses(0));
-      EthereumCommittee founders = new StateSignatures(genesis, urls).committee();
-      Deployment deployment = new Deployment(l1.rpc(), PAYER);
-      EthereumAddress lightClient = deployment.lightClient(genesis, founders);
+      EthereumCommittee founders = EthereumCommittee.of(genesis).orElseThrow();
+      Deployment deployment = new Deployment(l1.provider(), PAYER);
+      EthereumAddress lightClient = deployment.lightClient(Membership.of(genesis), urls);
       EthereumAddress rollup = deployment.rollup(Wallet.CHAIN, lightClient, 1, genesis.hash());
 
       change(hotshot, List.of(0, 1, 2, 3), List.of(4, 5, 6, 7));
@@ -110,7 +109,7 @@ class ChangingMembersTest {
               .arguments()
               .call("update((uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32),bytes,bytes)");
       assertThrows(JsonRpcException.class, () -> call(l1, lightClient, update));
-      call(l1, deployment.lightClient(genesis, founders), update); // Still in epoch 1.
+      call(l1, deployment.lightClient(Membership.of(genesis), urls), update); // Still in epoch 1.
 
       EthereumAddress later = deploy(l1, hotshot.address(8), genesis);
       assertEquals(3, read(l1, later, "newest()"));

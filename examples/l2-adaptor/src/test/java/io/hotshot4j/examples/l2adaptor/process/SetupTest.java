@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceStream;
 import io.hotshot4j.client.OrderedTransaction;
@@ -34,14 +35,14 @@ import io.hotshot4j.examples.l2adaptor.setup.KnownContract.Expected;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.examples.l2adaptor.writer.FixedBlocks;
-import io.hotshot4j.examples.l2adaptor.writer.StateSignatures;
-import io.hotshot4j.examples.l2adaptor.writer.WriterSettings;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -220,10 +221,11 @@ class SetupTest {
   @Test
   void anAdaptorChecksItsContractOnceEvenIfL1Fails(@TempDir Path storage) throws Exception {
     Hash genesis = hotshot.genesis().hash();
-    EthereumAddress rollup = new Deployment(l1.rpc(), DEPLOYER).operatedRollup(902, 40, genesis);
+    EthereumAddress rollup =
+        new Deployment(l1.provider(), DEPLOYER).operatedRollup(902, 40, genesis);
     FaultyProvider provider = closing(own, new FaultyProvider(l1.rpc()));
-    JsonRpcClient faulty = new JsonRpcClient(provider.address(), TIMEOUT);
-    List<JsonRpcClient> one = List.of(faulty);
+    JsonRpc faulty = new JsonRpc(provider.address(), TIMEOUT);
+    List<JsonRpc> one = List.of(faulty);
     Optional<Path> kept = Optional.of(storage);
     Expected right = new Expected(genesis, 902, Optional.empty());
     Map<Expected, String> wrong =
@@ -234,18 +236,20 @@ class SetupTest {
     wrong.forEach((it, why) -> refused(why, () -> KnownContract.check(one, rollup, kept, it)));
     refused("no rollup contract", () -> KnownContract.check(one, WALLET.address(), kept, right));
     provider.fault = Fault.LYING;
-    refused("different contracts", () -> KnownContract.read(List.of(faulty, l1.rpc()), rollup));
+    refused(
+        "different contracts", () -> KnownContract.read(List.of(faulty, l1.provider()), rollup));
     provider.fault = Fault.LIMITED;
     refused("cannot read the rollup", () -> KnownContract.check(one, rollup, kept, right));
 
     Optional<ContractFacts> facts =
         Optional.of(new ContractFacts(rollup, 902, Optional.of(genesis), Optional.of(40L)));
-    assertEquals(facts, KnownContract.check(List.of(faulty, l1.rpc()), rollup, kept, right));
+    assertEquals(facts, KnownContract.check(List.of(faulty, l1.provider()), rollup, kept, right));
     assertEquals(facts, KnownContract.check(one, rollup, kept, right));
     assertEquals(facts, KnownContract.check(List.of(), rollup, kept, right));
     wrong.forEach((it, why) -> refused(why, () -> KnownContract.check(one, rollup, kept, it)));
     Files.writeString(storage.resolve("contract"), rollup + " 902 " + genesis + " 41");
-    refused("is not the one", () -> KnownContract.check(List.of(l1.rpc()), rollup, kept, right));
+    refused(
+        "is not the one", () -> KnownContract.check(List.of(l1.provider()), rollup, kept, right));
   }
 
   @ParameterizedTest
@@ -286,7 +290,7 @@ class SetupTest {
     adaptor(reference, rollup, Optional.empty());
     Eventually.retryUntil("a follower catches up", () -> head(reference) >= number);
     assertEquals(block(old, number).path("hash"), block(reference, number).path("hash"));
-    Eventually.retry("a batch", () -> new FixedBlocks(l1.rpc(), rollup).find(beside.height()));
+    Eventually.retry("a batch", () -> new FixedBlocks(l1.provider(), rollup).find(beside.height()));
     if (phase == 1) {
       String alone =
           "%064x%08x%s"
@@ -299,7 +303,7 @@ class SetupTest {
       run("rebuild --rollup-address " + rollup + " --l2-provider " + old.address())
           .fails("release 2");
     } else {
-      ContractFacts facts = ContractFacts.read(l1.rpc(), rollup);
+      ContractFacts facts = ContractFacts.read(l1.provider(), rollup);
       refused("HotShot network", () -> KnownContract.requireNetwork(facts, Hash.ZERO));
     }
     writer.close(); // Before its storage is deleted.
@@ -310,9 +314,8 @@ class SetupTest {
     if (phase == 1) {
       arguments.address(EthereumAddress.ZERO).address(DEPLOYER.address());
     } else {
-      StateSignatures signatures = new StateSignatures(hotshot.genesis(), hotshot.addresses(0));
-      Deployment deployment = new Deployment(l1.rpc(), DEPLOYER);
-      arguments.address(deployment.lightClient(hotshot.genesis(), signatures.committee()));
+      Deployment deployment = new Deployment(l1.provider(), DEPLOYER);
+      arguments.address(deployment.lightClient(Membership.of(hotshot.genesis()), List.of()));
       arguments.address(EthereumAddress.ZERO);
     }
     try (InputStream code =

@@ -24,20 +24,24 @@ import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.ethereum.FinalizedState;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.StateCertificate;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
+import io.hotshot4j.settlement.internal.l1.Batches;
+import io.hotshot4j.settlement.internal.l1.Contract;
+import io.hotshot4j.settlement.internal.l1.HttpCertificates;
+import io.hotshot4j.settlement.internal.l1.Problems;
+import io.hotshot4j.settlement.internal.signing.StateCertificate;
+import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -218,9 +222,10 @@ class EpochEndsTest {
     return certificate.arguments().call(function + ARGUMENTS);
   }
 
-  private StateSignatures signatures(String... names) {
+  private HttpCertificates signatures(String... names) {
     String base = "http://127.0.0.1:" + nodes.getAddress().getPort() + "/";
-    return new StateSignatures(genesis, Stream.of(names).map(it -> URI.create(base + it)).toList());
+    return new HttpCertificates(
+        genesis, Stream.of(names).map(it -> URI.create(base + it)).toList());
   }
 
   private StateBatches batches(String... names) {
@@ -237,7 +242,7 @@ class EpochEndsTest {
         () -> height,
         this::fetchEpochs,
         new Backlog(source, id, new Rules(Wallet.CHAIN), () -> Optional.of(Stage.USED)),
-        StateSignatures.onDemand(() -> signatures(names)),
+        signatures(names),
         Duration.ZERO);
   }
 
@@ -272,7 +277,7 @@ class EpochEndsTest {
     l1.view("latest", "newest()", epoch, finalized, 0, 0);
     Hash committee = COMMITTEES.get(epoch - 1).hash();
     l1.view("latest", "committee()", new AbiWriter(), new AbiWriter().word(committee));
-    return batches.next(new Contract(new JsonRpcClient(l1.url(), Duration.ofSeconds(20)), ROLLUP));
+    return batches.next(new Contract(new JsonRpc(l1.url(), Duration.ofSeconds(20)), ROLLUP));
   }
 
   private void assertProblem(StateBatches batches, int epoch, String... parts) {
@@ -351,7 +356,8 @@ class EpochEndsTest {
   @Test
   void aDeploymentTakesOnlyTheCommitteeThatTheChainNames() throws IOException {
     for (int epoch = 0; epoch < 4; epoch++) {
-      assertEquals(COMMITTEES.get(epoch), signatures("liar", "8").committee(epochs.get(epoch)));
+      assertEquals(
+          COMMITTEES.get(epoch).hash(), signatures("liar", "8").committee(epochs.get(epoch)));
     }
     assertThrows(IOException.class, () -> signatures("liar").committee(epochs.get(3)));
   }

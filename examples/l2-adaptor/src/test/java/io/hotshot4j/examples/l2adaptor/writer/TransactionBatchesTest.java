@@ -20,6 +20,8 @@ import io.hotshot4j.examples.l2adaptor.chain.Message;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
+import io.hotshot4j.settlement.internal.l1.Batches;
+import io.hotshot4j.settlement.internal.l1.Contract;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -24,6 +24,11 @@ import io.hotshot4j.examples.l2adaptor.chain.Message;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
+import io.hotshot4j.settlement.internal.l1.Account;
+import io.hotshot4j.settlement.internal.l1.BatchWriter;
+import io.hotshot4j.settlement.internal.l1.Batches;
+import io.hotshot4j.settlement.internal.l1.WriterSettings;
+import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
@@ -91,23 +96,25 @@ class WriterRoundsTest {
     return new BatchWriter(
         new WriterSettings(List.of(l1.url()), ROLLUP, INTERVAL, PATIENCE, 0, 0, maxStateAge),
         account,
-        rollup -> Optional.of(new Batches.Batch(TRANSFER, false)),
-        new StateBatches(
-            () -> height,
-            () -> new Epochs(GENESIS, Ed25519.quorumScheme()),
-            backlog,
-            new Signed(),
-            maxStateAge));
+        new RollupPhases(
+            KEY.address(),
+            rollup -> Optional.of(new Batches.Batch(TRANSFER, false)),
+            new StateBatches(
+                () -> height,
+                () -> new Epochs(GENESIS, Ed25519.quorumScheme()),
+                backlog,
+                new Signed(),
+                maxStateAge)));
   }
 
-  private static final class Signed implements StateBatches.Certificates {
+  private static final class Signed implements Certificates {
     @Override
-    public AbiWriter at(StateSignatures.Signers signers, long height) {
+    public AbiWriter at(Signers signers, long height) {
       return new AbiWriter().number(height);
     }
 
     @Override
-    public AbiWriter atEnd(StateSignatures.Signers signers) {
+    public AbiWriter atEnd(Signers signers) {
       throw new AssertionError("no epoch ends");
     }
   }

@@ -1,16 +1,16 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
-import io.hotshot4j.examples.ethereum.FinalizedState;
-import io.hotshot4j.examples.sequencer.handover.EndSignatures;
 import io.hotshot4j.examples.sequencer.members.Roster;
+import io.hotshot4j.settlement.types.EndSignatures;
+import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -91,13 +91,13 @@ final class StateSignatures {
         FinalizedState.at(
             block,
             chain.reader().treeBelow(height).root(),
-            roster(genesis, FinalizedState.epochAfter(block)).ethereum());
+            roster(genesis, FinalizedState.epochAfter(block)).ethereum().hash());
     Json.write(
         context,
         new Signed(
             State.of(state),
             key.address().toString(),
-            hex(key.sign(state.signingHash(genesis.hash())))));
+            hex(key.sign(state.signingHash(genesis.hash())).encoded())));
   }
 
   private void signers(Context context) throws IOException {
@@ -140,7 +140,7 @@ final class StateSignatures {
                         .formatted(epoch)));
   }
 
-  private static String hex(EthereumSignature signature) {
-    return "0x" + signature.encoded().toHex();
+  private static String hex(Bytes signature) {
+    return "0x" + signature.toHex();
   }
 }

@@ -12,12 +12,12 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.ethereum.FinalizedState;
-import io.hotshot4j.examples.ethereum.StateCertificate;
-import io.hotshot4j.examples.sequencer.handover.EndSignatures;
 import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.members.Seat;
 import io.hotshot4j.query.SampleChain;
+import io.hotshot4j.settlement.internal.signing.StateCertificate;
+import io.hotshot4j.settlement.types.EndSignatures;
+import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
@@ -97,8 +97,7 @@ class StateSignatureApiTest {
       assertEquals(next.ethereum().hash(), later.nextCommittee());
 
       Bytes signature = Bytes.ofHex(signed.path("signature").textValue());
-      api.node.ends.put(
-          Epoch.FIRST, new EndSignatures(end, List.of(EthereumSignature.decode(signature)), false));
+      api.node.ends.put(Epoch.FIRST, new EndSignatures(end, List.of(signature), false));
       JsonNode stored = api.get(EPOCH + 1).path("end");
       assertEquals(signed.path("state"), stored.path("state"));
       assertEquals(signed.path("signature"), stored.at("/signatures/0"));

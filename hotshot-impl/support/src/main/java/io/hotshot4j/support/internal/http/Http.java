@@ -65,6 +65,11 @@ public final class Http implements AutoCloseable {
     return HttpRequest.newBuilder(URI.create(base.toString().replaceFirst("/+$", "") + path));
   }
 
+  /** Returns the scheme, host and port of a URL, which are safe to print. */
+  public static URI origin(URI url) {
+    return new UrlSecrets(url).origin();
+  }
+
   /** Gets JSON from a node's API; throws with the node's message unless the status is 200. */
   public Json getJson(URI node, String path, Duration timeout) throws RpcException {
     Response response = send(request(node, path), timeout);

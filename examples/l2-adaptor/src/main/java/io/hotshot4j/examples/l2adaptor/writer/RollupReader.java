@@ -1,0 +1,53 @@
+package io.hotshot4j.examples.l2adaptor.writer;
+
+import io.hotshot4j.client.ClientException;
+import io.hotshot4j.settlement.internal.l1.Contract;
+import io.hotshot4j.settlement.internal.l1.FinalityPoller;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+
+/** Reads how far a rollup contract is written in L1's finalized block. */
+public final class RollupReader implements FinalityPoller.Reader {
+  /** The contract of phase 1 does not record whether a block's last part has arrived. */
+  @FunctionalInterface
+  public interface Parts {
+    /** Returns the number of parts in which phase 1 writes the HotShot block at this height. */
+    int of(long height) throws IOException, InterruptedException;
+  }
+
+  private final EthereumAddress address;
+  private final Parts parts;
+
+  /** Read again after a failure. */
+  private Optional<Boolean> phase1 = Optional.empty();
+
+  /** Creates a reader for the contract at an address. */
+  public RollupReader(EthereumAddress address, Parts parts) {
+    this.address = address;
+    this.parts = parts;
+  }
+
+  @Override
+  public void read(JsonRpc provider, long known, LongConsumer found)
+      throws IOException, InterruptedException {
+    Contract rollup = new Contract(provider, address);
+    boolean operated =
+        phase1.isPresent() ? phase1.get() : ContractFacts.operator(rollup).isPresent();
+    phase1 = Optional.empty();
+    Cursor cursor = Cursor.read(rollup, operated, "finalized");
+    found.accept(cursor.height());
+    try {
+      if (cursor.height() >= known
+          && cursor.parts() > 0
+          && cursor.parts() >= parts.of(cursor.height())) {
+        found.accept(cursor.height() + 1);
+      }
+    } catch (ClientException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    phase1 = Optional.of(operated);
+  }
+}

@@ -1,0 +1,306 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
+import io.hotshot4j.support.internal.ethereum.EthereumTransaction.Type;
+import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends an account's transactions to L1, one at a time. Each has the nonce after the last mined
+ * one, so it replaces whatever is stuck there.
+ *
+ * <p>Ethereum clients agree neither on error messages nor on error codes, so no decision depends on
+ * them. After an error, the account's nonce and the provider's pool show what happened. Not
+ * thread-safe.
+ */
+public final class Account {
+  private static final Logger LOG = LoggerFactory.getLogger(Account.class);
+
+  /** More gas than the estimate, for what changes until the transaction is mined. */
+  private static final double MARGIN = 1.2;
+
+  private static final int MOST_RAISES = 8;
+
+  /** Thrown if a transaction would exceed the daily gas limit. Nothing was sent. */
+  static final class OverBudgetException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    OverBudgetException(long limit) {
+      super("the daily limit of " + limit + " gas is reached (--gas-per-day, or gasPerDay)");
+    }
+  }
+
+  /** Waits between polls. */
+  @FunctionalInterface
+  public interface Sleeper {
+    /** Waits for this long. */
+    void sleep(long millis) throws InterruptedException;
+  }
+
+  private record Fees(BigInteger tip, BigInteger cap) {
+    /** By an eighth and a bit: clients want a tenth more of both. */
+    Fees raised() {
+      return new Fees(raised(tip), raised(cap));
+    }
+
+    private static BigInteger raised(BigInteger fee) {
+      return fee.multiply(BigInteger.valueOf(9)).shiftRight(3).add(BigInteger.ONE);
+    }
+
+    Fees atMost(BigInteger price) {
+      return new Fees(tip.min(price), cap.min(price));
+    }
+  }
+
+  private final EthereumKey key;
+  private final Duration patience;
+  private final BigInteger maxGasPrice;
+  private final GasBudget budget;
+  private final LongSupplier nanoClock;
+  private final Sleeper sleeper;
+
+  /**
+   * Creates an account.
+   *
+   * @param patience how long a transaction may wait before its fee is raised
+   * @param maxGasPrice the maximum gas price in wei, whatever a provider says
+   */
+  public Account(EthereumKey key, Duration patience, long maxGasPrice, long gasPerDay) {
+    this(key, patience, maxGasPrice, gasPerDay, System::nanoTime, Thread::sleep);
+  }
+
+  /** Creates an account with another clock, for tests. */
+  public Account(
+      EthereumKey key,
+      Duration patience,
+      long maxGasPrice,
+      long gasPerDay,
+      LongSupplier nanoClock,
+      Sleeper sleeper) {
+    this.key = key;
+    this.patience = patience;
+    this.maxGasPrice = BigInteger.valueOf(maxGasPrice);
+    this.budget = new GasBudget(gasPerDay, nanoClock);
+    this.nanoClock = nanoClock;
+    this.sleeper = sleeper;
+  }
+
+  /** Returns the account's address. */
+  public EthereumAddress address() {
+    return key.address();
+  }
+
+  /** Returns the gas of the last 24 hours. Any thread may call this. */
+  long gasUsedToday() {
+    return budget.used();
+  }
+
+  /**
+   * Returns the gas limit for a call; throws {@link RpcErrorException} if the contract refuses it.
+   * It names the latest block: in a pending one, a stuck transaction makes its replacement revert.
+   */
+  long estimate(JsonRpc provider, Optional<EthereumAddress> to, Bytes data) throws IOException {
+    Map<String, String> call = new HashMap<>();
+    call.put("from", key.address().toString());
+    call.put("data", "0x" + data.toHex());
+    to.ifPresent(address -> call.put("to", address.toString()));
+    return (long)
+        (provider.call("eth_estimateGas", call, "latest").quantity().doubleValue() * MARGIN);
+  }
+
+  /**
+   * Sends a transaction and waits until it is mined, with higher fees if it takes too long.
+   *
+   * @return its receipt
+   * @throws IOException if it cannot be sent or no receipt comes; it may be mined nevertheless
+   */
+  Json send(JsonRpc provider, Optional<EthereumAddress> to, Bytes data, long gas)
+      throws IOException, InterruptedException {
+    long nonce = nextNonce(provider);
+    if (!budget.allows(nonce, gas)) {
+      throw new OverBudgetException(budget.limit());
+    }
+    long chainId = provider.call("eth_chainId").quantity().longValue();
+    Fees fees = marketFees(provider);
+    requireBalance(provider, fees.cap().multiply(BigInteger.valueOf(gas)));
+    Attempt attempt = new Attempt(provider, nonce, gas);
+    for (int raise = 0; raise <= MOST_RAISES; raise++) {
+      attempt.offer(
+          new EthereumTransaction(
+                  Type.DYNAMIC_FEE,
+                  chainId,
+                  nonce,
+                  fees.tip(),
+                  fees.cap(),
+                  gas,
+                  to,
+                  BigInteger.ZERO,
+                  data,
+                  List.of())
+              .sign(key));
+      Optional<Json> receipt = attempt.await();
+      if (receipt.isPresent()) {
+        return receipt.get();
+      }
+      fees = fees.raised().atMost(maxGasPrice);
+    }
+    throw attempt.failure();
+  }
+
+  private long nextNonce(JsonRpc provider) throws IOException {
+    return provider
+        .call("eth_getTransactionCount", address().toString(), "latest")
+        .quantity()
+        .longValue();
+  }
+
+  private Fees marketFees(JsonRpc provider) throws IOException {
+    BigInteger baseFee =
+        provider.call("eth_getBlockByNumber", "latest", false).field("baseFeePerGas").quantity();
+    BigInteger tip = suggestedTip(provider, baseFee).max(BigInteger.ONE);
+    if (baseFee.add(tip).compareTo(maxGasPrice) > 0) {
+      throw new IOException(
+          "the L1 gas price is "
+              + baseFee.add(tip)
+              + " wei according to "
+              + provider.server()
+              + ", above the limit of "
+              + maxGasPrice
+              + " wei (--max-gas-price, or maxGasPrice)");
+    }
+    return new Fees(tip, baseFee.shiftLeft(1).add(tip)).atMost(maxGasPrice);
+  }
+
+  private static BigInteger suggestedTip(JsonRpc provider, BigInteger baseFee) throws IOException {
+    try {
+      return provider.call("eth_maxPriorityFeePerGas").quantity();
+    } catch (RpcErrorException e) {
+      return provider.call("eth_gasPrice").quantity().subtract(baseFee);
+    }
+  }
+
+  /** Some pools accept a transaction that its sender cannot pay for, and never mine it. */
+  private void requireBalance(JsonRpc provider, BigInteger cost) throws IOException {
+    BigInteger balance = provider.call("eth_getBalance", address().toString(), "latest").quantity();
+    if (balance.compareTo(cost) < 0) {
+      throw new IOException(
+          "the L1 account "
+              + address()
+              + " has "
+              + balance
+              + " wei and needs "
+              + cost
+              + " for its next transaction; fund it");
+    }
+  }
+
+  /** The transactions that differ only in their fees. L1 mines at most one of them. */
+  private final class Attempt {
+    private final JsonRpc provider;
+    private final long nonce;
+    private final long gas;
+    private final List<SignedTransaction> offered = new ArrayList<>();
+    private boolean accepted;
+    private String refusal = "";
+
+    Attempt(JsonRpc provider, long nonce, long gas) {
+      this.provider = provider;
+      this.nonce = nonce;
+      this.gas = gas;
+    }
+
+    void offer(SignedTransaction transaction) throws IOException {
+      if (accepted) {
+        LOG.info("the L1 transaction with nonce {} is still pending, sending it again", nonce);
+      }
+      offered.add(transaction);
+      try {
+        provider.call("eth_sendRawTransaction", "0x" + transaction.encoded().toHex());
+      } catch (RpcErrorException e) {
+        if (lookUp("eth_getTransactionByHash", transaction).isEmpty()) {
+          refusal = refusal.isEmpty() ? Json.excerpt(e.reason()) : refusal;
+          return;
+        }
+      } catch (RpcException e) {
+        if (!e.isUnreachable()) {
+          budget.sent(nonce, gas); // Only the response may have been lost.
+        }
+        throw e;
+      }
+      accepted = true;
+      budget.sent(nonce, gas);
+    }
+
+    /**
+     * Returns the receipt, or empty if the nonce is still unused. Does not wait if the provider has
+     * accepted nothing, as when its pool holds an earlier transaction with a higher fee.
+     */
+    Optional<Json> await() throws IOException, InterruptedException {
+      long begin = nanoClock.getAsLong();
+      for (long pause = 50; ; pause = Math.min(1_000, 2 * pause)) {
+        boolean used = nextNonce(provider) > nonce;
+        Optional<Json> receipt = used ? receipt() : Optional.empty();
+        if (receipt.isPresent()) {
+          return receipt;
+        }
+        if (!accepted || nanoClock.getAsLong() - begin >= patience.toNanos()) {
+          if (used) {
+            throw new IOException(
+                provider.server()
+                    + " has no receipt for nonce "
+                    + nonce
+                    + ": it is still indexing, or another transaction of the account was mined");
+          }
+          return Optional.empty();
+        }
+        sleeper.sleep(pause);
+      }
+    }
+
+    private Optional<Json> receipt() throws IOException {
+      for (SignedTransaction transaction : offered) {
+        Optional<Json> receipt = lookUp("eth_getTransactionReceipt", transaction);
+        if (receipt.isPresent() && receipt.get().field("blockNumber").isText()) {
+          BigInteger used = receipt.get().field("gasUsed").quantity();
+          budget.mined(nonce, used.min(BigInteger.valueOf(gas)).longValue());
+          return receipt;
+        }
+      }
+      return Optional.empty();
+    }
+
+    /** While geth builds its index, it returns an error for a hash that it does not know. */
+    private Optional<Json> lookUp(String method, SignedTransaction transaction) throws IOException {
+      try {
+        return Optional.of(provider.call(method, transaction.hash().toString()))
+            .filter(Json::isObject);
+      } catch (RpcErrorException e) {
+        return Optional.empty();
+      }
+    }
+
+    IOException failure() {
+      return new IOException(
+          accepted
+              ? "the L1 transaction with nonce " + nonce + " is still pending"
+              : provider.server() + " rejected the transaction: " + refusal);
+    }
+  }
+}

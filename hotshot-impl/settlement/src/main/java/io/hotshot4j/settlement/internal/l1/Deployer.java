@@ -1,0 +1,65 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Deploys contracts and sends single transactions, and waits until they are mined. */
+public class Deployer {
+  private final JsonRpc provider;
+  private final Account account;
+
+  /** Creates a deployer that pays with this key. */
+  public Deployer(JsonRpc provider, EthereumKey key) {
+    this.provider = provider;
+    this.account =
+        new Account(key, WriterSettings.PATIENCE, WriterSettings.MAX_GAS_PRICE, Long.MAX_VALUE);
+  }
+
+  /** Returns the creation code of {@code LightClient(genesis, epoch, committee)}. */
+  public static Bytes lightClientCode() throws IOException {
+    String file = "LightClient.json";
+    try (InputStream in = Deployer.class.getResourceAsStream(file)) {
+      byte[] json = Objects.requireNonNull(in, file + " is missing from the jar").readAllBytes();
+      return Json.parse(file, json).field("bytecode").bytes();
+    }
+  }
+
+  /** Deploys a light client that starts in an epoch, with the committee that has this hash. */
+  public EthereumAddress lightClient(Membership first, Hash committee)
+      throws IOException, InterruptedException {
+    return create(
+        lightClientCode(),
+        new AbiWriter().word(first.genesis().hash()).number(first.epoch().value()).word(committee));
+  }
+
+  /** Deploys a contract and returns its address. */
+  protected EthereumAddress create(Bytes code, AbiWriter arguments)
+      throws IOException, InterruptedException {
+    Bytes data =
+        new CanonicalWriter(code.length() + 128).raw(code).raw(arguments.toBytes()).toBytes();
+    return new EthereumAddress(
+        transact(Optional.empty(), data).field("contractAddress").bytes(EthereumAddress.LENGTH));
+  }
+
+  /** Sends a transaction and returns its receipt, if it succeeds. */
+  public Json transact(Optional<EthereumAddress> to, Bytes data)
+      throws IOException, InterruptedException {
+    Json receipt = account.send(provider, to, data, account.estimate(provider, to, data));
+    if (receipt.field("status").counter() != 1) {
+      throw new IOException(
+          "L1 transaction " + receipt.field("transactionHash").hash() + " reverted");
+    }
+    return receipt;
+  }
+}

@@ -1,0 +1,222 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.settlement.internal.signing.Certificates;
+import io.hotshot4j.settlement.internal.signing.StateCertificate;
+import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Asks the HTTP API of sequencers for signatures of finalized states. No node is trusted: a
+ * committee is checked against the hash in the contract, and signatures against that committee. Not
+ * thread-safe.
+ */
+public final class HttpCertificates implements Certificates, AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /** Enough for the addresses and signatures of 4,096 members. */
+  private static final int MAX_ANSWER = 2 << 20;
+
+  private static final String EPOCH = "/v0/state-signature/epoch/";
+
+  private final Genesis genesis;
+
+  /** A node that fails moves to the end, so that former members do not delay each request. */
+  private final List<URI> nodes;
+
+  private final Http http = new Http("hotshot-settlement-http", MAX_ANSWER);
+  private Optional<EthereumCommittee> known = Optional.empty();
+
+  /** Reads a node's response, and returns the result if it is complete now. */
+  private interface Reading<T> {
+    Optional<T> read(Json response) throws IOException, DecodeException;
+  }
+
+  /**
+   * Creates an instance for a network.
+   *
+   * @param members API URLs of nodes, which must include a quorum of the current members
+   */
+  public HttpCertificates(Genesis genesis, List<URI> members) {
+    this.genesis = genesis;
+    this.nodes = new ArrayList<>(members);
+  }
+
+  /**
+   * Returns the hash of the committee with which a light client may start in a verified epoch.
+   *
+   * @throws IllegalArgumentException if too few of its members have Ethereum addresses
+   */
+  public Hash committee(Membership membership) throws IOException {
+    Hash hash = Committees.hashOf(membership);
+    Committees.requireCanSign(
+        committee(new Signers(membership.epoch().value(), hash)), membership.epoch());
+    return hash;
+  }
+
+  /** Nodes of release 2 do not serve committees, and they know only the first. */
+  private EthereumCommittee committee(Signers signers) throws IOException {
+    if (known.filter(it -> it.hash().equals(signers.committee())).isEmpty()) {
+      known =
+          Optional.of(
+              signers.epoch() == Epoch.FIRST.value() ? Committees.first(genesis) : fetch(signers));
+    }
+    return known.orElseThrow();
+  }
+
+  private EthereumCommittee fetch(Signers signers) throws IOException {
+    return ask(
+        EPOCH + signers.epoch(),
+        response -> {
+          SortedMap<EthereumAddress, Long> stakes = new TreeMap<>();
+          for (Json seat : response.field("committee").items()) {
+            stakes.put(
+                EthereumAddress.parse(seat.field("address").text()), seat.field("stake").integer());
+          }
+          EthereumCommittee committee = new EthereumCommittee(stakes);
+          if (!committee.hash().equals(signers.committee())) {
+            throw new IOException("it returned a committee with another hash");
+          }
+          return Optional.of(committee);
+        },
+        () ->
+            "no node in --sequencer-url returns the committee of epoch %d; add a current member's URL"
+                .formatted(signers.epoch()));
+  }
+
+  /** Each member signs on request. */
+  @Override
+  public AbiWriter at(Signers signers, long height) throws IOException {
+    Tally tally = new Tally(signers);
+    return ask(
+        "/v0/state-signature/block/" + height,
+        response -> {
+          FinalizedState state = state(response.field("state"));
+          if (state.height() != height) {
+            throw new IOException("it returned the state of another block");
+          }
+          return tally.add(state, List.of(response.field("signature")));
+        },
+        () ->
+            ("too few of the members in --sequencer-url have signed block %d of epoch %d (%s). If"
+                    + " the members have changed, add the new ones' URLs to --sequencer-url and"
+                    + " restart this program")
+                .formatted(height, signers.epoch(), tally.progress()));
+  }
+
+  /** Every node stores the whole certificate. */
+  @Override
+  public AbiWriter atEnd(Signers signers) throws IOException {
+    Tally tally = new Tally(signers);
+    return ask(
+        EPOCH + signers.epoch(),
+        response -> {
+          Json end = response.field("end");
+          if (!end.isObject()) {
+            throw new IOException("it does not know the end yet");
+          }
+          FinalizedState state = state(end.field("state"));
+          if (state.nextEpoch() != signers.epoch() + 1) {
+            throw new IOException("it returned a state that does not end the epoch");
+          }
+          return tally.add(state, end.field("signatures").items());
+        },
+        () ->
+            ("epoch %d has ended, but the nodes in --sequencer-url lack its members' signatures on"
+                    + " the end (%s). If this lasts, start those members again")
+                .formatted(signers.epoch(), tally.progress()));
+  }
+
+  /** Asks one node after the other until there is a result. */
+  private <T> T ask(String path, Reading<T> reading, Supplier<String> failure) throws IOException {
+    List<String> problems = new ArrayList<>();
+    for (URI node : List.copyOf(nodes)) {
+      try {
+        Optional<T> result = reading.read(http.getJson(node, path, PATIENCE));
+        if (result.isPresent()) {
+          return result.get();
+        }
+      } catch (IOException | DecodeException | IllegalArgumentException e) {
+        problems.add(Http.origin(node) + ": " + Problems.text(e));
+        nodes.remove(node);
+        nodes.add(node);
+      }
+    }
+    throw new IOException(
+        failure.get() + (problems.isEmpty() ? "" : ". " + String.join("; ", problems)));
+  }
+
+  private static FinalizedState state(Json state) throws IOException {
+    return new FinalizedState(
+        state.field("epoch").integer(),
+        state.field("height").integer(),
+        state.field("leaf").hash(),
+        state.field("blocks").hash(),
+        state.field("timestamp_millis").integer(),
+        state.field("next_epoch").integer(),
+        state.field("next_committee").hash());
+  }
+
+  @Override
+  public void close() {
+    http.close();
+  }
+
+  /** Counts signatures for each state separately, because a faulty node may return a false one. */
+  private final class Tally {
+    private final long epoch;
+    private final EthereumCommittee committee;
+    private final Map<FinalizedState, StateCertificate> certificates = new HashMap<>();
+
+    Tally(Signers signers) throws IOException {
+      this.epoch = signers.epoch();
+      this.committee = committee(signers);
+    }
+
+    Optional<AbiWriter> add(FinalizedState state, List<Json> signatures)
+        throws IOException, DecodeException {
+      if (state.epoch() != epoch) {
+        throw new IOException("it returned a state of epoch " + state.epoch());
+      }
+      StateCertificate certificate =
+          certificates.computeIfAbsent(
+              state, one -> new StateCertificate(genesis.hash(), one, committee));
+      for (Json signature : signatures) {
+        if (!certificate.add(EthereumSignature.decode(signature.bytes()))) {
+          throw new IOException("it returned no valid signature");
+        }
+      }
+      return Optional.of(certificate)
+          .filter(StateCertificate::isComplete)
+          .map(StateCertificate::arguments);
+    }
+
+    String progress() {
+      return certificates.values().stream()
+          .max(Comparator.comparingInt(it -> it.signatures().size()))
+          .map(StateCertificate::progress)
+          .orElseGet(() -> committee.progress(List.of()));
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Reads a {@code LightClient} contract. Blocks are named by a tag or a hex number. */
+public final class LightClientContract {
+  /** The type of a finalized state in a function's signature. */
+  public static final String STATE = "(uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32)";
+
+  /** The parameters of the functions that take a state with its certificate. */
+  public static final String ARGUMENTS = "(" + STATE + ",bytes,bytes)";
+
+  private static final long HISTORY = 8192;
+
+  private final Contract contract;
+
+  /**
+   * The newest state that the contract has accepted. Before the first, all but the epoch is zero.
+   *
+   * @param epoch the epoch whose committee signs the next state
+   * @param blocks the state's {@code blocks}
+   */
+  public record Newest(long epoch, long height, long timestampMillis, Hash blocks) {}
+
+  /** Creates a reader for the contract at an address. */
+  public LightClientContract(JsonRpc provider, EthereumAddress address) {
+    this(new Contract(provider, address));
+  }
+
+  LightClientContract(Contract contract) {
+    this.contract = contract;
+  }
+
+  /** Returns the light client that a contract names with its function {@code lightClient()}. */
+  public static LightClientContract usedBy(JsonRpc provider, EthereumAddress user)
+      throws IOException {
+    Bytes word = new Contract(provider, user).read("lightClient()", 1);
+    return new LightClientContract(provider, Contract.addressAt(word, 0));
+  }
+
+  /** Returns the contract's address. */
+  public EthereumAddress address() {
+    return contract.address();
+  }
+
+  /** Throws unless this is a light client of the network with this genesis hash. */
+  public void requireGenesis(Hash genesis) throws IOException {
+    Hash found = hashAt(contract.read("genesis()", 1), 0);
+    if (!found.equals(genesis)) {
+      throw new IOException(
+          ("the light client %s belongs to the network with genesis %s, not %s; use the contracts"
+                  + " that were deployed for this network")
+              .formatted(address(), found, genesis));
+    }
+  }
+
+  /** Returns the newest state in an L1 block, or empty if the contract does not exist there yet. */
+  public Optional<Newest> newest(String block) throws IOException {
+    Optional<Bytes> words = contract.readAt(block, "newest()", new AbiWriter(), 4);
+    return words.isEmpty() ? Optional.empty() : Optional.of(newest(words.get()));
+  }
+
+  Newest newest() throws IOException {
+    return newest(contract.read("newest()", 4));
+  }
+
+  private static Newest newest(Bytes words) throws IOException {
+    return new Newest(
+        Contract.number(words, 0),
+        Contract.number(words, 1),
+        Contract.number(words, 2),
+        hashAt(words, 3));
+  }
+
+  /** Returns the hash of the committee that signs the next state, as of an L1 block. */
+  public Hash committee(String block) throws IOException {
+    return hashAt(contract.read(block, "committee()", new AbiWriter(), 1), 0);
+  }
+
+  /**
+   * Returns the history slot of the newest state in an L1 block. The contract has no function for
+   * it, and hosted providers limit searches for events, so this reads the count of states from the
+   * first 8 bytes of the contract's storage.
+   */
+  public long newestSlot(String block) throws IOException {
+    long count =
+        contract
+            .provider()
+            .call("eth_getStorageAt", address().toString(), "0x0", block)
+            .quantity()
+            .shiftRight(3 * Long.SIZE)
+            .longValue();
+    return Math.floorMod(count - 1, HISTORY);
+  }
+
+  /** Returns whether the newest state is older than so many seconds by L1's clock. */
+  public boolean isOlderThan(long seconds) throws IOException {
+    AbiWriter age = new AbiWriter().number(seconds);
+    return Contract.number(contract.read("lagOverEscapeHatchThreshold(uint256)", age, 1), 0) != 0;
+  }
+
+  /** Returns the call that gives the contract a state with its certificate. */
+  public Batches.Batch update(AbiWriter certificate, boolean moreWaits) {
+    return new Batches.Batch(
+        certificate.call("update" + ARGUMENTS), moreWaits, Optional.of(address()));
+  }
+
+  private static Hash hashAt(Bytes words, int index) {
+    return Hash.of(words.slice(index * Hash.LENGTH, Hash.LENGTH).toByteArray());
+  }
+}

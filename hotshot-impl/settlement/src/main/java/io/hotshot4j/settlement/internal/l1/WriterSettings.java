@@ -1,0 +1,72 @@
+package io.hotshot4j.settlement.internal.l1;
+
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The configuration of a {@link BatchWriter}.
+ *
+ * @param providers JSON-RPC URLs of one or more L1 providers
+ * @param contract the address of the rollup contract, or of a light client that is used without one
+ * @param interval the delay between checks when there is nothing to write
+ * @param patience the provider timeout, and how long to wait before raising a transaction's fee
+ * @param gasPerDay the maximum gas to spend in 24 hours
+ * @param maxGasPrice the maximum gas price, in wei
+ * @param maxStateAge the age at which the light client gets a new state; zero for never
+ */
+public record WriterSettings(
+    List<URI> providers,
+    EthereumAddress contract,
+    Duration interval,
+    Duration patience,
+    long gasPerDay,
+    long maxGasPrice,
+    Duration maxStateAge) {
+  /** The default of {@link #patience}. */
+  public static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** The default of {@link #maxGasPrice}: 500 gwei. */
+  public static final long MAX_GAS_PRICE = 500_000_000_000L;
+
+  /** Copies the list. */
+  public WriterSettings {
+    providers = List.copyOf(providers);
+  }
+
+  /** Creates settings with the default maximum age of the light client's state. */
+  public WriterSettings(
+      List<URI> providers,
+      EthereumAddress contract,
+      Duration interval,
+      Duration patience,
+      long gasPerDay,
+      long maxGasPrice) {
+    this(
+        providers,
+        contract,
+        interval,
+        patience,
+        gasPerDay,
+        maxGasPrice,
+        defaultMaxStateAge(interval));
+  }
+
+  /** Returns the default maximum age of the light client's state for a batch interval. */
+  public static Duration defaultMaxStateAge(Duration interval) {
+    return interval.multipliedBy(5);
+  }
+
+  /** Returns an account with these limits. */
+  public Account account(EthereumKey key) {
+    return new Account(key, patience, maxGasPrice, gasPerDay);
+  }
+
+  /** Omits the providers, whose URLs may hold API keys. */
+  @Override
+  public String toString() {
+    return "WriterSettings[contract=" + contract + ", " + providers.size() + " providers]";
+  }
+}

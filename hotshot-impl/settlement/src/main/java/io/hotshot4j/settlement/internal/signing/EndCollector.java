@@ -1,0 +1,329 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.settlement.internal.signing.Message.Fetch;
+import io.hotshot4j.settlement.internal.signing.Message.Poll;
+import io.hotshot4j.settlement.internal.signing.Message.Receipt;
+import io.hotshot4j.settlement.internal.signing.Message.Signatures;
+import io.hotshot4j.settlement.types.EndSignatures;
+import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
+import io.hotshot4j.transport.PeerId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One node's part in the exchange of end signatures that doc/spec/finalized-state.md describes. It
+ * signs the ends of its own epochs, fetches the certificates that it lacks, and counts the current
+ * members that have stored them. It has no thread and no clock: one thread calls {@link #tick}
+ * regularly, and any thread may call the other methods.
+ */
+final class EndCollector {
+  private static final Logger LOG = LoggerFactory.getLogger(EndCollector.class);
+
+  /** Requests are repeated after 1, 2, 4 and at most this many ticks. */
+  static final int MAX_DELAY = 32;
+
+  private static final int ENDS_PER_ROUND = 8;
+
+  /** The limit on answers to all non-members together. The engine's does not see these frames. */
+  private static final int NON_MEMBER_BYTES_PER_TICK = 32 << 10;
+
+  /** What this node has for the end of an epoch. */
+  record End(FinalizedState state, List<EthereumSignature> verified, boolean isComplete) {
+    EndSignatures encoded() {
+      return new EndSignatures(
+          state, verified.stream().map(EthereumSignature::encoded).toList(), isComplete);
+    }
+  }
+
+  /** An end whose certificate is incomplete or not durable yet. */
+  private record Open(StateCertificate certificate, Optional<EthereumSignature> own) {}
+
+  /** What keeps a leaver, as of the time when this epoch was the latest. */
+  private record Status(Epoch epoch, Optional<String> obstacle) {}
+
+  private final Hash genesis;
+  private final EpochHistory epochs;
+  private final OwnChain chain;
+  private final EthereumKey key;
+  private final SignatureFile file;
+  private final Inbox inbox;
+  private final Peers peers;
+  private final Random random;
+  private final Map<Epoch, End> published = new ConcurrentHashMap<>();
+  private volatile Status status = new Status(Epoch.FIRST, Optional.empty());
+
+  /** The ends that need a certificate, or may need one, and have none on disk. */
+  private final NavigableSet<Epoch> lacking = new TreeSet<>();
+
+  /** Those of them whose state is known. */
+  private final NavigableMap<Epoch, Open> open = new TreeMap<>();
+
+  private final NavigableSet<Epoch> stored = new TreeSet<>();
+  private Epoch current = Epoch.FIRST;
+  private Optional<Receipts> receipts = Optional.empty();
+  private int delay;
+  private int ticksLeft;
+
+  /** The bytes that non-members may still get. A long answer overdraws it for several ticks. */
+  private int allowance;
+
+  /** The members of the current and the previous epoch, whose answers are not limited. */
+  private Set<PeerId> served = Set.of();
+
+  EndCollector(
+      OwnChain chain,
+      EthereumKey key,
+      SignatureFile file,
+      Inbox inbox,
+      Peers peers,
+      Random random) {
+    this.genesis = chain.genesis();
+    this.epochs = chain.epochs();
+    this.chain = chain;
+    this.key = key;
+    this.file = file;
+    this.inbox = inbox;
+    this.peers = peers;
+    this.random = random;
+    inbox.admit(membership(Epoch.FIRST).committee());
+  }
+
+  /** Returns what this node has for the end of an epoch. */
+  Optional<End> signatures(Epoch epoch) {
+    return Optional.ofNullable(published.get(epoch));
+  }
+
+  /** Returns why contracts may still need this node's key or its copies, or empty if not. */
+  Optional<String> obstacle() {
+    Status last = status;
+    return last.epoch().equals(epochs.latest().epoch())
+        ? last.obstacle()
+        : Optional.of("the signatures for contracts on the last epoch's end are being collected");
+  }
+
+  void tick(List<Inbox.Received> messages) {
+    followEpochs();
+    List.copyOf(lacking).stream().filter(end -> !open.containsKey(end)).forEach(this::begin);
+    allowance = Math.min(0, allowance) + NON_MEMBER_BYTES_PER_TICK;
+    messages.forEach(this::handle);
+    if (file.save()) {
+      List.copyOf(open.keySet()).forEach(this::finish);
+    }
+    receipts.ifPresent(
+        all -> storedFrom().flatMap(from -> all.sign(key, from)).ifPresent(peers::broadcast));
+    status = new Status(current, missingSignatures().or(this::missingReceipts));
+    if (--ticksLeft <= 0) {
+      ask();
+      delay = Math.min(MAX_DELAY, Math.max(1, 2 * delay));
+      ticksLeft = delay;
+    }
+  }
+
+  private void followEpochs() {
+    while (current.compareTo(epochs.latest().epoch()) < 0) {
+      lacking.add(current);
+      served =
+          Stream.of(current, current.next())
+              .flatMap(epoch -> membership(epoch).committee().members().stream())
+              .map(member -> member.key().toPeerId())
+              .collect(Collectors.toSet());
+      current = current.next();
+      inbox.admit(membership(current).committee());
+      receipts = Optional.empty();
+      hurry();
+    }
+    if (receipts.isEmpty() && !current.equals(Epoch.FIRST)) {
+      Epoch end = new Epoch(current.value() - 1);
+      receipts = chain.committees().apply(current).map(next -> new Receipts(genesis, end, next));
+    }
+  }
+
+  private void hurry() {
+    delay = 0;
+    ticksLeft = 0;
+  }
+
+  /** Starts on an end with the stored signatures and this node's own, if its state is known. */
+  private void begin(Epoch end) {
+    Optional<EthereumCommittee> signers = chain.committees().apply(end);
+    if (signers.isPresent() && !signers.get().canSign()) {
+      lacking.remove(end);
+      return;
+    }
+    Optional<FinalizedState> known = chain.stateAt(membership(end.next()).root());
+    if (signers.isEmpty() || known.isEmpty()) {
+      return;
+    }
+    FinalizedState state = known.get();
+    StateCertificate certificate = new StateCertificate(genesis, state, signers.get());
+    file.take(end).forEach(certificate::add);
+    Optional<EthereumSignature> own =
+        certificate.isComplete() || signers.get().stakeOf(key.address()) == 0
+            ? Optional.empty()
+            : Optional.of(key.sign(state.signingHash(genesis)));
+    open.put(end, new Open(certificate, own));
+    add(end, certificate, own.stream().toList());
+    hurry();
+  }
+
+  /** Stops at the first invalid signature, which an honest node never sends. */
+  private void add(Epoch end, StateCertificate certificate, List<EthereumSignature> signatures) {
+    Set<EthereumSignature> known = new HashSet<>(certificate.signatures());
+    for (EthereumSignature signature : signatures) {
+      if (certificate.isComplete()) {
+        break;
+      }
+      if (known.add(signature)) {
+        int before = certificate.signatures().size();
+        if (!certificate.add(signature)) {
+          break;
+        }
+        // A faulty member can make any number of valid signatures, so store only its first.
+        if (certificate.signatures().size() > before) {
+          file.add(end, signature);
+        }
+      }
+    }
+    published.put(
+        end, new End(certificate.state(), certificate.signatures(), certificate.isComplete()));
+  }
+
+  private void finish(Epoch end) {
+    if (Objects.requireNonNull(open.get(end)).certificate().isComplete()) {
+      open.remove(end);
+      lacking.remove(end);
+      stored.add(end);
+      hurry();
+      if (end.next().equals(current)) {
+        LOG.info("the signatures for contracts on the end of epoch {} are stored", end);
+      }
+    }
+  }
+
+  private void handle(Inbox.Received received) {
+    Message message = received.message();
+    Epoch end = message.epoch();
+    Optional<Receipts> forEnd = receipts.filter(all -> all.end().equals(end));
+    if (message instanceof Fetch) {
+      signatures(end).ifPresent(it -> answer(received.from(), new Signatures(end, it.verified())));
+    } else if (message instanceof Poll) {
+      forEnd.flatMap(Receipts::own).ifPresent(own -> answer(received.from(), own));
+    } else if (received.isMember() && message instanceof Receipt receipt) {
+      forEnd.ifPresent(all -> all.add(receipt));
+    } else if (received.isMember() && message instanceof Signatures some) {
+      Optional.ofNullable(open.get(end))
+          .ifPresent(it -> add(end, it.certificate(), some.signatures()));
+    }
+  }
+
+  private void answer(PeerId to, Message message) {
+    if (served.contains(to)) {
+      peers.send(to, message);
+    } else if (allowance > 0) {
+      allowance -= message.encoded().length();
+      peers.send(to, message);
+    }
+  }
+
+  /**
+   * Half of a round is for the latest ends, which leavers wait for. The other ends and the peers
+   * are chosen at random, so that neither an end nor a peer that never answers blocks others.
+   */
+  private void ask() {
+    List<Map.Entry<Epoch, Open>> ends = new ArrayList<>(open.descendingMap().entrySet());
+    Collections.shuffle(
+        ends.subList(Math.min(ends.size(), ENDS_PER_ROUND / 2), ends.size()), random);
+    for (Map.Entry<Epoch, Open> entry : ends.subList(0, Math.min(ends.size(), ENDS_PER_ROUND))) {
+      Epoch end = entry.getKey();
+      entry.getValue().own().ifPresent(own -> peers.broadcast(new Signatures(end, List.of(own))));
+      // Leavers may be the only ones that have it, and they stay until the current members do.
+      Stream.of(current, current, end, new Epoch(Math.max(1, current.value() - 1)))
+          .map(this::anyMember)
+          .distinct()
+          .forEach(peer -> peers.send(peer, new Fetch(end)));
+    }
+    if (missingReceipts().isPresent()) {
+      receipts.ifPresent(all -> peers.broadcast(new Poll(all.end())));
+    }
+  }
+
+  private PeerId anyMember(Epoch epoch) {
+    List<Member> members = membership(epoch).committee().members();
+    return members.get(random.nextInt(members.size())).key().toPeerId();
+  }
+
+  /**
+   * Returns the first stored end above the last one that is lacking. A certificate that was lost
+   * for good thus does not keep the leavers of all later epochs.
+   */
+  private Optional<Epoch> storedFrom() {
+    return (lacking.isEmpty() ? stored : stored.tailSet(lacking.last())).stream().findFirst();
+  }
+
+  /** The last end counts on every node, and an earlier one where this node may have to sign it. */
+  private Optional<String> missingSignatures() {
+    for (Epoch end : lacking) {
+      boolean maySign =
+          chain.committees().apply(end).map(it -> it.stakeOf(key.address()) > 0).orElse(true);
+      if (maySign || end.next().equals(current)) {
+        return Optional.of(
+            "contracts need the signatures on the end of epoch %s, but %s"
+                .formatted(end, whyLacking(end)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private String whyLacking(Epoch end) {
+    Open entry = open.get(end);
+    if (entry == null) {
+      return "this node does not know the members' addresses yet";
+    }
+    return entry.certificate().isComplete()
+        ? "this node cannot store them"
+        : "too few of its members have signed (" + entry.certificate().progress() + ")";
+  }
+
+  private Optional<String> missingReceipts() {
+    return storedFrom()
+        .flatMap(
+            from ->
+                receipts
+                    .map(all -> all.missing(from))
+                    .orElse(Optional.of("their addresses are not known yet")))
+        .map(
+            missing ->
+                "too few of the current members have stored the signatures that contracts need"
+                    + " ("
+                    + missing
+                    + ")");
+  }
+
+  private Membership membership(Epoch epoch) {
+    return epochs.membership(epoch).orElseThrow();
+  }
+}

@@ -1,0 +1,58 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.transport.PeerId;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The messages that have arrived since the last tick. Each current or former member has a budget of
+ * its own, and all other peers share one. Thread-safe.
+ */
+final class Inbox {
+  private static final int BUDGET_BYTES = 64 << 10;
+
+  /** A short frame still costs a signature check or an answer. */
+  private static final int MIN_COST = 4 << 10;
+
+  record Received(PeerId from, boolean isMember, Message message) {}
+
+  private final Set<PeerId> members = new HashSet<>();
+  private final Map<Optional<PeerId>, Integer> used = new HashMap<>();
+  private final List<Received> received = new ArrayList<>();
+
+  /** Gives the members of a committee their own budgets. */
+  synchronized void admit(Committee committee) {
+    committee.members().forEach(member -> members.add(member.key().toPeerId()));
+  }
+
+  /** Queues a frame, unless it is malformed or over budget. Senders repeat what is needed. */
+  synchronized void offer(PeerId from, ByteBuffer frame) {
+    Optional<PeerId> account = Optional.of(from).filter(members::contains);
+    if (frame.remaining() > Message.MAX_BYTES || used.getOrDefault(account, 0) >= BUDGET_BYTES) {
+      return;
+    }
+    used.merge(account, Math.max(MIN_COST, frame.remaining()), Integer::sum);
+    try {
+      received.add(new Received(from, account.isPresent(), Message.decode(Bytes.wrap(frame))));
+    } catch (DecodeException e) {
+      // It may be a message of a later release.
+    }
+  }
+
+  /** Removes all messages and renews the budgets. */
+  synchronized List<Received> drain() {
+    List<Received> all = List.copyOf(received);
+    received.clear();
+    used.clear();
+    return all;
+  }
+}

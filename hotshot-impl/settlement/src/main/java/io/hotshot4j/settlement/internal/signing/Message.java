@@ -1,0 +1,119 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
+import io.hotshot4j.support.internal.ethereum.Keccak;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A message between nodes about signatures for contracts. Its frame is {@code 0xE5 | kind u8 |
+ * epoch i64 | body}; the engine's frames start with a version number instead.
+ */
+sealed interface Message {
+  int MARK = 0xE5;
+  int MAX_BYTES = 14 + Committee.MAX_MEMBERS * EthereumSignature.LENGTH;
+
+  /** Returns the epoch whose end, or other block, the message is about. */
+  Epoch epoch();
+
+  /** Signatures on the state at the end. */
+  record Signatures(Epoch epoch, List<EthereumSignature> signatures) implements Message {}
+
+  /** Requests the signatures that the receiver has. */
+  record Fetch(Epoch epoch) implements Message {}
+
+  /** A member of the next epoch has stored the certificates from {@code from} to this end. */
+  record Receipt(Epoch epoch, Epoch from, EthereumSignature signature) implements Message {
+    /** Returns the hash that the member signs. */
+    static Hash signingHash(Hash genesis, Epoch epoch, Epoch from) {
+      return Keccak.hash(
+          CanonicalWriter.tagged("hotshot4j/end-signatures-stored", 48)
+              .hash(genesis)
+              .i64(epoch.value())
+              .i64(from.value())
+              .toBytes());
+    }
+  }
+
+  /** Requests the receiver's receipt. */
+  record Poll(Epoch epoch) implements Message {}
+
+  /** Requests the receiver's signature on the state at a height of the epoch. */
+  record Sign(Epoch epoch, long height) implements Message {}
+
+  /** The answer to {@link Sign}. */
+  record Signed(Epoch epoch, long height, EthereumSignature signature) implements Message {}
+
+  /** Returns whether a frame is one of these messages and not one for the engine. */
+  static boolean isMarked(ByteBuffer frame) {
+    return frame.hasRemaining() && Byte.toUnsignedInt(frame.get(frame.position())) == MARK;
+  }
+
+  default Bytes encoded() {
+    CanonicalWriter writer = new CanonicalWriter(128).u8(MARK);
+    if (this instanceof Signatures message) {
+      writer.u8(1).i64(epoch().value()).i32(message.signatures().size());
+      message.signatures().forEach(signature -> writer.raw(signature.encoded()));
+    } else if (this instanceof Receipt receipt) {
+      writer.u8(3).i64(epoch().value()).i64(receipt.from().value());
+      writer.raw(receipt.signature().encoded());
+    } else if (this instanceof Sign request) {
+      writer.u8(5).i64(epoch().value()).i64(request.height());
+    } else if (this instanceof Signed answer) {
+      writer.u8(6).i64(epoch().value()).i64(answer.height()).raw(answer.signature().encoded());
+    } else {
+      writer.u8(this instanceof Fetch ? 2 : 4).i64(epoch().value());
+    }
+    return writer.toBytes();
+  }
+
+  static Message decode(Bytes frame) throws DecodeException {
+    CanonicalReader reader = new CanonicalReader(frame);
+    if (reader.u8() != MARK) {
+      throw new DecodeException("the frame is not about signatures for contracts");
+    }
+    int kind = reader.u8();
+    Epoch epoch = readEpoch(reader);
+    Message message =
+        switch (kind) {
+          case 1 -> new Signatures(epoch, readSignatures(reader));
+          case 2 -> new Fetch(epoch);
+          case 3 -> new Receipt(epoch, readEpoch(reader), readSignature(reader));
+          case 4 -> new Poll(epoch);
+          case 5 -> new Sign(epoch, reader.counter("height"));
+          case 6 -> new Signed(epoch, reader.counter("height"), readSignature(reader));
+          default -> throw new DecodeException("the kind must be 1 to 6, not " + kind);
+        };
+    reader.end();
+    return message;
+  }
+
+  static Epoch readEpoch(CanonicalReader reader) throws DecodeException {
+    try {
+      return new Epoch(reader.i64());
+    } catch (IllegalArgumentException e) {
+      throw new DecodeException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  static EthereumSignature readSignature(CanonicalReader reader) throws DecodeException {
+    return EthereumSignature.decode(reader.raw(EthereumSignature.LENGTH));
+  }
+
+  private static List<EthereumSignature> readSignatures(CanonicalReader reader)
+      throws DecodeException {
+    List<EthereumSignature> signatures = new ArrayList<>();
+    for (int left = reader.count(Committee.MAX_MEMBERS, "number of signatures"); left > 0; left--) {
+      signatures.add(readSignature(reader));
+    }
+    return signatures;
+  }
+}

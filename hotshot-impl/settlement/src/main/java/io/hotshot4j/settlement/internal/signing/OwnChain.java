@@ -1,0 +1,36 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+
+/**
+ * The chain as this node knows it. Each function returns empty for what is not known yet.
+ *
+ * @param blocks gives the block at a height, if it is final and durable on this node
+ * @param committees gives an epoch's committee as contracts know it
+ * @param roots gives {@link FinalizedState#blocks} for a final block
+ */
+public record OwnChain(
+    EpochHistory epochs,
+    LongFunction<Optional<Block>> blocks,
+    Function<Epoch, Optional<EthereumCommittee>> committees,
+    Function<Block, Optional<Hash>> roots) {
+  /** Returns the hash of the genesis. */
+  public Hash genesis() {
+    return epochs.latest().genesis().hash();
+  }
+
+  Optional<FinalizedState> stateAt(Block block) {
+    return committees
+        .apply(FinalizedState.epochAfter(block))
+        .flatMap(
+            next -> roots.apply(block).map(root -> FinalizedState.at(block, root, next.hash())));
+  }
+}

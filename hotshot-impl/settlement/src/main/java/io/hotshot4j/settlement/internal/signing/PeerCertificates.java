@@ -1,0 +1,160 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.settlement.internal.signing.Inbox.Received;
+import io.hotshot4j.settlement.internal.signing.Message.Sign;
+import io.hotshot4j.settlement.internal.signing.Message.Signed;
+import io.hotshot4j.settlement.types.FinalizedState;
+import io.hotshot4j.support.internal.ethereum.AbiWriter;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the members' signatures over the node's transport. The state comes from this node's own
+ * chain, so a peer contributes only a signature, which is verified. One thread asks for
+ * certificates, and another calls {@link #tick}.
+ */
+final class PeerCertificates implements Certificates {
+  /** A member that has not applied the block yet ignores the request, so it is repeated. */
+  static final int REPEAT_TICKS = 2;
+
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private final OwnChain chain;
+  private final Function<Epoch, Optional<EndCollector.End>> ends;
+  private final EthereumKey key;
+  private final Peers peers;
+  private @Nullable StateCertificate pending;
+  private int ticks;
+
+  PeerCertificates(
+      OwnChain chain,
+      Function<Epoch, Optional<EndCollector.End>> ends,
+      EthereumKey key,
+      Peers peers) {
+    this.chain = chain;
+    this.ends = ends;
+    this.key = key;
+    this.peers = peers;
+  }
+
+  @Override
+  public AbiWriter at(Signers signers, long height) throws IOException, InterruptedException {
+    return await(request(signers, height), TIMEOUT_NANOS);
+  }
+
+  /** Signs the state if this node is a member, and asks the others. */
+  StateCertificate request(Signers signers, long height) throws IOException {
+    EthereumCommittee committee = committee(signers);
+    FinalizedState state =
+        chain
+            .blocks()
+            .apply(height)
+            .flatMap(chain::stateAt)
+            .filter(it -> it.epoch() == signers.epoch())
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        "this node has no state of epoch %d at height %d"
+                            .formatted(signers.epoch(), height)));
+    StateCertificate certificate = new StateCertificate(chain.genesis(), state, committee);
+    if (committee.stakeOf(key.address()) > 0) {
+      certificate.add(key.sign(state.signingHash(chain.genesis())));
+    }
+    synchronized (this) {
+      pending = certificate;
+      ticks = 0;
+    }
+    peers.broadcast(requestFor(state));
+    return certificate;
+  }
+
+  synchronized AbiWriter await(StateCertificate certificate, long nanos)
+      throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + nanos;
+    try {
+      while (!certificate.isComplete()) {
+        long left = deadline - System.nanoTime();
+        if (left <= 0) {
+          FinalizedState state = certificate.state();
+          throw new IOException(
+              ("too few members have signed block %d of epoch %d (%s). If this lasts, check that"
+                      + " they are running with the Settlement extension")
+                  .formatted(state.height(), state.epoch(), certificate.progress()));
+        }
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      }
+      return certificate.arguments();
+    } finally {
+      pending = null;
+    }
+  }
+
+  synchronized void tick(List<Received> messages) {
+    StateCertificate certificate = pending;
+    if (certificate == null) {
+      return;
+    }
+    for (Received received : messages) {
+      if (received.isMember()
+          && received.message() instanceof Signed answer
+          && answer.height() == certificate.state().height()
+          && !certificate.isComplete()) {
+        certificate.add(answer.signature());
+      }
+    }
+    if (certificate.isComplete()) {
+      notifyAll();
+    } else if (++ticks % REPEAT_TICKS == 0) {
+      peers.broadcast(requestFor(certificate.state()));
+    }
+  }
+
+  private static Sign requestFor(FinalizedState state) {
+    return new Sign(new Epoch(state.epoch()), state.height());
+  }
+
+  @Override
+  public AbiWriter atEnd(Signers signers) throws IOException {
+    EthereumCommittee committee = committee(signers);
+    Optional<EndCollector.End> end = ends.apply(new Epoch(signers.epoch()));
+    String progress = committee.progress(List.of());
+    if (end.isPresent()) {
+      StateCertificate certificate =
+          new StateCertificate(chain.genesis(), end.get().state(), committee);
+      end.get().verified().forEach(certificate::add);
+      if (certificate.isComplete()) {
+        return certificate.arguments();
+      }
+      progress = certificate.progress();
+    }
+    throw new IOException(
+        ("epoch %d has ended, but this node lacks its members' signatures on the end (%s). If this"
+                + " lasts, start those members again")
+            .formatted(signers.epoch(), progress));
+  }
+
+  private EthereumCommittee committee(Signers signers) throws IOException {
+    Optional<EthereumCommittee> committee =
+        signers.epoch() < Epoch.FIRST.value()
+            ? Optional.empty()
+            : chain.committees().apply(new Epoch(signers.epoch()));
+    if (committee.isEmpty()) {
+      throw new IOException(
+          "this node does not know the Ethereum addresses of the members of epoch %d"
+              .formatted(signers.epoch()));
+    }
+    if (!committee.get().hash().equals(signers.committee())) {
+      throw new IOException(
+          "the light client has other members for epoch %d than this node"
+              .formatted(signers.epoch()));
+    }
+    return committee.get();
+  }
+}

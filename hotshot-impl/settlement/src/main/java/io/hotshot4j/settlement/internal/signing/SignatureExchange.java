@@ -1,0 +1,77 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.settlement.types.EndSignatures;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.support.internal.thread.Worker;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Exchanges signatures with other nodes during one run of the engine. It sends nothing until an
+ * epoch has ended or a writer asks. Thread-safe.
+ */
+public final class SignatureExchange implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SignatureExchange.class);
+  private static final Duration TICK = Duration.ofMillis(250);
+
+  private final Inbox inbox;
+  private final EndCollector ends;
+  private final StateSigner signer;
+  private final PeerCertificates certificates;
+  private final Worker worker = new Worker("hotshot-settlement-signer", this::tick, this::failed);
+  private boolean failing;
+
+  /** Starts the thread. The engine must have started the transport. */
+  public SignatureExchange(
+      OwnChain chain, EthereumKey key, SignatureFile file, SharedTransport transport) {
+    Random random = new Random();
+    inbox = transport.inbox();
+    ends = new EndCollector(chain, key, file, inbox, transport.peers(), random);
+    signer = new StateSigner(chain, key, transport.peers(), random);
+    certificates = new PeerCertificates(chain, ends::signatures, key, transport.peers());
+    worker.start();
+  }
+
+  private Duration tick() {
+    List<Inbox.Received> messages = inbox.drain();
+    ends.tick(messages);
+    certificates.tick(messages);
+    signer.tick(messages);
+    failing = false;
+    return TICK;
+  }
+
+  private Duration failed(RuntimeException defect) {
+    if (!failing) {
+      LOG.error("collecting the signatures for contracts failed", defect);
+    }
+    failing = true;
+    return TICK;
+  }
+
+  /** Returns the source of certificates for one writer. */
+  public Certificates certificates() {
+    return certificates;
+  }
+
+  /** Returns the signatures that this node has for the end of an epoch. */
+  public Optional<EndSignatures> signatures(Epoch epoch) {
+    return ends.signatures(epoch).map(EndCollector.End::encoded);
+  }
+
+  /** Returns why a former member must keep running for the sake of contracts, or empty if not. */
+  public Optional<String> obstacle() {
+    return ends.obstacle();
+  }
+
+  /** Waits for the thread, because the next run may open the same file. */
+  @Override
+  public void close() {
+    worker.close();
+  }
+}

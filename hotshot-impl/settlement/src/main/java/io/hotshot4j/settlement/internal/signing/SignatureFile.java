@@ -1,0 +1,105 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.support.internal.ethereum.EthereumSignature;
+import io.hotshot4j.support.internal.file.DurableFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The stored signatures: records of {@code epoch i64 | signature (65)}, which are only appended.
+ * They have no checksum, because every signature is verified again when it is read. Damage
+ * therefore costs only the records that it touches. Not thread-safe.
+ */
+public final class SignatureFile {
+  private static final Logger LOG = LoggerFactory.getLogger(SignatureFile.class);
+  private static final int RECORD = Long.BYTES + EthereumSignature.LENGTH;
+
+  private final Optional<Path> file;
+  private final Map<Epoch, List<EthereumSignature>> unverified = new HashMap<>();
+  private final List<Bytes> unsaved = new ArrayList<>();
+
+  /** The length of the records that are known to be durable. */
+  private long length;
+
+  private boolean failing;
+
+  /** Reads the file if it exists. A node without storage passes none, and keeps nothing. */
+  public SignatureFile(Optional<Path> file) throws IOException {
+    this.file = file;
+    if (file.isEmpty() || Files.notExists(file.get())) {
+      return;
+    }
+    Bytes all = Bytes.wrap(Files.readAllBytes(file.get()));
+    for (int at = 0; at + RECORD <= all.length(); at += RECORD) {
+      CanonicalReader record = new CanonicalReader(all.slice(at, RECORD));
+      try {
+        Epoch epoch = Message.readEpoch(record);
+        EthereumSignature signature = Message.readSignature(record);
+        unverified.computeIfAbsent(epoch, any -> new ArrayList<>()).add(signature);
+      } catch (DecodeException e) {
+        LOG.debug("skipping a damaged record of {}: {}", file.get(), e.getMessage());
+      }
+      length = at + RECORD;
+    }
+  }
+
+  /** Returns, once, what the file had for an epoch at startup. */
+  List<EthereumSignature> take(Epoch epoch) {
+    return Objects.requireNonNullElse(unverified.remove(epoch), List.of());
+  }
+
+  /** Adds a signature, which is durable after the next successful {@link #save}. */
+  void add(Epoch epoch, EthereumSignature signature) {
+    unsaved.add(new CanonicalWriter(RECORD).i64(epoch.value()).raw(signature.encoded()).toBytes());
+  }
+
+  /** Returns whether everything that was added is durable now. If not, call it again later. */
+  boolean save() {
+    try {
+      if (file.isPresent() && !unsaved.isEmpty()) {
+        append(file.get());
+      }
+      unsaved.clear();
+      failing = false;
+    } catch (IOException e) {
+      if (!failing && !Thread.currentThread().isInterrupted()) {
+        LOG.warn("cannot store the signatures for contracts in {}: {}", file.get(), e.toString());
+      }
+      failing = true;
+    }
+    return !failing;
+  }
+
+  /** Overwrites whatever a crash or a failed attempt has left behind the last whole record. */
+  private void append(Path path) throws IOException {
+    ByteBuffer records = ByteBuffer.allocate(RECORD * unsaved.size());
+    unsaved.forEach(record -> record.putInto(records));
+    records.flip();
+    try (FileChannel channel =
+        FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      while (records.hasRemaining()) {
+        channel.write(records, length + records.position());
+      }
+      channel.force(true);
+    }
+    DurableFiles.syncDirectory(path.toAbsolutePath().resolveSibling(""));
+    length += records.limit();
+  }
+}

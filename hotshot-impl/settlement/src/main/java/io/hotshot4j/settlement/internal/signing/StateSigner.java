@@ -1,0 +1,65 @@
+package io.hotshot4j.settlement.internal.signing;
+
+import io.hotshot4j.settlement.internal.signing.Inbox.Received;
+import io.hotshot4j.settlement.internal.signing.Message.Sign;
+import io.hotshot4j.settlement.internal.signing.Message.Signed;
+import io.hotshot4j.support.internal.ethereum.EthereumKey;
+import io.hotshot4j.transport.PeerId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/**
+ * Answers requests to sign the state at a height. Each height has one correct state, so signatures
+ * need no record. A request costs a read of a block and a signature, so a tick serves at most one
+ * for each peer, and a limited number in total. Not thread-safe.
+ */
+final class StateSigner {
+  static final int FOR_MEMBERS_PER_TICK = 8;
+  static final int FOR_OTHERS_PER_TICK = 2;
+
+  private final OwnChain chain;
+  private final EthereumKey key;
+  private final Peers peers;
+  private final Random random;
+
+  StateSigner(OwnChain chain, EthereumKey key, Peers peers, Random random) {
+    this.chain = chain;
+    this.key = key;
+    this.peers = peers;
+    this.random = random;
+  }
+
+  void tick(List<Received> messages) {
+    serve(messages, true, FOR_MEMBERS_PER_TICK);
+    serve(messages, false, FOR_OTHERS_PER_TICK);
+  }
+
+  /** Chooses at random, so that no peer can keep another from being served. */
+  private void serve(List<Received> messages, boolean members, int limit) {
+    Map<PeerId, Sign> latest = new HashMap<>();
+    for (Received received : messages) {
+      if (received.isMember() == members && received.message() instanceof Sign request) {
+        latest.put(received.from(), request);
+      }
+    }
+    List<Map.Entry<PeerId, Sign>> requests = new ArrayList<>(latest.entrySet());
+    Collections.shuffle(requests, random);
+    requests.stream().limit(limit).forEach(it -> answer(it.getKey(), it.getValue()));
+  }
+
+  private void answer(PeerId to, Sign request) {
+    chain
+        .committees()
+        .apply(request.epoch())
+        .filter(committee -> committee.stakeOf(key.address()) > 0)
+        .flatMap(committee -> chain.blocks().apply(request.height()))
+        .filter(block -> block.leaf().epoch().equals(request.epoch()))
+        .flatMap(chain::stateAt)
+        .map(state -> key.sign(state.signingHash(chain.genesis())))
+        .ifPresent(it -> peers.send(to, new Signed(request.epoch(), request.height(), it)));
+  }
+}

@@ -1,0 +1,70 @@
+package io.hotshot4j.support.internal.thread;
+
+import java.time.Duration;
+import java.util.function.Function;
+
+/** A thread that runs a task in rounds until it is closed, and reports every failure. */
+public final class Worker implements AutoCloseable {
+  private final Round round;
+  private final Function<RuntimeException, Duration> failed;
+  private final Thread thread;
+  private volatile boolean closed;
+
+  /** One round of work. */
+  @FunctionalInterface
+  public interface Round {
+    /** Runs the round and returns the delay before the next one. */
+    Duration run() throws InterruptedException;
+  }
+
+  /**
+   * Creates a worker with a thread of this name. {@code failed} receives any exception that a round
+   * throws and returns the delay before the next round.
+   */
+  public Worker(String name, Round round, Function<RuntimeException, Duration> failed) {
+    this.round = round;
+    this.failed = failed;
+    this.thread = new Thread(this::run, name);
+  }
+
+  /** Starts the thread. Call at most once. */
+  public void start() {
+    thread.start();
+  }
+
+  /** Returns whether the worker is closed, in which case a long round should return. */
+  public boolean isClosed() {
+    return closed;
+  }
+
+  private void run() {
+    while (!closed) {
+      try {
+        Thread.sleep(next().toMillis());
+      } catch (InterruptedException e) {
+        return;
+      }
+    }
+  }
+
+  private Duration next() throws InterruptedException {
+    try {
+      return round.run();
+    } catch (RuntimeException e) {
+      // Failures during a shutdown are expected.
+      return closed ? Duration.ZERO : failed.apply(e);
+    }
+  }
+
+  /** Stops the thread and waits for it to exit. */
+  @Override
+  public void close() {
+    closed = true;
+    thread.interrupt();
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
