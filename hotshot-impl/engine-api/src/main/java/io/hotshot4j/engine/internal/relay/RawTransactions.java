@@ -5,12 +5,14 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.ethereum.Keccak;
+import io.hotshot4j.support.internal.ethereum.RlpReader;
+import io.hotshot4j.support.internal.ethereum.RlpWriter;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.util.ArrayList;
 import java.util.List;
-import org.bouncycastle.crypto.digests.KeccakDigest;
 
 /** Signed Ethereum transactions in their binary form (EIP-2718). */
 public final class RawTransactions {
@@ -25,11 +27,7 @@ public final class RawTransactions {
 
   /** Returns the hash by which Ethereum knows a transaction. */
   public static Hash hash(Bytes raw) {
-    KeccakDigest digest = new KeccakDigest(256);
-    digest.update(raw.toByteArray(), 0, raw.length());
-    byte[] hash = new byte[Hash.LENGTH];
-    digest.doFinal(hash, 0);
-    return Hash.of(hash);
+    return Keccak.hash(raw);
   }
 
   /**
@@ -38,7 +36,7 @@ public final class RawTransactions {
    */
   public static void requireEnvelope(Bytes raw) throws DecodeException {
     int first = raw.isEmpty() ? 0 : Byte.toUnsignedInt(raw.get(0));
-    if (first == 0 || first >= Rlp.STRING && first < Rlp.LIST) {
+    if (first == 0 || first >= RlpReader.TEXT && first < RlpReader.LIST) {
       throw new DecodeException("a transaction must start with its type or be an RLP list");
     }
   }
@@ -48,14 +46,13 @@ public final class RawTransactions {
     if (raw.isEmpty() || raw.get(0) != BLOB) {
       return List.of();
     }
-    CanonicalReader fields =
-        new CanonicalReader(Rlp.content(new CanonicalReader(raw.slice(1, raw.length() - 1))));
+    RlpReader fields = new RlpReader(raw.slice(1, raw.length() - 1)).list("the transaction");
     for (int i = 0; i < FIELDS_BEFORE_BLOB_HASHES; i++) {
-      Rlp.content(fields);
+      fields.skip("a field of the transaction");
     }
     List<Hash> hashes = new ArrayList<>();
-    for (var list = new CanonicalReader(Rlp.content(fields)); list.remaining() > 0; ) {
-      CanonicalReader item = new CanonicalReader(Rlp.content(list));
+    for (RlpReader list = fields.list("the list of blob hashes"); list.hasMore(); ) {
+      CanonicalReader item = new CanonicalReader(list.bytes("a blob hash"));
       hashes.add(item.hash());
       item.end();
     }
@@ -86,7 +83,7 @@ public final class RawTransactions {
   }
 
   private static Bytes fromFields(Json transaction, long type) throws JsonException {
-    List<Bytes> fields = new ArrayList<>();
+    RlpWriter fields = new RlpWriter();
     if (type != LEGACY) {
       addNumbers(fields, transaction, "chainId");
     }
@@ -96,54 +93,55 @@ public final class RawTransactions {
       addNumbers(fields, transaction, "nonce", "maxPriorityFeePerGas", "maxFeePerGas", "gas");
     }
     Json to = transaction.field("to");
-    fields.add(Rlp.string(to.isNull() ? Bytes.EMPTY : to.bytes()));
+    fields.bytes(to.isNull() ? Bytes.EMPTY : to.bytes());
     addNumbers(fields, transaction, "value");
-    fields.add(Rlp.string(transaction.field("input").bytes()));
+    fields.bytes(transaction.field("input").bytes());
     if (type >= ACCESS_LIST) {
-      fields.add(accessList(transaction.field("accessList")));
+      fields.list(accessList(transaction.field("accessList")));
     }
     if (type == SET_CODE) {
-      fields.add(authorizations(transaction.field("authorizationList")));
+      fields.list(authorizations(transaction.field("authorizationList")));
     }
     addSignature(fields, transaction, type != LEGACY);
-    Bytes list = Rlp.list(fields);
+    Bytes list = new RlpWriter().list(fields).toBytes();
     return type == LEGACY
         ? list
         : new CanonicalWriter(1 + list.length()).u8((int) type).raw(list).toBytes();
   }
 
-  private static Bytes accessList(Json list) throws JsonException {
-    List<Bytes> entries = new ArrayList<>();
+  private static RlpWriter accessList(Json list) throws JsonException {
+    RlpWriter entries = new RlpWriter();
     for (Json entry : list.isNull() ? List.<Json>of() : list.items()) {
-      List<Bytes> keys = entry.field("storageKeys").byteArrays().stream().map(Rlp::string).toList();
-      entries.add(Rlp.list(List.of(Rlp.string(entry.field("address").bytes()), Rlp.list(keys))));
+      RlpWriter keys = new RlpWriter();
+      entry.field("storageKeys").byteArrays().forEach(keys::bytes);
+      entries.list(new RlpWriter().bytes(entry.field("address").bytes()).list(keys));
     }
-    return Rlp.list(entries);
+    return entries;
   }
 
-  private static Bytes authorizations(Json list) throws JsonException {
-    List<Bytes> entries = new ArrayList<>();
+  private static RlpWriter authorizations(Json list) throws JsonException {
+    RlpWriter entries = new RlpWriter();
     for (Json entry : list.items()) {
-      List<Bytes> fields = new ArrayList<>();
+      RlpWriter fields = new RlpWriter();
       addNumbers(fields, entry, "chainId");
-      fields.add(Rlp.string(entry.field("address").bytes()));
+      fields.bytes(entry.field("address").bytes());
       addNumbers(fields, entry, "nonce");
       addSignature(fields, entry, true);
-      entries.add(Rlp.list(fields));
+      entries.list(fields);
     }
-    return Rlp.list(entries);
+    return entries;
   }
 
-  private static void addSignature(List<Bytes> fields, Json signed, boolean typed)
+  private static void addSignature(RlpWriter fields, Json signed, boolean typed)
       throws JsonException {
     addNumbers(
         fields, signed, typed && !signed.field("yParity").isNull() ? "yParity" : "v", "r", "s");
   }
 
-  private static void addNumbers(List<Bytes> fields, Json object, String... names)
+  private static void addNumbers(RlpWriter fields, Json object, String... names)
       throws JsonException {
     for (String name : names) {
-      fields.add(Rlp.number(object.field(name).quantity()));
+      fields.number(object.field(name).quantity());
     }
   }
 }

@@ -10,8 +10,12 @@ import java.math.BigInteger;
  */
 public final class RlpReader {
   private static final int SHORT = 55;
-  private static final int TEXT = 0x80;
-  static final int LIST = 0xc0;
+
+  /** The lowest first byte of a string with a length prefix. */
+  public static final int TEXT = 0x80;
+
+  /** The lowest first byte of a list. */
+  public static final int LIST = 0xc0;
 
   private final Bytes source;
   private int position;
@@ -66,6 +70,15 @@ public final class RlpReader {
       throw new DecodeException(what + " is not a list");
     }
     return new RlpReader(content(first - LIST, what));
+  }
+
+  /** Skips the next item, whether it is a list or not. */
+  public void skip(String what) throws DecodeException {
+    if (first(what) < LIST) {
+      bytes(what);
+    } else {
+      list(what);
+    }
   }
 
   /** Checks that nothing is left. */

@@ -43,7 +43,12 @@ public final class RlpWriter {
   public RlpWriter list(Consumer<RlpWriter> items) {
     RlpWriter inner = new RlpWriter();
     items.accept(inner);
-    Bytes content = inner.toBytes();
+    return list(inner);
+  }
+
+  /** Appends a list of what another writer holds, which must not be used afterwards. */
+  public RlpWriter list(RlpWriter items) {
+    Bytes content = items.toBytes();
     head(LIST, content.length());
     out.raw(content);
     return this;
