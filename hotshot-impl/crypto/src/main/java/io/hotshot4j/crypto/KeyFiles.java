@@ -1,16 +1,12 @@
 package io.hotshot4j.crypto;
 
+import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -38,7 +34,7 @@ public final class KeyFiles {
     }
     byte[] pem = encode(pair, password);
     try {
-      writeNew(file.toAbsolutePath(), pem);
+      DurableFiles.createPrivate(file, pem);
     } catch (FileAlreadyExistsException e) {
       throw new KeyFileException(
           file, "it already exists and will not be overwritten; choose another name or move it", e);
@@ -125,68 +121,6 @@ public final class KeyFiles {
       throw new KeyFileException(file, "it does not exist", e);
     } catch (IOException e) {
       throw new KeyFileException(file, "it cannot be read: " + describe(e), e);
-    }
-  }
-
-  private static void writeNew(Path file, byte[] content) throws IOException {
-    if (Files.exists(file)) {
-      throw new FileAlreadyExistsException(file.toString());
-    }
-    Path directory = file.resolveSibling("");
-    // Where permissions exist, a temporary file is the owner's alone.
-    Path unfinished = Files.createTempFile(directory, ".key", ".new");
-    try {
-      try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-        ByteBuffer rest = ByteBuffer.wrap(content);
-        while (rest.hasRemaining()) {
-          channel.write(rest);
-        }
-        channel.force(true);
-      }
-      publish(unfinished, file);
-    } finally {
-      Files.deleteIfExists(unfinished);
-    }
-    syncDirectory(directory);
-  }
-
-  /** A link fails if the name is taken, where a move would replace the file in its way. */
-  private static void publish(Path unfinished, Path file) throws IOException {
-    try {
-      Files.createLink(file, unfinished);
-    } catch (FileAlreadyExistsException e) {
-      throw e;
-    } catch (UnsupportedOperationException | FileSystemException e) {
-      // Network shares and USB sticks have no links, and each says so in its own way.
-      move(unfinished, file);
-    }
-  }
-
-  /**
-   * Looks whether the name is free and then moves; a lock keeps other writers out in between. Who
-   * gets it late finds the file there.
-   */
-  static synchronized void move(Path unfinished, Path file) throws IOException {
-    Path guard = file.resolveSibling("." + file.getFileName() + ".lock");
-    try (FileChannel channel =
-            FileChannel.open(guard, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileLock lock = channel.tryLock()) {
-      if (lock == null) {
-        throw new FileAlreadyExistsException(file.toString());
-      }
-      try {
-        Files.move(unfinished, file);
-      } finally {
-        Files.deleteIfExists(guard);
-      }
-    }
-  }
-
-  private static void syncDirectory(Path directory) throws IOException {
-    if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-        channel.force(true);
-      }
     }
   }
 

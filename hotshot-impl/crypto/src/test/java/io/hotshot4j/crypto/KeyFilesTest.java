@@ -10,7 +10,6 @@ import io.hotshot4j.api.types.Bytes;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -19,8 +18,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,19 +137,6 @@ class KeyFilesTest {
         List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
       Files.writeString(file(), text, charset);
       assertEquals(pair.publicKey(), KeyFiles.read(file(), NO_PASSWORD).publicKey());
-    }
-  }
-
-  @Test
-  void withoutLinksAKeyIsMovedInPlaceAndNothingReplaced() throws IOException {
-    Path unfinished = Files.writeString(directory.resolve("unfinished"), "new");
-    KeyFiles.move(unfinished, file());
-    assertEquals("new", Files.readString(file()));
-    Files.writeString(unfinished, "newer");
-    assertThrows(FileAlreadyExistsException.class, () -> KeyFiles.move(unfinished, file()));
-    assertEquals("new", Files.readString(file()));
-    try (var files = Files.list(directory)) {
-      assertEquals(Set.of(file(), unfinished), files.collect(Collectors.toSet()));
     }
   }
 

@@ -71,6 +71,6 @@ class JwtSecretTest {
         "cannot read the JWT secret " + directory,
         () -> JwtSecret.read(directory));
     Files.writeString(file, HEX + " ".repeat(4033));
-    assertFails(EngineException.class, "larger than 4096 bytes", () -> JwtSecret.read(file));
+    assertFails(EngineException.class, "longer than 4096 bytes", () -> JwtSecret.read(file));
   }
 }

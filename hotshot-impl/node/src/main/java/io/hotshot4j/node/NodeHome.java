@@ -11,12 +11,9 @@ import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.Mounts;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -131,30 +128,20 @@ public final class NodeHome implements AutoCloseable {
 
   /** Returns whether the home is locked, in this process or another. Needs no right to write. */
   public boolean isInUse() {
-    return isHeld(directory.resolve("lock")) || isStorageInUse();
+    return isHeld(directory, "lock") || isStorageInUse();
   }
 
   /** A state machine's node of an earlier release locks only its storage. */
   private boolean isStorageInUse() {
-    return isHeld(consensus().resolve("LOCK"));
+    return isHeld(consensus(), "LOCK");
   }
 
-  /** Tests the guard first, for the reason that {@link DirectoryLock} gives. */
-  private static boolean isHeld(Path lock) {
-    for (Path file : List.of(lock.resolveSibling(lock.getFileName() + ".jvm"), lock)) {
-      if (Files.exists(file)) {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-          if (channel.tryLock(0, Long.MAX_VALUE, true) == null) {
-            return true;
-          }
-        } catch (OverlappingFileLockException e) {
-          return true;
-        } catch (IOException e) {
-          throw new NodeException("cannot read " + file + ": " + e, e);
-        }
-      }
+  private static boolean isHeld(Path place, String lock) {
+    try {
+      return DirectoryLock.isHeld(place, lock);
+    } catch (IOException e) {
+      throw new NodeException("cannot read " + place.resolve(lock) + ": " + e, e);
     }
-    return false;
   }
 
   /**

@@ -9,9 +9,10 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
-import io.hotshot4j.storage.internal.json.JsonObject;
-import io.hotshot4j.storage.internal.json.JsonParser;
-import io.hotshot4j.storage.internal.json.TextFile;
+import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonObject;
+import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes a {@link Genesis} as JSON:
@@ -99,7 +101,7 @@ public final class GenesisFile {
   /** Like {@link #read(Path)}, for an extended format. */
   public static Genesis read(Path file, Extension extension) {
     try {
-      return parse(TextFile.read(file, MAX_BYTES), extension);
+      return parse(UserText.read(file, MAX_BYTES), extension);
     } catch (IOException e) {
       throw new HotShotException("cannot read the genesis file " + file + ": " + describe(e), e);
     } catch (IllegalArgumentException e) {
@@ -115,7 +117,7 @@ public final class GenesisFile {
    */
   public static void write(Path file, Genesis genesis) {
     try {
-      TextFile.write(file, format(genesis));
+      DurableFiles.write(file, Bytes.ofUtf8(format(genesis)).toByteArray());
     } catch (IOException e) {
       throw new HotShotException("cannot write the genesis file " + file + ": " + describe(e), e);
     }
@@ -163,7 +165,7 @@ public final class GenesisFile {
 
   /** Like {@link #parse(String)}, for an extended format. */
   public static Genesis parse(String text, Extension extension) {
-    JsonObject root = new JsonObject(JsonParser.parse(text), "the genesis");
+    JsonObject root = new JsonObject(Json.parseStrictly(text), "the genesis");
     root.allowOnly(FIELDS);
     List<Entry> entries = new ArrayList<>();
     for (Object member : root.list("members")) {
@@ -184,7 +186,7 @@ public final class GenesisFile {
 
   private record Entry(Member member, Map<String, String> additions) {}
 
-  private static Entry entry(Object value, String name, Extension extension) {
+  private static Entry entry(@Nullable Object value, String name, Extension extension) {
     JsonObject member = new JsonObject(value, name);
     Set<String> known = new HashSet<>(extension.memberFields());
     known.addAll(List.of("key", "stake"));

@@ -102,15 +102,15 @@ class GenesisFileTest {
       value = {
         "{'members':[{'key':'ab','ethereum':'0x12'}]} | only the sequencer can read",
         "{'members':[{'key':'abc'}]} | member 0, a public key must be",
-        "{'members':[{'key':'ab','key':'cd'}]} | column 25 is not JSON: Duplicate field",
-        "{'members':[{'key':'ab'},]} | expected a value",
+        "{'members':[{'key':'ab','key':'cd'}]} | column 30 is not JSON: Duplicate field",
+        "{'members':[{'key':'ab'},]} | expected a valid value",
         "{'members':[{'key':'ab'}]} {} | expected the end",
-        "{'members':[{'key':'ab','stake':010}]} | Unrecognized token",
+        "{'members':[{'key':'ab','stake':010}]} | Leading zeroes not allowed",
         "{'members':[{'key':'ab','stake':1.000}]} | not a whole number",
         "{'members':[{'key':'ab','stake':null}]} | not a whole number",
         "{'members':[{'key':'ab','stake':18446744073709551617}]} | not a whole number",
         "{'members':[{'key':'ab','stake':9223372036854775807},{'key':'cd'}]} | stake",
-        "[[[[[[[[[[[[[[[[[[[[ | levels of nesting"
+        "[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[ | levels of nesting"
       })
   void neverGuesses(String text, String reason) {
     assertInvalid(reason, text.replace('\'', '"'));

@@ -13,6 +13,8 @@ import io.hotshot4j.query.BlockReader;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.TransactionPlace;
+import io.hotshot4j.support.internal.file.DirectoryLock;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -58,6 +60,18 @@ class QueryStoreTest {
       assertTrue(failure.toString().contains("already open"), failure::toString);
       assertEquals(0, store.reader().height());
     }
+  }
+
+  /** The lock stands for a store of another class loader, as in a redeployment. */
+  @Test
+  void aDirectoryThatThisJvmHasLockedIsRefused() throws IOException {
+    DirectoryLock other = DirectoryLock.tryLock(directory, "chain.lock").orElseThrow();
+    try (other) {
+      QueryException failure =
+          assertThrows(QueryException.class, () -> QueryStore.open(directory, GENESIS).close());
+      assertTrue(failure.toString().contains("already open"), failure::toString);
+    }
+    QueryStore.open(directory, GENESIS).close();
   }
 
   @Test

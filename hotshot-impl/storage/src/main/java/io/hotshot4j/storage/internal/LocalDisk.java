@@ -1,25 +1,24 @@
 package io.hotshot4j.storage.internal;
 
+import io.hotshot4j.support.internal.file.DirectoryLock;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,15 +38,8 @@ public final class LocalDisk implements Disk {
    */
   private static final int MOST_AT_ONCE = 256 << 10;
 
-  /**
-   * Locked first, to find out whether this JVM has the directory already. That cannot be tried on
-   * the other file: where locks belong to processes, closing any channel of a file frees it, the
-   * locks of other channels included. This one may be lost that way; the JVM still knows of it.
-   */
-  private static final String GUARD = "LOCK.jvm";
-
   private final Path directory;
-  private final List<FileLock> locks;
+  private final DirectoryLock lock;
   private final boolean windows;
 
   /** On Windows: what was opened last under each name, and whether names may change now. */
@@ -55,9 +47,9 @@ public final class LocalDisk implements Disk {
 
   private final ReadWriteLock names = new ReentrantReadWriteLock();
 
-  private LocalDisk(Path directory, List<FileLock> locks, boolean windows) {
+  private LocalDisk(Path directory, DirectoryLock lock, boolean windows) {
     this.directory = directory;
-    this.locks = locks;
+    this.lock = lock;
     this.windows = windows;
   }
 
@@ -75,23 +67,19 @@ public final class LocalDisk implements Disk {
 
   /** With the rules of Windows or without; they do no harm elsewhere. */
   static LocalDisk open(Path directory, boolean windows) throws IOException {
-    List<FileLock> locks = new ArrayList<>();
     try {
-      create(directory, windows);
-      for (String name : List.of(GUARD, LOCK)) {
-        FileLock lock = lock(directory.resolve(name));
-        if (lock == null) {
-          throw new IOException(
-              "storage directory "
-                  + directory
-                  + " is in use by another node, in this process or another one; stop that node or"
-                  + " give this one its own directory");
-        }
-        locks.add(lock);
+      // A node that found no directory after a power loss would start afresh, and could sign twice.
+      DurableFiles.createDirectories(directory);
+      Optional<DirectoryLock> lock = DirectoryLock.tryLock(directory, LOCK);
+      if (lock.isEmpty()) {
+        throw new IOException(
+            "storage directory "
+                + directory
+                + " is in use by another node, in this process or another one; stop that node or"
+                + " give this one its own directory");
       }
-      return new LocalDisk(directory, locks, windows);
+      return new LocalDisk(directory, lock.get(), windows);
     } catch (FileSystemException e) {
-      close(locks);
       throw new IOException(
           "storage directory "
               + directory
@@ -101,53 +89,6 @@ public final class LocalDisk implements Disk {
               + e.getMessage()
               + "); it must be a directory this process may write to",
           e);
-    } catch (IOException e) {
-      close(locks);
-      throw e;
-    }
-  }
-
-  /**
-   * With its name in the one above durable, and so on: a node that found no directory after a loss
-   * of power would begin anew, and sign other things than before.
-   */
-  private static void create(Path directory, boolean windows) throws IOException {
-    Path above = directory.toAbsolutePath().getParent();
-    if (above != null && !Files.isDirectory(directory)) {
-      create(above, windows);
-      Files.createDirectories(directory);
-      if (!windows) {
-        sync(above);
-      }
-    }
-  }
-
-  private static void sync(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
-  }
-
-  /** Locks a file, or gives null if it is locked by anybody. */
-  private static @Nullable FileLock lock(Path file) throws IOException {
-    FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    FileLock lock = null;
-    try {
-      lock = channel.tryLock();
-    } catch (OverlappingFileLockException e) {
-      LOG.debug("{} is locked by this process", file);
-    } finally {
-      if (lock == null) {
-        channel.close();
-      }
-    }
-    return lock;
-  }
-
-  private static void close(List<FileLock> locks) throws IOException {
-    for (FileLock lock : locks) {
-      lock.acquiredBy().close();
     }
   }
 
@@ -252,18 +193,12 @@ public final class LocalDisk implements Disk {
     }
   }
 
-  /**
-   * On Windows by a change to a file: NTFS writes down in order what happens to names and files, so
-   * that what came before is durable with it.
-   */
   @Override
   public void syncDirectory() throws IOException {
     if (windows) {
-      FileChannel guard = locks.get(0).channel();
-      guard.write(ByteBuffer.wrap(new byte[1]), 0);
-      guard.force(true);
+      lock.touch();
     } else {
-      sync(directory);
+      DurableFiles.syncDirectory(directory);
     }
   }
 
@@ -279,10 +214,10 @@ public final class LocalDisk implements Disk {
     return directory.resolve(name).toString();
   }
 
-  /** The locks go with their channels; the files stay, or two could hold "the" lock. */
+  /** Releases the lock. Its file stays, or two processes could each lock a file of that name. */
   @Override
   public void close() throws IOException {
-    close(locks);
+    lock.close();
   }
 
   private record LocalFile(FileChannel channel) implements StorageFile {

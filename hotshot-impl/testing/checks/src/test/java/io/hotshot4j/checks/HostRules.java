@@ -11,6 +11,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -112,9 +113,22 @@ final class HostRules {
       return true;
     }
     JavaClass type = field.getRawType();
-    return type.getPackageName().equals("java.util.concurrent.atomic")
-        || !type.isInterface()
-            && List.of(Collection.class, Map.class).stream().anyMatch(type::isAssignableTo)
-            && type.getPackageName().startsWith("java.util");
+    if (List.of(Collection.class, Map.class).stream().anyMatch(type::isAssignableTo)) {
+      // The declared type may be an interface, so only the value tells.
+      String actual = valueOf(field).getClass().getName();
+      return actual.startsWith("java.util.")
+          && !actual.matches(".*[$](List12|ListN|Set12|SetN|Map1|MapN|(Unmodifiable|Empty).*)");
+    }
+    return type.getPackageName().equals("java.util.concurrent.atomic");
+  }
+
+  private static Object valueOf(JavaField field) {
+    Field reflected = field.reflect();
+    reflected.setAccessible(true);
+    try {
+      return reflected.get(null);
+    } catch (IllegalAccessException e) {
+      throw new AssertionError(field.getDescription(), e);
+    }
   }
 }

@@ -97,10 +97,10 @@ class RulesCanFailTest {
   @Test
   void staticState() {
     ArchRule rule = HostRules.nothingStaticChanges(ROOT);
-    for (String field : List.of("COUNTER", "NAMES", "last")) {
+    for (String field : List.of("COUNTER", "NAMES", "HELD", "last")) {
       reports(rule, "crypto.Guest", field);
     }
-    assertEquals(3, failures(rule).size(), "constants are allowed: " + failures(rule));
+    assertEquals(4, failures(rule).size(), "constants are allowed: " + failures(rule));
   }
 
   @Test

@@ -87,6 +87,7 @@ final class Tidy {
                 guarded
                     .matcher(SourceTree.text(file))
                     .replaceAll("")
+                    .replace("DurableFiles.createDirectories(", "")
                     .contains(".createDirectories("))
         .map(file -> file + ": check Files.isDirectory before Files.createDirectories")
         .toList();

@@ -4,11 +4,12 @@ import io.hotshot4j.examples.l2adaptor.chain.Derivation;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
@@ -80,10 +81,9 @@ final class RulesOneRange {
   }
 
   private void write(Path path) {
-    Path unfinished = path.resolveSibling("rules-1.new");
+    String line = first + " " + last + " " + rollup + "\n";
     try {
-      Files.writeString(unfinished, first + " " + last + " " + rollup + "\n");
-      Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.rewrite(path, out -> out.write(line.getBytes(StandardCharsets.UTF_8)));
     } catch (IOException e) {
       LOG.debug("cannot write {}: {}", path, e.toString());
     }

@@ -5,8 +5,8 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.FileOutputStream;
@@ -15,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -165,17 +164,14 @@ final class OutboxFile implements AutoCloseable {
   void rewrite(List<SignedTransaction> left) {
     closeStream();
     Path path = file.orElseThrow();
-    Path next = path.resolveSibling(path.getFileName() + ".new");
     try {
-      try (FileOutputStream raw = new FileOutputStream(next.toFile());
-          BufferedOutputStream copy = new BufferedOutputStream(raw)) {
-        for (SignedTransaction transaction : left) {
-          copy.write(frame(transaction.encoded()));
-        }
-        copy.flush();
-        raw.getFD().sync();
-      }
-      Files.move(next, path, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.rewrite(
+          path,
+          copy -> {
+            for (SignedTransaction transaction : left) {
+              copy.write(frame(transaction.encoded()));
+            }
+          });
       length = Files.size(path);
       damaged = false;
     } catch (IOException e) {

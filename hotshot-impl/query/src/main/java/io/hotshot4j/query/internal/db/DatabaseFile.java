@@ -3,6 +3,7 @@ package io.hotshot4j.query.internal.db;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.support.internal.file.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,17 +61,34 @@ final class DatabaseFile {
       if (!Files.isDirectory(directory)) {
         Files.createDirectories(directory);
       }
-      DirectoryLock lock = DirectoryLock.take(directory);
+      // A second FileIndex would miss the entries of the first, and delete its new files.
+      DirectoryLock lock =
+          DirectoryLock.tryLock(directory, "chain.lock").orElseThrow(() -> inUse(directory));
       try {
         repair(directory);
-        return pool(source(directory), CONNECTIONS, lock::close);
+        return pool(source(directory), CONNECTIONS, () -> release(lock));
       } catch (IOException | SQLException | RuntimeException e) {
-        lock.close();
+        release(lock);
         throw e;
       }
     } catch (IOException | SQLException e) {
       throw new QueryException(
           "cannot open the query database in " + directory + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static QueryException inUse(Path directory) {
+    return new QueryException(
+        ("the query database in %s is already open in this or another process; close it there"
+                + " first, or use another directory")
+            .formatted(directory));
+  }
+
+  private static void release(DirectoryLock lock) {
+    try {
+      lock.close();
+    } catch (IOException e) {
+      LOG.debug("cannot release the lock: {}", e.toString());
     }
   }
 

@@ -2,8 +2,10 @@ package io.hotshot4j.support.internal.file;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -18,29 +20,32 @@ import org.jspecify.annotations.Nullable;
  * of it, across class loaders.
  */
 public final class DirectoryLock implements Closeable {
+  private final Path file;
   private final FileChannel guard;
   private final FileChannel lock;
 
-  private DirectoryLock(FileChannel guard, FileChannel lock) {
+  private DirectoryLock(Path file, FileChannel guard, FileChannel lock) {
+    this.file = file;
     this.guard = guard;
     this.lock = lock;
   }
 
   /** Locks a file in an existing directory, or returns empty if someone holds it. */
   public static Optional<DirectoryLock> tryLock(Path directory, String name) throws IOException {
-    FileChannel guard = locked(directory.resolve(name + ".jvm"));
+    Path file = directory.resolve(name);
+    FileChannel guard = locked(guardOf(file));
     if (guard == null) {
       return Optional.empty();
     }
     FileChannel lock = null;
     try {
-      lock = locked(directory.resolve(name));
+      lock = locked(file);
     } finally {
       if (lock == null) {
         guard.close();
       }
     }
-    return lock == null ? Optional.empty() : Optional.of(new DirectoryLock(guard, lock));
+    return lock == null ? Optional.empty() : Optional.of(new DirectoryLock(file, guard, lock));
   }
 
   private static @Nullable FileChannel locked(Path file) throws IOException {
@@ -57,6 +62,46 @@ public final class DirectoryLock implements Closeable {
         channel.close();
       }
     }
+  }
+
+  private static Path guardOf(Path file) {
+    return file.resolveSibling(file.getFileName() + ".jvm");
+  }
+
+  /**
+   * Returns whether someone holds a lock. It needs no right to write, and creates nothing. A
+   * simultaneous {@link #tryLock} may fail because of it.
+   */
+  public static boolean isHeld(Path directory, String name) throws IOException {
+    Path file = directory.resolve(name);
+    // The guard stays locked while the file is open, or closing it could release a new holder's
+    // lock.
+    try (FileChannel guard = openIfPresent(guardOf(file))) {
+      if (guard != null && guard.tryLock(0, Long.MAX_VALUE, true) == null) {
+        return true;
+      }
+      try (FileChannel lock = openIfPresent(file)) {
+        return lock != null && lock.tryLock(0, Long.MAX_VALUE, true) == null;
+      }
+    } catch (OverlappingFileLockException e) {
+      return true;
+    }
+  }
+
+  private static @Nullable FileChannel openIfPresent(Path file) throws IOException {
+    return Files.exists(file) ? FileChannel.open(file, StandardOpenOption.READ) : null;
+  }
+
+  /** Durably changes a file in the directory. On NTFS, that also syncs earlier changes of names. */
+  public void touch() throws IOException {
+    guard.write(ByteBuffer.allocate(1), 0);
+    guard.force(true);
+  }
+
+  /** Only for a lock that is never needed again: afterwards, a second holder can take it. */
+  void deleteFiles() throws IOException {
+    Files.deleteIfExists(file);
+    Files.deleteIfExists(guardOf(file));
   }
 
   /** Releases the guard last, so that no other holder in this JVM opens the file too early. */

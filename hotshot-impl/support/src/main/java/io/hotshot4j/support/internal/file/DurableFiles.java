@@ -5,11 +5,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.UUID;
 
@@ -36,30 +39,103 @@ public final class DurableFiles {
   /** Creates or replaces a file. If the content fails, the file stays as it was. */
   public static void write(Path file, Content content, FileAttribute<?>... attributes)
       throws IOException {
-    writeVia(file.resolveSibling("." + UUID.randomUUID() + ".new"), file, content, attributes);
+    writeVia(uniqueDraft(file), file, content, attributes);
+  }
+
+  /**
+   * Like {@link #write}, for a file with a single writer. Its draft is always {@code NAME.new}, so
+   * that the drafts of killed processes do not accumulate.
+   */
+  public static void rewrite(Path file, Content content) throws IOException {
+    Path draft = file.resolveSibling(file.getFileName() + ".new");
+    if (Files.isRegularFile(draft)) {
+      Files.delete(draft);
+    }
+    writeVia(draft, file, content);
   }
 
   static void writeVia(Path draft, Path file, Content content, FileAttribute<?>... attributes)
       throws IOException {
-    try {
-      try (FileChannel channel =
-          FileChannel.open(
-              draft, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes)) {
-        OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
+    try (Draft written = new Draft(draft, content, attributes)) {
+      rename(written.path, file);
+    }
+  }
+
+  /**
+   * Creates a file that only its owner can read.
+   *
+   * @throws FileAlreadyExistsException if the name is taken, even by a concurrent call
+   */
+  public static void createPrivate(Path file, byte[] content) throws IOException {
+    if (Files.exists(file)) {
+      throw new FileAlreadyExistsException(file.toString());
+    }
+    try (Draft draft = new Draft(uniqueDraft(file), out -> out.write(content), ownerOnly(file))) {
+      try {
+        // A link fails if the name is taken, whereas a rename would replace the file.
+        Files.createLink(file, draft.path);
+      } catch (FileAlreadyExistsException e) {
+        throw e;
+      } catch (UnsupportedOperationException | FileSystemException e) {
+        // Network shares and USB sticks have no links, and each reports that in its own way.
+        moveUnlessTaken(draft.path, file);
+      }
+    }
+    syncDirectory(parentOf(file));
+  }
+
+  /** A lock keeps other writers out between the test of the name and the move. */
+  static void moveUnlessTaken(Path draft, Path file) throws IOException {
+    DirectoryLock lock =
+        DirectoryLock.tryLock(parentOf(file), "." + file.getFileName() + ".lock")
+            .orElseThrow(() -> new FileAlreadyExistsException(file.toString()));
+    try (lock) {
+      try {
+        Files.move(draft, file);
+      } finally {
+        lock.deleteFiles();
+      }
+    }
+  }
+
+  static FileAttribute<?>[] ownerOnly(Path file) {
+    var mode = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+    return isPosix(file) ? new FileAttribute<?>[] {mode} : new FileAttribute<?>[0];
+  }
+
+  private static Path uniqueDraft(Path file) {
+    return file.resolveSibling("." + UUID.randomUUID() + ".new");
+  }
+
+  /** A durable new file, which is deleted on closing unless it has been renamed. */
+  private static final class Draft implements AutoCloseable {
+    final Path path;
+
+    Draft(Path path, Content content, FileAttribute<?>... attributes) throws IOException {
+      this.path = path;
+      var options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+      FileChannel channel = FileChannel.open(path, options, attributes);
+      try (channel) {
+        OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), 64 << 10);
         content.writeTo(out);
         out.flush();
         channel.force(true);
+      } catch (IOException | RuntimeException e) {
+        close();
+        throw e;
       }
-      rename(draft, file);
-    } finally {
-      Files.deleteIfExists(draft);
+    }
+
+    @Override
+    public void close() throws IOException {
+      Files.deleteIfExists(path);
     }
   }
 
   /** Renames a file or directory whose content is durable already, replacing any such file. */
   public static void rename(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    syncDirectory(to.toAbsolutePath().resolveSibling(""));
+    syncDirectory(parentOf(to));
   }
 
   /** Creates a directory and its missing parents. */
@@ -74,10 +150,18 @@ public final class DurableFiles {
 
   /** Makes the names in a directory durable. Windows cannot do that, so there it does nothing. */
   public static void syncDirectory(Path directory) throws IOException {
-    if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+    if (isPosix(directory)) {
       try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
         channel.force(true);
       }
     }
+  }
+
+  private static Path parentOf(Path file) {
+    return file.toAbsolutePath().resolveSibling("");
+  }
+
+  private static boolean isPosix(Path file) {
+    return file.getFileSystem().supportedFileAttributeViews().contains("posix");
   }
 }

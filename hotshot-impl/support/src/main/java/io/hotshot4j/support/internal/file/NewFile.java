@@ -3,7 +3,6 @@ package io.hotshot4j.support.internal.file;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /** Creates a file that a user has named, and that may contain secrets. */
@@ -35,12 +34,7 @@ public final class NewFile {
     Path draft = file.resolveSibling(file.getFileName() + ".new");
     try {
       Files.deleteIfExists(draft);
-      if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-        var mode = PosixFilePermissions.fromString("rw-------");
-        DurableFiles.writeVia(draft, file, content, PosixFilePermissions.asFileAttribute(mode));
-      } else {
-        DurableFiles.writeVia(draft, file, content);
-      }
+      DurableFiles.writeVia(draft, file, content, DurableFiles.ownerOnly(file));
     } catch (IOException e) {
       throw new IOException("cannot write " + file + ": " + e, e);
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import io.hotshot4j.api.types.Bytes;
@@ -78,6 +79,46 @@ public final class Json {
     throw new JsonException(name + " must be exactly one JSON value");
   }
 
+  /**
+   * Parses a text that people edit into maps, lists and scalars, to be read with {@link
+   * JsonObject}. Unlike {@link #parse}, it rejects duplicate fields and quotes the text in its
+   * errors.
+   *
+   * @throws IllegalArgumentException with the line, column and cause of an error
+   */
+  public static @Nullable Object parseStrictly(String text) {
+    try (JsonParser parser = FACTORY.createParser(text.replaceFirst("^\uFEFF", ""))) {
+      parser.enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION.mappedFeature());
+      try {
+        if (parser.nextToken() == null) {
+          throw notJson(parser.currentLocation(), "Unexpected end-of-input; expected a value");
+        }
+        Object value = new Reader(parser).read(any -> true);
+        if (parser.nextToken() != null) {
+          throw notJson(
+              parser.currentTokenLocation(), "Trailing token; expected the end of the text");
+        }
+        return value;
+      } catch (StreamConstraintsException e) {
+        throw notJson(parser.currentLocation(), "Too large, or too many levels of nesting");
+      }
+    } catch (JsonProcessingException e) {
+      // The cause may be followed by advice about the parser's settings, which a user cannot
+      // change.
+      String cause =
+          e.getOriginalMessage()
+              .split(": enable | [(](start marker|for [A-Za-z]+ starting|not recognized)", 2)[0];
+      throw notJson(e.getLocation(), JsonObject.shorten(cause));
+    } catch (IOException e) {
+      throw new IllegalStateException("reading a string cannot fail", e);
+    }
+  }
+
+  private static IllegalArgumentException notJson(@Nullable JsonLocation at, String cause) {
+    String place = at == null ? "it" : "line " + at.getLineNr() + ", column " + at.getColumnNr();
+    return new IllegalArgumentException(place + " is not JSON: " + cause);
+  }
+
   /** Builds maps, lists and scalars, up to a number that bounds their memory. */
   private static final class Reader {
     private final JsonParser parser;
@@ -94,10 +135,20 @@ public final class Json {
       return switch (parser.currentToken()) {
         case START_OBJECT -> object(keeps);
         case START_ARRAY -> array();
-        case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValue();
+        case VALUE_NUMBER_INT -> parser.getNumberValue();
+        case VALUE_NUMBER_FLOAT -> decimal();
         case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
         default -> parser.getValueAsString();
       };
+    }
+
+    /** Exact, so that a message or a proxy repeats what was written. */
+    private Object decimal() throws IOException {
+      try {
+        return parser.getDecimalValue();
+      } catch (NumberFormatException e) {
+        throw new StreamConstraintsException("an exponent is too large");
+      }
     }
 
     private Object object(Predicate<String> keeps) throws IOException {

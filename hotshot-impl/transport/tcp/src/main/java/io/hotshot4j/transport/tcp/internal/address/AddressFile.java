@@ -5,15 +5,12 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,20 +67,8 @@ public final class AddressFile {
     content.listened().write(writer);
     writer.i32(content.records().size());
     content.records().forEach(record -> writer.bytes(record.encoded()));
-    Path next = file.resolveSibling(file.getFileName() + ".new");
     try {
-      try (FileChannel out =
-          FileChannel.open(
-              next,
-              StandardOpenOption.CREATE,
-              StandardOpenOption.WRITE,
-              StandardOpenOption.TRUNCATE_EXISTING)) {
-        for (ByteBuffer bytes = writer.toBytes().toFrame(); bytes.hasRemaining(); ) {
-          out.write(bytes);
-        }
-        out.force(false);
-      }
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.rewrite(file, out -> out.write(writer.toBytes().toByteArray()));
     } catch (IOException e) {
       LOG.warn("cannot store the peers' addresses in {}: {}", file, e.toString());
     }

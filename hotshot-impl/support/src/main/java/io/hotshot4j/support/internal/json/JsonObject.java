@@ -1,20 +1,23 @@
-package io.hotshot4j.storage.internal.json;
+package io.hotshot4j.support.internal.json;
 
-import io.hotshot4j.storage.internal.json.JsonParser.Literal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
-/** The fields of a parsed object. An {@link IllegalArgumentException} names an invalid one. */
+/**
+ * The fields of an object that people edit. An {@link IllegalArgumentException} names an invalid
+ * one and what is allowed.
+ */
 public final class JsonObject {
   private static final int MAX_QUOTED = 200;
 
   private final Map<?, ?> fields;
   private final String name;
 
-  /** Takes a value from {@link JsonParser}, and its name for messages. */
-  public JsonObject(Object value, String name) {
+  /** Takes a value from {@link Json#parseStrictly} or {@link #list}, and its name for messages. */
+  public JsonObject(@Nullable Object value, String name) {
     if (!(value instanceof Map<?, ?> map)) {
       throw new IllegalArgumentException(name + " is not a JSON object");
     }
@@ -33,6 +36,7 @@ public final class JsonObject {
     }
   }
 
+  /** Returns whether the field is present, even if it is null. */
   public boolean has(String field) {
     return fields.containsKey(field);
   }
@@ -58,12 +62,11 @@ public final class JsonObject {
     if (!has(field)) {
       return otherwise;
     }
-    long number;
-    try {
-      number = Long.parseLong(fields.get(field) instanceof Literal literal ? literal.text() : "");
-    } catch (NumberFormatException e) {
+    Object value = fields.get(field);
+    if (!(value instanceof Integer || value instanceof Long)) {
       throw invalid(field, "a whole number");
     }
+    long number = ((Number) value).longValue();
     if (number < least || number > most) {
       throw invalid(field, least + " to " + most);
     }
@@ -71,14 +74,17 @@ public final class JsonObject {
   }
 
   private IllegalArgumentException invalid(String field, String wanted) {
-    Object value = fields.get(field);
-    String found = value instanceof List ? "a list" : "an object";
-    if (value instanceof Literal literal) {
-      found = shorten(literal.text());
-    } else if (value instanceof String text) {
-      found = '"' + shorten(text) + '"';
-    }
+    String found = describe(fields.get(field));
     return new IllegalArgumentException("'" + field + "' is " + found + ", not " + wanted);
+  }
+
+  private static String describe(@Nullable Object value) {
+    if (value instanceof String text) {
+      return '"' + shorten(text) + '"';
+    }
+    return value instanceof List
+        ? "a list"
+        : value instanceof Map ? "an object" : shorten("" + value);
   }
 
   /** Limits the input that a message repeats. */
