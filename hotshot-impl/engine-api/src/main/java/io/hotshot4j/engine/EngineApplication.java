@@ -2,9 +2,9 @@ package io.hotshot4j.engine;
 
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.ManagedApplication;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Timing;
-import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
@@ -44,9 +44,9 @@ import org.slf4j.LoggerFactory;
  * An application whose state is that of an Ethereum execution client. The state commitment is the
  * hash of the latest execution block.
  *
- * <p>Start the node with the {@link #timing}, and then {@link #attach} it. The node must keep all
- * blocks, because a client that has lost its data gets them again. To stop, close the node, this
- * application and the client, in that order.
+ * <p>A {@code Node} of hotshot-node manages it. Start a bare engine with the {@link #timing}, and
+ * then {@link #attach} it. The node must keep all blocks, because a client that has lost its data
+ * gets them again. To stop, close the node, this application and the client, in that order.
  *
  * <p>While the client is unavailable the member does not vote, and it resumes by itself. The node
  * stops if the client belongs to another chain or rejects a decided block.
@@ -54,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * <p>The application's part of headers is neither used nor checked, so an application that wraps
  * this one may use it.
  */
-public final class EngineApplication implements Application, AutoCloseable {
+public final class EngineApplication implements ManagedApplication {
   private static final Logger LOG = LoggerFactory.getLogger(EngineApplication.class);
 
   /** How far ahead of the clock a block can be dated, with a second for rounding. */
@@ -246,6 +246,7 @@ public final class EngineApplication implements Application, AutoCloseable {
    *
    * @param base provides the view timeout, if that is longer, and its backoff
    */
+  @Override
   public Timing timing(Timing base) {
     // Above zero, so that no block is built on an uncertified parent.
     Duration least = Duration.ofNanos(1);
@@ -270,6 +271,7 @@ public final class EngineApplication implements Application, AutoCloseable {
    *
    * @throws IllegalStateException if a node is attached already
    */
+  @Override
   public synchronized void attach(HotShotNode running) {
     if (node != null) {
       throw new IllegalStateException("a node is attached already");
@@ -340,6 +342,7 @@ public final class EngineApplication implements Application, AutoCloseable {
    * the client belongs to another chain, or a {@link DivergenceException}. The node itself stops at
    * its next decided block. The stage completes normally on {@link #close}.
    */
+  @Override
   public CompletionStage<Void> failure() {
     return worker.ended();
   }

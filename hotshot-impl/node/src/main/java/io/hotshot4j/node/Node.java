@@ -145,7 +145,7 @@ public final class Node implements AutoCloseable {
 
   private void startInBackground(Run next) {
     CompletableFuture.runAsync(() -> start(next), task -> new Thread(task, "hotshot-start").start())
-        .whenComplete((nothing, failure) -> Optional.ofNullable(failure).ifPresent(next::fail));
+        .whenComplete((nothing, failure) -> next.fail(failure));
   }
 
   /** Reacts to the runs and to the disk watch. */
@@ -294,7 +294,10 @@ public final class Node implements AutoCloseable {
       return this;
     }
 
-    /** Sets how each run creates its application. {@link NodeRun#own} can close it afterwards. */
+    /**
+     * Sets how each run creates its application. The node closes it if it is a {@link
+     * io.hotshot4j.api.ManagedApplication}, or was passed to {@link NodeRun#own}.
+     */
     public Builder application(Function<? super NodeRun, ? extends Application> factory) {
       application = factory;
       return this;
@@ -346,9 +349,11 @@ public final class Node implements AutoCloseable {
       requireParts(inBackground);
       started = true;
       Resources open = Run.resources();
+      Runnable undo = open::close;
       try {
         Node node = create(home.map(it -> it.isLocked() ? it : open.add(it.lock())), open);
-        Run first = open.add(node.newRun(false).orElseThrow());
+        undo = node::close;
+        Run first = node.newRun(false).orElseThrow();
         if (inBackground) {
           node.startInBackground(first);
         } else {
@@ -358,7 +363,7 @@ public final class Node implements AutoCloseable {
         return node;
       } catch (RuntimeException | Error e) {
         // Failure policy: the caller gets the failure, and nothing stays open.
-        open.close();
+        undo.run();
         throw e;
       }
     }
@@ -402,9 +407,9 @@ public final class Node implements AutoCloseable {
       if (options.startMode() == StartMode.FOUNDING
           && locked.filter(NodeHome::hasRun).isPresent()) {
         LOG.warn(
-            "--first-start is set, but this node has run before: remove the option"
-                + " (StartMode.FOUNDING) once the node votes, or it may sign conflicting messages"
-                + " after a loss of its disk");
+            "--first-start is set, but this node has run before: remove the option once the node"
+                + " votes, or it may sign conflicting messages after a loss of its disk"
+                + " (in NodeOptions, the option is StartMode.FOUNDING)");
       }
       Optional<KeyPair> own = crypto.isPresent() ? key : key.or(() -> locked.map(NodeHome::key));
       Run.Plan plan =

@@ -1,6 +1,7 @@
 package io.hotshot4j.node;
 
 import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.ManagedApplication;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.StartMode;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
 /** Opens the transport, storage, application and engine of one run, and closes them. */
 final class Run implements NodeRun, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Run.class);
+  private static final long FACTORY_MILLIS = 5_000;
 
   /** What all runs of a node are made from. Empty storage stands for the home's. */
   record Plan(
@@ -95,13 +97,16 @@ final class Run implements NodeRun, AutoCloseable {
     } finally {
       synchronized (this) {
         connecting = null;
+        notifyAll();
       }
     }
   }
 
-  private synchronized void interruptFactory() {
-    if (connecting != null) {
+  /** Waits for the factory, so that the next run finds its ports free. */
+  private synchronized void interruptFactory() throws InterruptedException {
+    if (connecting != null && !connecting.equals(Thread.currentThread())) {
       connecting.interrupt();
+      wait(FACTORY_MILLIS);
     }
   }
 
@@ -125,12 +130,14 @@ final class Run implements NodeRun, AutoCloseable {
       frames = replace(frames, extension.wrapTransport(this, frames));
     }
     Application application = plan.application().apply(this);
+    Optional<ManagedApplication> managed =
+        application instanceof ManagedApplication it ? Optional.of(own(it)) : Optional.empty();
     for (NodeExtension extension : plan.extensions()) {
       application = extension.wrapApplication(this, application);
     }
     NodeBuilder builder = HotShot.node(network);
     plan.engine().accept(builder);
-    NodeOptions options = options();
+    NodeOptions options = options(managed);
     if (isRestart) {
       // A declared first start and a rejoin apply to one start only.
       builder.forceRejoin(false);
@@ -142,6 +149,8 @@ final class Run implements NodeRun, AutoCloseable {
     HotShotNode engine = own(builder.start());
     outcome.started(this, engine);
     plan.home().ifPresent(home -> home.store(network));
+    managed.ifPresent(it -> it.attach(engine));
+    managed.ifPresent(it -> it.failure().whenComplete((nothing, failure) -> fail(failure)));
     plan.extensions().forEach(extension -> extension.attach(this, engine));
     engine.termination().thenAccept(this::terminated);
   }
@@ -164,10 +173,13 @@ final class Run implements NodeRun, AutoCloseable {
     }
   }
 
-  private NodeOptions options() {
+  private NodeOptions options(Optional<ManagedApplication> managed) {
     NodeOptions options = plan.options();
     if (options.timing().equals(Timing.defaults()) && suggested.isPresent()) {
       options = options.withTiming(suggested.get());
+    }
+    if (managed.isPresent()) {
+      options = options.withTiming(managed.get().timing(options.timing()));
     }
     for (NodeExtension extension : plan.extensions()) {
       options = extension.options(this, options);
@@ -191,8 +203,8 @@ final class Run implements NodeRun, AutoCloseable {
   }
 
   @Override
-  public void fail(Throwable cause) {
-    if (!isClosed()) {
+  public void fail(@Nullable Throwable cause) {
+    if (cause != null && !isClosed()) {
       outcome.failed(
           cause instanceof CompletionException && cause.getCause() != null
               ? cause.getCause()

@@ -1,7 +1,6 @@
 package io.hotshot4j.examples.evmnode.node;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.engine.EngineApplication;
@@ -13,7 +12,6 @@ import io.hotshot4j.query.ChainReader;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -25,13 +23,7 @@ record EngineRun(
   private static final Logger LOG = LoggerFactory.getLogger(EngineRun.class);
 
   @Override
-  public Timing timing(Timing configured) {
-    return application.timing(configured);
-  }
-
-  @Override
   public AutoCloseable attach(HotShotNode node, ChainReader chain) {
-    application.attach(node);
     if (settlement.isEmpty()) {
       return () -> {};
     }
@@ -72,15 +64,5 @@ record EngineRun(
             decided.view(),
             count,
             block.hash());
-  }
-
-  @Override
-  public CompletionStage<Void> failure() {
-    return application.failure();
-  }
-
-  @Override
-  public void close() {
-    application.close();
   }
 }

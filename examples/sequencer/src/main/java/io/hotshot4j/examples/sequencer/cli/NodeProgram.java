@@ -10,6 +10,7 @@ import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.sequencer.node.EpochOptions;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
+import io.hotshot4j.node.NodeException;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryServer;
 import java.util.Map;
@@ -66,7 +67,7 @@ public abstract class NodeProgram implements Callable<Integer> {
 
   /** Starts a node, waits until it has ended and returns the exit code. */
   protected static int runUntilEnd(Supplier<Sequencer> start) {
-    Sequencer sequencer = Programs.expecting(start, QueryException.class);
+    Sequencer sequencer = Programs.expecting(start, QueryException.class, NodeException.class);
     try {
       Programs.closeAtExit(sequencer);
       sequencer.ended().toCompletableFuture().join();

@@ -1,8 +1,10 @@
 package io.hotshot4j.examples.sequencer.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
+import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.file.Directories;
-import io.hotshot4j.examples.sequencer.node.StateDirectory;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +49,7 @@ final class SqliteLibrary {
 
   /** A process that was killed leaves its copy of the library behind. */
   private static Path emptied(Path storage) {
-    try (StateDirectory state = StateDirectory.open(storage)) {
+    try (NodeHome state = Programs.expecting(NodeHome.of(storage)::lock, NodeException.class)) {
       Path directory = state.path().resolve(".native");
       Directories.create(directory);
       try (Stream<Path> files = Files.list(directory)) {

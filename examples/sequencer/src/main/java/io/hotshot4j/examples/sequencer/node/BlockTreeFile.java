@@ -3,12 +3,11 @@ package io.hotshot4j.examples.sequencer.node;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
@@ -33,15 +32,8 @@ public final class BlockTreeFile {
     }
   }
 
-  /** Replaces the file atomically. */
+  /** Replaces the file atomically and durably. */
   public static void write(Path directory, BlockTree tree) throws IOException {
-    Path next = directory.resolve(NAME + ".new");
-    Files.write(
-        next,
-        tree.encoded().toByteArray(),
-        StandardOpenOption.CREATE,
-        StandardOpenOption.TRUNCATE_EXISTING,
-        StandardOpenOption.SYNC);
-    Files.move(next, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.write(directory.resolve(NAME), tree.encoded().toByteArray());
   }
 }

@@ -1,8 +1,7 @@
 package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.api.Timing;
-import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.ManagedApplication;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
@@ -11,7 +10,6 @@ import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.query.ChainReader;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
@@ -36,20 +34,17 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
   @Override
   void close();
 
-  /** The execution during one run of the engine. It is closed after the engine. */
-  interface Run extends AutoCloseable {
+  /** The execution during one run of the engine. */
+  interface Run {
     /**
      * Returns the application. It must commit to payloads as a sequencer does, change its state
      * commitment in exactly the blocks that have a payload, ignore the application's part of
      * headers, and resume at the last decided block.
      */
-    Application application();
-
-    /** Returns the timing that the engine must use instead of the configured one. */
-    Timing timing(Timing configured);
+    ManagedApplication application();
 
     /**
-     * Connects the engine, right after it has started.
+     * Starts the services that need the engine, once the application is attached.
      *
      * @param chain the query database, which may be behind the engine
      * @return what must be closed before the engine
@@ -58,11 +53,5 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
 
     /** Logs a newly decided block. */
     void log(DecidedBlock block);
-
-    /** Returns a stage that fails if the node must stop. */
-    CompletionStage<Void> failure();
-
-    @Override
-    void close();
   }
 }

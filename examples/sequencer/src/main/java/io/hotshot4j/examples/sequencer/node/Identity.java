@@ -9,6 +9,8 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
@@ -25,17 +27,19 @@ import org.slf4j.LoggerFactory;
  * A node's key and the network that it belongs to.
  *
  * @param genesis the network, if known before the start
- * @param hasRun whether the node has taken part in that network before
- * @param hasStorage whether the node will remember that network at its next start
  * @param isNewKey whether this process has generated the key
  */
-record Identity(
-    KeyPair key, Optional<Genesis> genesis, boolean hasRun, boolean hasStorage, boolean isNewKey) {
+record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
   private static final Logger LOG = LoggerFactory.getLogger(Identity.class);
 
+  /** What a sequencer adds to a node's home: the query database and the accepted log. */
+  static final String QUERY = "query";
+
+  static final String ACCEPTED = "accepted.log";
+
   /** Finds the identity of a node, which {@code executes} if it has an {@link Execution}. */
-  static Identity of(SequencerSettings settings, Optional<StateDirectory> state, boolean executes) {
-    Optional<Genesis> stored = state.flatMap(StateDirectory::genesis);
+  static Identity of(SequencerSettings settings, Optional<NodeHome> state, boolean executes) {
+    Optional<Genesis> stored = state.flatMap(NodeHome::genesis);
     Optional<Genesis> given = settings.genesis().map(GenesisFile::read);
     stored.ifPresent(
         it -> ExecutedChain.require(executes, it, "the state directory " + state.get().path()));
@@ -53,7 +57,7 @@ record Identity(
                   given.get().hash()));
     }
     Optional<Genesis> genesis = stored.or(() -> given);
-    boolean hasRun = state.filter(StateDirectory::hasRun).isPresent();
+    boolean hasRun = state.filter(NodeHome::hasRun).isPresent();
     if (hasRun && genesis.isEmpty()) {
       // Votes without the network they were cast in would be for another network.
       throw new SequencerException(
@@ -80,16 +84,11 @@ record Identity(
                   stored.isPresent() ? "the state directory " + state.get().path() : "the genesis",
                   genesis.get().chainId()));
     }
-    if (hasRun && settings.startMode() == StartMode.FOUNDING) {
-      LOG.warn(
-          "--first-start is set, but this node has run before: remove the option once the node"
-              + " votes, or it may sign conflicting messages after a loss of its disk");
-    }
     boolean isNewKey =
-        settings.key().isEmpty() && state.map(it -> Files.notExists(it.key())).orElse(true);
+        settings.key().isEmpty() && state.map(it -> Files.notExists(it.keyFile())).orElse(true);
     KeyPair key = key(settings, state, genesis.isPresent());
     state.ifPresent(directory -> warnIfRestoredForAnother(directory, key.publicKey()));
-    return new Identity(key, genesis, hasRun, state.isPresent(), isNewKey);
+    return new Identity(key, genesis, isNewKey);
   }
 
   /** The only member need not ask its peers whether a key that it has just generated has signed. */
@@ -99,22 +98,25 @@ record Identity(
     return configured == StartMode.JOINING && isNewKey && isAlone ? StartMode.FOUNDING : configured;
   }
 
-  CdnClientOptions clientOptions(CdnAddress server, SequencerSettings settings) {
-    long chainId = genesis.map(Genesis::chainId).orElseGet(() -> settings.chainId().orElse(0));
+  /** Reads the state directory again, because the node may have run since the process started. */
+  CdnClientOptions clientOptions(
+      CdnAddress server, SequencerSettings settings, Optional<NodeHome> state) {
+    Optional<Genesis> known = genesis.or(() -> state.flatMap(NodeHome::genesis));
+    long chainId = known.map(Genesis::chainId).orElseGet(() -> settings.chainId().orElse(0));
     CdnClientOptions options =
         CdnClientOptions.of(server, Ed25519.signer(key), chainId)
             .withMemberData(MemberAddress.of(key.publicKey(), key::deriveSecret).encoded());
-    if (genesis.isEmpty()) {
-      // Who forgets all would found the network again if it came first after a restart of all.
-      return hasStorage ? options : options.asObserver();
+    if (known.isEmpty()) {
+      // A node without storage would bootstrap the network again if it came first after a restart.
+      return state.isPresent() ? options : options.asObserver();
     }
-    return hasRun
-        ? options.withStoredGenesis(genesis.get())
-        : options.withConfiguredGenesis(genesis.get());
+    return state.filter(NodeHome::hasRun).isPresent()
+        ? options.withStoredGenesis(known.get())
+        : options.withConfiguredGenesis(known.get());
   }
 
   private static KeyPair key(
-      SequencerSettings settings, Optional<StateDirectory> state, boolean knowsMembers) {
+      SequencerSettings settings, Optional<NodeHome> state, boolean knowsMembers) {
     try {
       if (settings.key().isPresent()) {
         return KeyFiles.read(settings.key().get(), settings.keyPassword());
@@ -123,7 +125,7 @@ record Identity(
         LOG.warn("no --key and no storage: this node's key will be lost when it exits");
         return Ed25519.generate();
       }
-      Path file = state.get().key();
+      Path file = state.get().keyFile();
       if (Files.notExists(file)) {
         requireNewNode(settings, state.get());
         KeyFiles.write(file, Ed25519.generate(), settings.keyPassword());
@@ -142,13 +144,14 @@ record Identity(
   }
 
   /** A new key would turn a node that had one into an observer. An imported chain has no owner. */
-  private static void requireNewNode(SequencerSettings settings, StateDirectory state) {
+  private static void requireNewNode(SequencerSettings settings, NodeHome state) {
     Optional<StoredRecords.Signed> signed = signed(state);
     Optional<PublicKey> owner = signed.flatMap(StoredRecords.Signed::key);
     String why;
     if (owner.isPresent()) {
       why = "the directory holds the state of node " + owner.get();
-    } else if (Files.exists(state.accepted()) || !StateDirectory.isUnused(state.query())) {
+    } else if (Files.exists(state.path().resolve(ACCEPTED))
+        || !NodeHome.of(state.path().resolve(QUERY)).isUnused()) {
       why = "a node has already run in the directory";
     } else if (settings.startMode() == StartMode.REJOINING) {
       why = "--rejoin is for a member";
@@ -159,16 +162,16 @@ record Identity(
     String otherwise =
         signed.flatMap(StoredRecords.Signed::votes).isPresent()
             ? "use an empty directory"
-            : "create a key with 'keygen " + state.key() + "'";
+            : "create a key with 'keygen " + state.keyFile() + "'";
     throw new SequencerException(
         ("%s is missing, but %s: copy the node's key there or pass it with --key; to run a new"
                 + " observer instead, %s")
-            .formatted(state.key(), why, otherwise));
+            .formatted(state.keyFile(), why, otherwise));
   }
 
   /** At the first start after a restore, the engine accepts any key. */
-  private static void warnIfRestoredForAnother(StateDirectory state, PublicKey key) {
-    if (Files.exists(state.accepted())) {
+  private static void warnIfRestoredForAnother(NodeHome state, PublicKey key) {
+    if (Files.exists(state.path().resolve(ACCEPTED))) {
       return;
     }
     try {
@@ -180,14 +183,14 @@ record Identity(
               owner ->
                   LOG.warn(
                       "this directory was restored for node {}, but the key is {}", owner, key));
-    } catch (SequencerException e) {
+    } catch (SequencerException | NodeException e) {
       // Damage is for the engine to repair or report.
     }
   }
 
   /** The safety record, if there is one. */
-  private static Optional<StoredRecords.Signed> signed(StateDirectory state) {
-    if (StateDirectory.isUnused(state.consensus())) {
+  private static Optional<StoredRecords.Signed> signed(NodeHome state) {
+    if (NodeHome.of(state.consensus()).isUnused()) {
       return Optional.empty();
     }
     try (StorageView storage = StorageView.open(state.consensus())) {
@@ -196,7 +199,7 @@ record Identity(
     } catch (IOException | DecodeException e) {
       throw new SequencerException(
           "%s is missing, and %s cannot be read: %s"
-              .formatted(state.key(), state.consensus(), e.getMessage()),
+              .formatted(state.keyFile(), state.consensus(), e.getMessage()),
           e);
     }
   }

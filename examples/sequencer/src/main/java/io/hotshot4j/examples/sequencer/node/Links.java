@@ -1,15 +1,16 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
+import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import io.hotshot4j.transport.cdn.CdnClient;
-import io.hotshot4j.transport.cdn.NetworkConfig;
+import io.hotshot4j.transport.cdn.CdnClientOptions;
+import io.hotshot4j.transport.cdn.CdnStartup;
 import io.hotshot4j.transport.nats.NatsOptions;
 import io.hotshot4j.transport.nats.NatsTransport;
 import io.hotshot4j.transport.tcp.FallbackTransport;
@@ -17,75 +18,46 @@ import io.hotshot4j.transport.tcp.MeshOptions;
 import io.hotshot4j.transport.tcp.MeshStatus;
 import io.hotshot4j.transport.tcp.MeshTransport;
 import io.hotshot4j.transport.tcp.PeerAddress;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The transports of one {@link Participation}: the mesh, a relay, or both. Decides when the node
- * may start on them. Thread-safe.
+ * The transports of one run: the mesh, a relay, or both. Reports the connection to the relay to
+ * {@code /readyz}. Thread-safe.
  */
-final class Links implements AutoCloseable {
+final class Links implements CdnStartup {
   private static final Logger LOG = LoggerFactory.getLogger(Links.class);
 
-  /** Longer than the client's timeouts for one attempt, which do not cover a name lookup. */
-  private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(8);
-
-  /** Time after that attempt for the signal, or for a server that starts together with the node. */
-  private static final Duration GRACE = Duration.ofSeconds(2);
-
-  private record Cdn(CdnAddress address, CdnConnection connection, CdnClient client) {}
-
   private final NetworkSettings settings;
-  private final Identity identity;
-  private final Optional<StateDirectory> state;
-  private final RunState runState;
-  private final Optional<Timing> storedTiming;
-  private final Optional<Cdn> cdn;
-  private final Optional<NatsOptions> natsOptions;
-  private final Optional<NatsTransport> nats;
-  private final CompletableFuture<NetworkConfig> start = new CompletableFuture<>();
-  private final OpenParts parts = new OpenParts();
+  private final NodeRun run;
+  private final RunState state;
+  private final Optional<NatsOptions> nats;
+  private final Consumer<Genesis> onStart;
   private volatile Optional<MeshTransport> mesh = Optional.empty();
   private volatile Optional<FallbackTransport> fallback = Optional.empty();
 
-  /**
-   * Begins to connect to the relay, if there is one.
-   *
-   * @param keyInUse whether the CDN server has said that another process has this node's key
-   */
+  /** Whether the node's readiness no longer depends on the CDN server. Guarded by this. */
+  private boolean isIndependent;
+
+  /** Creates the links; {@code onStart} receives the genesis once the node may start. */
   Links(
-      SequencerSettings all,
-      Identity identity,
-      Optional<StateDirectory> state,
-      RunState runState,
-      boolean keyInUse,
-      CdnConnection.Consequences consequences) {
-    this.settings = all.network();
-    this.identity = identity;
+      NetworkSettings settings,
+      NodeRun run,
+      RunState state,
+      Optional<NatsOptions> nats,
+      Consumer<Genesis> onStart) {
+    this.settings = settings;
+    this.run = run;
     this.state = state;
-    this.runState = runState;
-    this.storedTiming = settings.cdn().flatMap(address -> state.flatMap(TimingFile::read));
-    this.natsOptions = settings.nats().map(this::natsOptions);
-    this.nats = natsOptions.map(options -> parts.add(NatsTransport.open(options)));
-    this.cdn =
-        settings
-            .cdn()
-            .map(
-                address -> {
-                  CdnConnection connection =
-                      new CdnConnection(address, runState, keyInUse, consequences);
-                  CdnClient client =
-                      CdnClient.create(identity.clientOptions(address, all), connection);
-                  return new Cdn(address, connection, parts.add(client));
-                });
+    this.nats = nats;
+    this.onStart = onStart;
   }
 
-  private NatsOptions natsOptions(NetworkSettings.Nats given) {
+  static NatsOptions natsOptions(NetworkSettings.Nats given, Identity identity) {
     NatsOptions options;
     try {
       options =
@@ -101,124 +73,82 @@ final class Links implements AutoCloseable {
     return options;
   }
 
-  // ---------------------------------------------------------------- when to start
-
-  /** Returns a stage that completes when the engine may start; call it once. */
-  CompletionStage<NetworkConfig> start() {
-    if (cdn.isPresent()) {
-      awaitSignal(cdn.get());
-    } else if (settings.mesh().isPresent()) {
-      startWith(settings.timing());
-    } else {
-      // The engine would block in its start, and nothing could say why.
-      nats.orElseThrow()
-          .reportTo(
-              problem ->
-                  problem.ifPresentOrElse(
-                      why -> runState.stillDisconnected("waiting for NATS: " + why),
-                      () -> startWith(settings.timing())));
+  /** Waits until the engine may start, and returns its transport. */
+  Transport connect(Function<CdnAddress, CdnClientOptions> options) {
+    if (!run.wasDisplaced()) {
+      state.waitingFor(settings.waiting());
     }
-    return start;
+    if (settings.cdn().isPresent()) {
+      state.lacks(Optional.of(settings.waiting()));
+      return CdnClient.connect(run, options.apply(settings.cdn().get()), this);
+    }
+    Optional<NatsTransport> relay = nats.map(it -> run.own(NatsTransport.open(it)));
+    if (!hasMesh()) {
+      await(relay.orElseThrow());
+    }
+    return open(run.genesis(), relay.map(Transport.class::cast));
   }
 
-  private boolean startWith(Timing timing) {
-    Genesis genesis = identity.genesis().orElseThrow();
-    return start.complete(
-        new NetworkConfig(
-            genesis, timing, false, genesis.committee().indexOf(identity.key().publicKey())));
-  }
-
-  private void awaitSignal(Cdn server) {
-    // A server lets a non-member resume before it says that the key is in use.
-    CompletableFuture<Void> cleared =
-        settings.mesh().isPresent()
-            ? server.connection().cleared()
-            : CompletableFuture.completedFuture(null);
-    server
-        .client()
-        .network()
-        .thenCompose(network -> cleared.thenApply(nothing -> network))
-        // Not on the client's thread: this writes a file.
-        .thenAcceptAsync(this::onSignal, task -> new Thread(task, "sequencer-signal").start())
-        .whenComplete(
-            (nothing, failure) -> {
-              if (failure != null) {
-                start.completeExceptionally(failure);
-              }
-            });
-    // A new node always waits: the server starts a new network only when all members are there.
-    boolean knowsPeers =
-        settings.mesh().filter(it -> storedTiming.isPresent() || !it.peers().isEmpty()).isPresent();
-    if (identity.hasRun() && knowsPeers) {
-      // A server that answers within the client's timeouts has its say before the node signs.
-      server
-          .connection()
-          .cleared()
-          .completeOnTimeout(null, FIRST_ATTEMPT.toMillis(), TimeUnit.MILLISECONDS)
-          .thenRunAsync(
-              () -> startWithout(server),
-              CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS));
+  /** Otherwise the engine would block in its start, and nothing could say why. */
+  private void await(NatsTransport relay) {
+    CountDownLatch connected = new CountDownLatch(1);
+    relay.reportTo(
+        problem ->
+            problem.ifPresentOrElse(
+                why -> state.stillDisconnected("waiting for NATS: " + why), connected::countDown));
+    try {
+      connected.await();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new TransportException("interrupted while waiting for NATS", e);
     }
   }
 
-  private void startWithout(Cdn server) {
-    if (!parts.isClosed()
-        && !server.connection().isKeyInUse()
-        && startWith(storedTiming.orElse(settings.timing()))) {
-      LOG.warn(
-          "starting without the CDN server at {}, with the {} timing",
-          server.address(),
-          storedTiming.isPresent() ? "stored" : "default");
-    }
+  @Override
+  public boolean hasMesh() {
+    return settings.mesh().isPresent();
   }
 
-  /** Also after a start without the server, whose timing then applies from the next start. */
-  private void onSignal(NetworkConfig network) {
-    synchronized (this) {
-      if (!parts.isClosed() && !storedTiming.equals(Optional.of(network.timing()))) {
-        state.ifPresent(directory -> TimingFile.write(directory, network.timing()));
+  @Override
+  public boolean knowsPeers() {
+    return settings.mesh().filter(given -> !given.peers().isEmpty()).isPresent();
+  }
+
+  @Override
+  public Transport open(Genesis genesis, Transport relay) {
+    return open(genesis, Optional.of(relay));
+  }
+
+  private Transport open(Genesis genesis, Optional<Transport> relay) {
+    onStart.accept(genesis);
+    if (hasMesh() || settings.cdn().isEmpty()) {
+      synchronized (this) {
+        isIndependent = true;
+        state.connected("starting");
       }
     }
-    start.complete(network);
-  }
-
-  // ---------------------------------------------------------------- the transport
-
-  /**
-   * Opens the mesh, and returns the transport for the engine.
-   *
-   * @return empty if another process turns out to have this node's key
-   */
-  Optional<Transport> open(Genesis genesis) {
-    Optional<Transport> relay = cdn.map(server -> server.client().transport()).or(() -> nats);
-    if (cdn.isEmpty()) {
-      runState.connected("starting");
-    } else if (settings.mesh().isPresent() && !cdn.get().connection().useMesh()) {
-      return Optional.empty();
-    }
-    mesh = settings.mesh().flatMap(given -> listen(given, genesis));
+    mesh = settings.mesh().flatMap(this::listen);
     if (mesh.isEmpty()) {
-      return relay;
+      return relay.orElseThrow();
     }
-    fallback = relay.map(second -> parts.add(FallbackTransport.of(mesh.get(), second)));
-    return Optional.of(fallback.isPresent() ? fallback.get() : mesh.get());
+    fallback = relay.map(second -> FallbackTransport.of(mesh.get(), second));
+    return fallback.isPresent() ? fallback.get() : mesh.get();
   }
 
-  private Optional<MeshTransport> listen(NetworkSettings.Mesh given, Genesis genesis) {
+  private Optional<MeshTransport> listen(NetworkSettings.Mesh given) {
     MeshOptions options =
-        MeshOptions.of(genesis, Ed25519.suite(identity.key()))
+        MeshOptions.of(run)
             .withPeers(given.peers())
             .withPort(given.port())
             .withObservers(given.observers());
     options = given.advertised().isEmpty() ? options : options.withAdvertised(given.advertised());
     options = given.host().map(options::withHost).orElse(options);
     options = relayHost().map(options::withRouteTo).orElse(options);
-    options = state.map(StateDirectory::peers).map(options::withAddressFile).orElse(options);
     MeshTransport opened;
     try {
-      opened = parts.add(MeshTransport.open(options));
+      opened = run.own(MeshTransport.open(options));
     } catch (TransportException e) {
-      if (cdn.isPresent() && given.equals(NetworkSettings.Mesh.DEFAULTS)) {
+      if (settings.cdn().isPresent() && given.equals(NetworkSettings.Mesh.DEFAULTS)) {
         // Nobody has asked for the mesh, and an upgrade must not stop a node that ran before.
         LOG.warn(
             "cannot open the mesh, so this node depends on the CDN server: {}", e.getMessage());
@@ -228,9 +158,9 @@ final class Links implements AutoCloseable {
     }
     LOG.info("the mesh listens on {}", opened.address());
     if (given.port() == 0
-        && cdn.isEmpty()
+        && settings.cdn().isEmpty()
         && nats.isEmpty()
-        && genesis.committee().indexOf(identity.key().publicKey()).isPresent()) {
+        && run.genesis().committee().indexOf(run.crypto().signer().publicKey()).isPresent()) {
       LOG.warn(
           "no --peer-port: the mesh listens on {}; if other nodes list this one in --peers, set"
               + " --peer-port to that port",
@@ -240,10 +170,12 @@ final class Links implements AutoCloseable {
   }
 
   private Optional<String> relayHost() {
-    return cdn.map(server -> server.address().host())
+    return settings
+        .cdn()
+        .map(CdnAddress::host)
         .or(
             () ->
-                natsOptions.map(
+                nats.map(
                     it ->
                         PeerAddress.parse(it.serverUrls().get(0).replaceFirst("^\\w+://", ""))
                             .host()));
@@ -251,7 +183,7 @@ final class Links implements AutoCloseable {
 
   /** Returns the path to a peer that is present. A direct link that is in doubt does not count. */
   MemberPath pathTo(PeerId peer) {
-    MemberPath relay = cdn.isPresent() ? MemberPath.CDN : MemberPath.NATS;
+    MemberPath relay = settings.cdn().isPresent() ? MemberPath.CDN : MemberPath.NATS;
     if (fallback.isEmpty()) {
       return mesh.isPresent() ? MemberPath.DIRECT : relay;
     }
@@ -266,9 +198,30 @@ final class Links implements AutoCloseable {
     return mesh.map(MeshTransport::status);
   }
 
-  /** Synchronized, so that nothing is written to the state directory afterwards. */
   @Override
-  public synchronized void close() {
-    parts.close();
+  public synchronized void onConnected(CdnAddress server) {
+    state.lacks(Optional.empty());
+    if (!isIndependent) {
+      state.connected(
+          "connected to the CDN server at " + server + ", waiting for the start signal");
+    }
+  }
+
+  @Override
+  public synchronized void onDisconnected(String reason) {
+    state.lacks(Optional.of(settings.waiting()));
+    if (!isIndependent) {
+      state.disconnected(settings.waiting() + ": " + reason);
+    }
+  }
+
+  @Override
+  public void onProgress(int connected, int expected) {
+    state.waitingFor(connected + "/" + expected + " nodes connected");
+  }
+
+  @Override
+  public void onNotice(String text) {
+    state.stillDisconnected(settings.waiting() + ": " + text);
   }
 }

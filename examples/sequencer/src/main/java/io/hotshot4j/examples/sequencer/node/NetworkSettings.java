@@ -11,7 +11,7 @@ import java.util.Optional;
  * How a sequencer reaches the other nodes: by the mesh, by a relay (the CDN server or NATS), or by
  * the mesh with a relay as its fallback.
  *
- * @param timing the timing, unless a CDN server has provided one
+ * @param timing the timing of a node without a CDN server
  */
 public record NetworkSettings(
     Optional<CdnAddress> cdn, Optional<Mesh> mesh, Optional<Nats> nats, Timing timing) {
@@ -63,6 +63,10 @@ public record NetworkSettings(
     public String toString() {
       return "NATS";
     }
+  }
+
+  String waiting() {
+    return "waiting for " + describe();
   }
 
   /** Names what the node connects to first, for messages. */

@@ -1,16 +1,15 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import static java.util.Objects.requireNonNull;
+
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.NodeState;
-import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.handover.Handovers;
 import io.hotshot4j.examples.sequencer.live.WatchedTransport;
 import io.hotshot4j.examples.sequencer.members.ExecutingMembersApplication;
@@ -19,80 +18,64 @@ import io.hotshot4j.examples.sequencer.members.MembersApplication;
 import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.members.SnapshotMembersApplication;
 import io.hotshot4j.examples.sequencer.members.StoredMembers;
+import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.query.ArchiveWriter;
-import io.hotshot4j.query.BlockArchive;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.ForgettingSequencer;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.query.store.SequencerApplication;
-import io.hotshot4j.runtime.HotShot;
-import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.Transport;
-import io.hotshot4j.transport.cdn.NetworkConfig;
+import io.hotshot4j.transport.nats.NatsOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One period of participation in the network: the connections and, once the node may start, the
- * engine. A sequencer may go through several in sequence. Thread-safe.
+ * Connects each run of the engine to the sequencer's transports, query database and gateway. The
+ * node calls it for one run at a time.
  */
-final class Participation implements AutoCloseable {
+final class Participation implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(Participation.class);
 
-  /** What comes of it; on any thread. */
-  interface Outcome {
-    /** The network is known. */
-    void learned(Genesis genesis);
-
-    /** The engine runs: if it was to discard its record of votes, it has. */
-    void started();
-
-    /** Another process has the key: this stay must end, and the next must wait to be admitted. */
-    void displaced(Participation stay, String why);
-
-    /** It has ended, and not because it was closed; absent if the node ended in good order. */
-    void ended(Optional<Throwable> failure);
-  }
-
-  /** Blocks from one snapshot to the next, which others begin with. */
+  /** Blocks between two snapshots, from which new nodes start. */
   private static final long SNAPSHOT_EVERY = 500;
 
   private final SequencerSettings settings;
   private final Identity identity;
-  private final Optional<StateDirectory> state;
+  private final Optional<NodeHome> state;
   private final QueryStore database;
   private final Optional<LogPayloads> payloads;
   private final SequencerGateway gateway;
   private final Optional<Execution> execution;
-  private final Outcome outcome;
-  private final Links links;
-  private final Retainer retainer;
+  private final Optional<NatsOptions> nats;
 
-  /** The connections and the engine. */
-  private final OpenParts parts = new OpenParts();
+  /** Whether an engine has run in this process. */
+  private volatile boolean hasStarted;
 
-  /**
-   * Connects.
-   *
-   * @param keyInUse whether the CDN server has said that another process has this node's key
-   */
+  // The parts of the current run, in the order of their creation.
+  private @Nullable Retainer retainer;
+  private @Nullable ArchiveWriter archive;
+  private @Nullable Handovers handovers;
+  private Optional<Execution.Run> executing = Optional.empty();
+  private Timing timing = Timing.defaults();
+
   Participation(
       SequencerSettings settings,
       Identity identity,
-      Optional<StateDirectory> state,
+      Optional<NodeHome> state,
       QueryStore database,
       Optional<LogPayloads> payloads,
       SequencerGateway gateway,
-      Optional<Execution> execution,
-      Outcome outcome,
-      boolean keyInUse) {
+      Optional<Execution> execution) {
     this.settings = settings;
     this.identity = identity;
     this.state = state;
@@ -100,115 +83,172 @@ final class Participation implements AutoCloseable {
     this.payloads = payloads;
     this.gateway = gateway;
     this.execution = execution;
-    this.outcome = outcome;
-    this.retainer = new Retainer(settings, state, database, payloads);
-    try {
-      links =
-          parts.add(
-              new Links(settings, identity, state, gateway.state(), keyInUse, consequences()));
-    } catch (RuntimeException e) {
-      // Whatever it was, what is open already must not stay so.
-      parts.close();
-      throw e;
+    this.nats = settings.network().nats().map(given -> Links.natsOptions(given, identity));
+  }
+
+  /** Returns the builder of the node that this extends. */
+  Node.Builder builder() {
+    Node.Builder node =
+        state.map(Node::builder).orElseGet(() -> Node.builder().storage(MemoryStorage::create));
+    identity.genesis().ifPresent(node::genesis);
+    return node.key(identity.key())
+        .transport(this::connect)
+        .application(this::application)
+        .options(this::configured)
+        .engine(settings.epochs()::applyTo)
+        .engine(it -> it.spinWait(settings.spinWait()).forceRejoin(settings.forceRejoin()))
+        .engine(it -> it.voteBroadcastLimit(settings.voteBroadcastLimit()))
+        .with(this);
+  }
+
+  private NodeOptions configured(NodeOptions defaults) {
+    // The default timing yields to that of the CDN server.
+    NetworkSettings network = settings.network();
+    NodeOptions options =
+        defaults
+            .withTiming(network.cdn().isPresent() ? defaults.timing() : network.timing())
+            .withStartMode(settings.startMode())
+            .withRetrieval(settings.retrieval());
+    // Blocks that the engine no longer needs are kept as long as the database has them.
+    return settings.retention().isAll()
+        ? options
+        : options.withRetainedBlocks(0).withSnapshotEvery(SNAPSHOT_EVERY);
+  }
+
+  private Transport connect(NodeRun run) {
+    boolean hasRun = state.filter(NodeHome::hasRun).isPresent();
+    Links links =
+        new Links(settings.network(), run, gateway.state(), nats, it -> join(run, it, hasRun));
+    Transport transport = links.connect(server -> identity.clientOptions(server, settings, state));
+    gateway.reachesBy(links);
+    if (!hasRun || settings.forceRejoin() && !hasStarted) {
+      gateway.state().waitingFor("starting: asking the peers for the network's state; see the log");
     }
+    return transport;
   }
 
-  /** Takes part as soon as the network has started. */
-  Participation begin() {
-    // Not on the client's thread: starting a node waits for storage and transport.
-    links
-        .start()
-        .thenAcceptAsync(this::join, task -> new Thread(task, "sequencer-start").start())
-        .whenComplete((nothing, failure) -> failed(failure));
-    return this;
-  }
-
-  /**
-   * One at a time: the stay before may have been closed while its engine was starting, and has the
-   * storage until that start is over.
-   */
-  private void join(NetworkConfig network) {
-    synchronized (outcome) {
-      if (!parts.isClosed()) {
-        start(network);
-      }
-    }
-  }
-
-  private void start(NetworkConfig network) {
-    Genesis genesis = network.genesis();
-    identity.genesis().ifPresent(known -> requireSame(known, genesis));
+  /** Accepts the network's genesis, before the mesh opens. */
+  private void join(NodeRun run, Genesis genesis, boolean hasRun) {
+    run.useGenesis(genesis);
     ExecutedChain.require(
         execution.isPresent(), genesis, "the genesis from " + settings.network().describe());
-    // Before there is consensus state, so that none is ever without it. What is there already shows
-    // only at the node's start whether it is of this network.
-    state.filter(directory -> !identity.hasRun()).ifPresent(directory -> directory.store(genesis));
-    requireRetention(genesis);
-    outcome.learned(genesis);
+    // Before the query database is bound to it.
+    state.filter(home -> !hasRun).ifPresent(home -> home.store(genesis));
+    if (!settings.retention().isAll() && genesis.availability().isDispersed()) {
+      throw new SequencerException(
+          "--retain is not supported in a network with a DA committee, because a member that lost"
+              + " its disk could not rejoin. Start this node without --retain");
+    }
+    learn(genesis);
+    OptionalInt index = genesis.committee().indexOf(identity.key().publicKey());
     LOG.info(
         "network started: {} of {} in epoch 1, chain {}, genesis {}",
-        network.index().isPresent() ? "member " + network.index().getAsInt() : "observer",
+        index.isPresent() ? "member " + index.getAsInt() : "observer",
         genesis.committee().size(),
         genesis.chainId(),
         genesis.hash());
-    Optional<Transport> transport = links.open(genesis);
-    if (transport.isEmpty()) {
-      return;
+  }
+
+  void learn(Genesis genesis) {
+    database.bind(genesis);
+    gateway.learned(genesis, identity.key().publicKey());
+  }
+
+  @Override
+  public ConsensusStorage wrapStorage(NodeRun run, ConsensusStorage opened) {
+    retainer = new Retainer(settings, state, database, payloads);
+    ConsensusStorage storage = payloads.map(log -> log.track(opened)).orElse(opened);
+    return settings.retention().isAll() ? storage : new RetainingStorage(storage, retainer::floor);
+  }
+
+  @Override
+  public Transport wrapTransport(NodeRun run, Transport transport) {
+    Optional<Path> file = run.file("end-signatures");
+    try {
+      handovers = run.own(new Handovers(transport, file));
+    } catch (IOException e) {
+      throw new SequencerException("cannot read " + file.orElseThrow() + ": " + e, e);
     }
-    gateway.reachesBy(links);
-    Handovers handovers = parts.add(handovers(transport.get()));
-    ConsensusStorage storage = storage();
-    ArchiveWriter archive =
-        parts.add(database.writer(new StoredChain(storage, state), settings.retrieval()));
-    settings.queryServer().ifPresent(server -> gateway.state().needs(archive::trouble));
-    Optional<Execution.Run> run =
-        execution.map(it -> parts.add(it.begin(genesis, gateway::roster)));
-    Timing timing = run.map(it -> it.timing(network.timing())).orElseGet(network::timing);
-    if (settings.forceRejoin() || !identity.hasRun()) {
-      gateway.state().waitingFor("starting: asking the peers for the network's state; see the log");
+    return new WatchedTransport(handovers.transport(), gateway.activity()::onPeer);
+  }
+
+  /** Returns the executor, which the node manages, or else the sequencer's own application. */
+  private Application application(NodeRun run) {
+    StoredChain chain = new StoredChain(run.storage(), run.file("latest-tree"));
+    ArchiveWriter writer = run.own(database.writer(chain, settings.retrieval()));
+    archive = writer;
+    settings.queryServer().ifPresent(server -> gateway.state().needs(writer::trouble));
+    executing = execution.map(it -> it.begin(run.genesis(), gateway::roster));
+    if (executing.isPresent()) {
+      return executing.get().application();
     }
-    HotShotNode node =
-        parts.add(
-            settings
-                .epochs()
-                .applyTo(HotShot.node(genesis))
-                .crypto(Ed25519.suite(identity.key()))
-                .transport(new WatchedTransport(handovers.transport(), gateway.activity()::onPeer))
-                .storage(storage)
-                .application(application(genesis, storage, archive, run))
-                .options(options(genesis, timing))
-                .spinWait(settings.spinWait())
-                .voteBroadcastLimit(settings.voteBroadcastLimit())
-                .forceRejoin(settings.forceRejoin())
-                .start());
-    run.ifPresent(it -> attach(it, node));
+    return Retainer.needsSnapshots(settings, state)
+        ? new ForgettingSequencer(decideLog())
+        : new SequencerApplication(decideLog());
+  }
+
+  private DecideLog decideLog() {
+    return new DecideLog(
+        requireNonNull(archive), gateway.activity(), gateway.state()::waitingFor, executing);
+  }
+
+  @Override
+  public Application wrapApplication(NodeRun run, Application application) {
+    StoredMembers stored = new StoredMembers(run.storage(), this::copyOfBlock);
+    Members members = gateway.members().orElseThrow();
+    if (executing.isPresent()) {
+      return new ExecutingMembersApplication(
+          run.genesis(), application, new SequencerApplication(decideLog()), stored, members);
+    }
+    return application instanceof ForgettingSequencer forgetting
+        ? new SnapshotMembersApplication(run.genesis(), forgetting, stored, members)
+        : new MembersApplication(
+            run.genesis(), (SequencerApplication) application, stored, members);
+  }
+
+  @Override
+  public NodeOptions options(NodeRun run, NodeOptions options) {
+    timing = options.timing();
+    return hasStarted
+        ? options
+        : options.withStartMode(identity.startMode(options.startMode(), run.genesis()));
+  }
+
+  @Override
+  public void attach(NodeRun run, HotShotNode node) {
+    hasStarted = true;
+    ArchiveWriter writer = requireNonNull(archive);
+    executing.ifPresent(it -> run.own(it.attach(node, database.chain())));
     // Added again, so that it stops reading the log before the engine closes that.
-    settings.queryServer().ifPresent(server -> parts.add(archive));
+    settings.queryServer().ifPresent(server -> run.own(writer));
     if (Retainer.needsSnapshots(settings, state)) {
-      parts.add(retainer.begin(node));
+      run.own(requireNonNull(retainer).begin(node));
     }
-    outcome.started();
-    state.ifPresent(directory -> directory.store(genesis));
     LOG.info("node is running as {} in view {}", node.status().role(), node.status().view());
-    handovers.begin(
-        node.epochs(),
-        epoch -> gateway.roster(epoch).map(Roster::ethereum),
-        this::rootBelow,
-        gateway.ethereumKey());
+    requireNonNull(handovers)
+        .begin(
+            node.epochs(),
+            epoch -> gateway.roster(epoch).map(Roster::ethereum),
+            this::rootBelow,
+            gateway.ethereumKey());
     gateway.collectsWith(handovers);
     gateway.started(node, timing);
     Members members = gateway.members().orElseThrow();
-    parts.add(
+    run.own(
         new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
-            .sampling(archive::flush)
+            .sampling(writer::flush)
             .sampling(this::observeQueries)
             .begin(members::advance));
-    node.termination().thenAccept(this::terminated);
   }
 
-  private void attach(Execution.Run run, HotShotNode node) {
-    parts.add(run.attach(node, database.chain()));
-    run.failure().whenComplete((nothing, failure) -> failed(failure));
+  @Override
+  public void onLeave(String reason) {
+    gateway.state().suspend(reason);
+  }
+
+  @Override
+  public void onReturn() {
+    gateway.state().resume();
   }
 
   /** A sequencer's ending header has the root. Otherwise it is known once the block is archived. */
@@ -228,118 +268,11 @@ final class Participation implements AutoCloseable {
     gateway.state().observeQueries(database.height(), database.trouble().isEmpty(), limit);
   }
 
-  private Handovers handovers(Transport transport) {
-    Optional<Path> file = state.map(StateDirectory::endSignatures);
-    try {
-      return new Handovers(transport, file);
-    } catch (IOException e) {
-      throw new SequencerException("cannot read " + file.orElseThrow() + ": " + e, e);
-    }
-  }
-
-  private Application application(
-      Genesis genesis, ConsensusStorage storage, BlockArchive blocks, Optional<Execution.Run> run) {
-    DecideLog archive = new DecideLog(blocks, gateway.activity(), gateway.state()::waitingFor, run);
-    StoredMembers stored = new StoredMembers(storage, this::copyOfBlock);
-    Members members = gateway.members().orElseThrow();
-    if (run.isPresent()) {
-      return new ExecutingMembersApplication(
-          genesis, run.get().application(), new SequencerApplication(archive), stored, members);
-    }
-    return Retainer.needsSnapshots(settings, state)
-        ? new SnapshotMembersApplication(genesis, new ForgettingSequencer(archive), stored, members)
-        : new MembersApplication(genesis, new SequencerApplication(archive), stored, members);
-  }
-
   private Optional<Block> copyOfBlock(long height) {
     try {
       return database.chain().headerAt(height);
     } catch (QueryException e) {
       return Optional.empty();
     }
-  }
-
-  private NodeOptions options(Genesis genesis, Timing timing) {
-    NodeOptions options =
-        NodeOptions.defaults()
-            .withTiming(timing)
-            .withStartMode(identity.startMode(settings.startMode(), genesis))
-            .withRetrieval(settings.retrieval());
-    // What the engine needs no more is kept as long as the database has it.
-    return settings.retention().isAll()
-        ? options
-        : options.withRetainedBlocks(0).withSnapshotEvery(SNAPSHOT_EVERY);
-  }
-
-  private ConsensusStorage storage() {
-    try {
-      ConsensusStorage opened =
-          state.isPresent() ? FileStorage.open(state.get().consensus()) : MemoryStorage.create();
-      ConsensusStorage storage = payloads.map(log -> log.track(opened)).orElse(opened);
-      return settings.retention().isAll()
-          ? storage
-          : new RetainingStorage(storage, retainer::floor);
-    } catch (IOException e) {
-      throw new SequencerException(String.valueOf(e.getMessage()), e);
-    }
-  }
-
-  private void requireSame(Genesis known, Genesis offered) {
-    if (!known.equals(offered)) {
-      throw new SequencerException(
-          ("%s started the network with genesis %s, but this node"
-                  + " belongs to the network with genesis %s")
-              .formatted(settings.network().describe(), offered.hash(), known.hash()));
-    }
-  }
-
-  private void requireRetention(Genesis genesis) {
-    if (!settings.retention().isAll() && genesis.availability().isDispersed()) {
-      throw new SequencerException(
-          "--retain is not supported in a network with a DA committee, because a member that lost"
-              + " its disk could not rejoin. Start this node without --retain");
-    }
-  }
-
-  private void terminated(Termination termination) {
-    if (termination.state() == NodeState.FAILED) {
-      failed(
-          termination
-              .cause()
-              .orElseGet(() -> new SequencerException("the node stopped unexpectedly")));
-    } else if (!parts.isClosed()) {
-      outcome.ended(Optional.empty());
-    }
-  }
-
-  private CdnConnection.Consequences consequences() {
-    return new CdnConnection.Consequences() {
-      @Override
-      public void refused(String reason) {
-        failed(
-            new SequencerException(
-                settings.network().describe() + " refused this node: " + reason));
-      }
-
-      @Override
-      public void displaced(String reason) {
-        outcome.displaced(Participation.this, reason);
-      }
-    };
-  }
-
-  private void failed(@Nullable Throwable failure) {
-    if (failure != null && !parts.isClosed()) {
-      outcome.ended(
-          Optional.of(
-              failure instanceof CompletionException && failure.getCause() != null
-                  ? failure.getCause()
-                  : failure));
-    }
-  }
-
-  @Override
-  public void close() {
-    parts.close();
   }
 }

@@ -13,6 +13,9 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.members.StoredMembers;
 import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.node.Disk;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.Pruner;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.runtime.StoredRecords;
@@ -24,35 +27,31 @@ import java.util.Optional;
  * Applies the retention while the engine is stopped for lack of disk space. The log goes first,
  * because deleting its files needs almost no space, while deleting rows needs some.
  */
-final class Reclaim {
-  private final StateDirectory state;
+final class Reclaim implements NodeExtension {
+  private final SequencerSettings settings;
+  private final NodeHome state;
   private final QueryStore database;
-  private final boolean isEmbedded;
-  private final DiskWatch.Disk disk;
+  private final Disk disk;
 
-  /**
-   * For a node with a retention.
-   *
-   * @param isEmbedded whether the query database is in the state directory
-   */
-  Reclaim(StateDirectory state, QueryStore database, boolean isEmbedded, DiskWatch.Disk disk) {
+  Reclaim(SequencerSettings settings, NodeHome state, QueryStore database, Disk disk) {
+    this.settings = settings;
     this.state = state;
     this.database = database;
-    this.isEmbedded = isEmbedded;
     this.disk = disk;
   }
 
-  /** Frees what it can. Nothing else may use the state directory meanwhile. */
-  void run() throws IOException {
+  @Override
+  public void reclaim() throws IOException {
     // With a DA committee the node refuses --retain when it joins.
     boolean mayPrune =
-        state.genesis().filter(genesis -> !genesis.availability().isDispersed()).isPresent();
+        !settings.retention().isAll()
+            && state.genesis().filter(genesis -> !genesis.availability().isDispersed()).isPresent();
     if (mayPrune && state.hasRun()) {
       try {
         pruneLog(database.pruner().cutoff());
       } finally {
         // Also if the log is damaged, or its node has to rejoin.
-        if (isEmbedded) {
+        if (settings.queryServer().isEmpty()) {
           pruneDatabase();
         }
       }
@@ -124,7 +123,7 @@ final class Reclaim {
   private void pruneDatabase() throws IOException {
     Pruner pruner = database.pruner();
     boolean isDue = true;
-    while (isDue && DiskSpace.isScarce(disk.usableBytes(), disk.totalBytes())) {
+    while (isDue && disk.isLow()) {
       isDue = pruner.prune();
       while (pruner.shrink(disk.usableBytes(), true)) {
         // Step by step, so that the write-ahead log stays small.

@@ -5,6 +5,8 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.node.Disk;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryStore;
 import java.io.IOException;
@@ -47,12 +49,12 @@ final class Retainer implements AutoCloseable {
 
   Retainer(
       SequencerSettings settings,
-      Optional<StateDirectory> state,
+      Optional<NodeHome> state,
       QueryStore database,
       Optional<LogPayloads> payloads) {
     this.payloads = payloads;
     this.settings = settings;
-    this.directory = state.map(StateDirectory::path);
+    this.directory = state.map(NodeHome::path);
     this.database = database;
   }
 
@@ -60,7 +62,7 @@ final class Retainer implements AutoCloseable {
    * Whether the node's application must support snapshots. Without a retention it must too if the
    * node has a snapshot, as after an import from a pruned node: its log may not start at block 1.
    */
-  static boolean needsSnapshots(SequencerSettings settings, Optional<StateDirectory> state) {
+  static boolean needsSnapshots(SequencerSettings settings, Optional<NodeHome> state) {
     return !settings.retention().isAll()
         || state.filter(found -> Files.exists(found.consensus().resolve("snapshot"))).isPresent();
   }
@@ -155,7 +157,7 @@ final class Retainer implements AutoCloseable {
 
   private void shrink() throws IOException {
     if (directory.isPresent() && settings.queryServer().isEmpty()) {
-      long usable = DiskWatch.Disk.of(directory.get()).usableBytes();
+      long usable = Disk.of(directory.get()).usableBytes();
       while (database.pruner().shrink(usable, false)) {
         // New blocks are written between the steps.
       }

@@ -98,9 +98,8 @@ final class RunState {
     lag.reset();
   }
 
-  synchronized void resume(String what) {
+  synchronized void resume() {
     suspended = false;
-    waitingFor = what;
   }
 
   /** Records that the node has stopped for good. Returns false if it already had. */

@@ -98,32 +98,7 @@ public record SequencerSettings(
         EpochOptions.DEFAULTS);
   }
 
-  /** The same for a later start of the node in the same process. */
-  SequencerSettings forRestart() {
-    return new SequencerSettings(
-        chainId,
-        host,
-        port,
-        trustedProxies,
-        pageOrigins,
-        access,
-        network,
-        key,
-        keyPassword,
-        storage,
-        genesis,
-        startMode == StartMode.JOINING ? startMode : StartMode.EXISTING,
-        false,
-        retrieval,
-        spinWait,
-        voteBroadcastLimit,
-        retention,
-        version,
-        queryServer,
-        epochs);
-  }
-
-  /** What the API is told. */
+  /** Returns the settings of the HTTP API. */
   ApiSettings api() {
     return new ApiSettings(host, port, trustedProxies, pageOrigins, access, version);
   }

@@ -28,9 +28,9 @@ final class StoredChain implements DecidedLog {
   private final ConsensusStorage storage;
   private final Optional<Path> file;
 
-  StoredChain(ConsensusStorage storage, Optional<StateDirectory> state) {
+  StoredChain(ConsensusStorage storage, Optional<Path> file) {
     this.storage = storage;
-    this.file = state.map(directory -> directory.path().resolve("latest-tree"));
+    this.file = file;
   }
 
   @Override

@@ -9,7 +9,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
-import io.hotshot4j.examples.sequencer.node.StateDirectory;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.runtime.NodeBuilder;
 import java.net.ServerSocket;
@@ -172,7 +172,7 @@ class SequencerProgramTest {
 
   @Test
   void c13_aDirectoryInUseIsNamed() {
-    try (StateDirectory held = StateDirectory.open(directory)) {
+    try (NodeHome held = NodeHome.of(directory).lock()) {
       Run run = run("--port=1", CDN, "--storage", held.path().toString());
       assertEquals(1, run.exitCode());
       assertOneLine(run, directory.toString(), "in use");
@@ -208,7 +208,7 @@ class SequencerProgramTest {
     assertEquals(1, chain.exitCode());
     assertOneLine(chain, "--chain-id is 5", "chain 0");
     Path state = directory.resolve("state");
-    try (StateDirectory held = StateDirectory.open(state)) {
+    try (NodeHome held = NodeHome.of(state).lock()) {
       held.store(SampleChain.GENESIS.withMaxTransactions(1));
     }
     Run other = run("--port=1", CDN, "--storage", state.toString(), "--genesis", file.toString());

@@ -19,6 +19,7 @@ import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
@@ -92,7 +93,7 @@ class IdentityTest {
   }
 
   private void store(Optional<PublicKey> owner) throws IOException {
-    try (StateDirectory state = StateDirectory.open(directory);
+    try (NodeHome state = NodeHome.of(directory).lock();
         FileStorage storage = FileStorage.open(state.consensus())) {
       state.store(GENESIS);
       storage.recover();
@@ -127,7 +128,7 @@ class IdentityTest {
             true,
             Retention.ALL,
             "test");
-    try (StateDirectory state = StateDirectory.open(directory)) {
+    try (NodeHome state = NodeHome.of(directory).lock()) {
       return Identity.of(settings, Optional.of(state), false).key().publicKey();
     }
   }

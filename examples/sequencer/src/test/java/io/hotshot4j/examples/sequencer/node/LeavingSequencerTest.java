@@ -15,6 +15,8 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.node.Disk;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.query.store.SequencerApplication;
@@ -41,7 +43,7 @@ class LeavingSequencerTest {
   private static final KeyPair KEY = Ed25519.insecureKeyPair(0);
 
   /** Has no room when it is looked at first, which may be put off. */
-  private static final class FullOnce implements DiskWatch.Disk {
+  private static final class FullOnce implements Disk {
     private final Runnable before;
     private final AtomicInteger looks = new AtomicInteger();
     private final CountDownLatch roomy = new CountDownLatch(1);
@@ -69,9 +71,9 @@ class LeavingSequencerTest {
   /** Or it would trust a record that is known to be old, and vote twice. */
   @Test
   void whoLeavesBeforeItHasRejoinedStillDoes(@TempDir Path path) throws Exception {
-    try (StateDirectory directory = StateDirectory.open(path)) {
+    try (NodeHome directory = NodeHome.of(path).lock()) {
       directory.store(GENESIS);
-      KeyFiles.write(directory.key(), KEY, Optional.empty());
+      KeyFiles.write(directory.keyFile(), KEY, Optional.empty());
       leaveRecord(directory);
     }
     FullOnce disk = new FullOnce(() -> {});
@@ -94,9 +96,9 @@ class LeavingSequencerTest {
   @Test
   @Tag("slow")
   void whoLeavesWhileItStartsComesBack(@TempDir Path path) throws Exception {
-    try (StateDirectory directory = StateDirectory.open(path)) {
+    try (NodeHome directory = NodeHome.of(path).lock()) {
       directory.store(GENESIS);
-      KeyFiles.write(directory.key(), KEY, Optional.empty());
+      KeyFiles.write(directory.keyFile(), KEY, Optional.empty());
       Files.createDirectory(directory.consensus());
     }
     FullOnce disk =
@@ -124,7 +126,7 @@ class LeavingSequencerTest {
     }
   }
 
-  private static void leaveRecord(StateDirectory directory) throws Exception {
+  private static void leaveRecord(NodeHome directory) throws Exception {
     try (QueryDatabase database = QueryDatabase.inMemory()) {
       database.bind(GENESIS);
       HotShotNode founder =

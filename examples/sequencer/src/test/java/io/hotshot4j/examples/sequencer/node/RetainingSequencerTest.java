@@ -12,6 +12,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.examples.sequencer.state.SampleChains;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.node.Disk;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.Backfill;
@@ -116,7 +117,7 @@ class RetainingSequencerTest {
     return Sequencer.start(
         LeavingSequencerTest.settings(state, server.port(), false, retention),
         directory ->
-            new DiskWatch.Disk() {
+            new Disk() {
               @Override
               public long usableBytes() {
                 return usable;

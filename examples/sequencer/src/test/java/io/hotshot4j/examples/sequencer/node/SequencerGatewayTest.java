@@ -126,7 +126,7 @@ class SequencerGatewayTest {
       node.submitted.remove(0);
       gateway.state().suspend("the disk is full");
       node.close();
-      gateway.state().resume("waiting");
+      gateway.state().resume();
       assertEquals(SubmitResult.ACCEPTED, submit(transaction(1, "early")));
       assertTrue(gateway.isPending(transaction(1, "pending").hash()));
       FakeNode next = new FakeNode();

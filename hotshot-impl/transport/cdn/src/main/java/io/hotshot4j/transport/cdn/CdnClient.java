@@ -11,8 +11,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.UnaryOperator;
 
 /** A node's connection to a CDN server. It gets the network configuration, then carries frames. */
 public final class CdnClient implements AutoCloseable {
@@ -42,19 +41,31 @@ public final class CdnClient implements AutoCloseable {
    * @throws TransportException if the server rejects the node, or the thread is interrupted
    */
   public static Transport connect(LocalNode node, String url) {
-    Genesis genesis = node.genesis();
-    CdnAddress server = CdnAddress.parse(url);
-    CdnClientOptions options =
-        CdnClientOptions.of(server, node.crypto().signer(), genesis.chainId());
-    CdnClient client =
-        create(
-            node.hasRun()
-                ? options.withStoredGenesis(genesis)
-                : options.withConfiguredGenesis(genesis),
-            new Logging(server));
+    return connect(node, options(node, url), new Plain(relay -> relay, false));
+  }
+
+  /**
+   * Like {@link #connect(LocalNode, String)}, for a node that also has a mesh. A node that has run
+   * starts without the server after 2 to 10 s, with its stored timing. It leaves the network while
+   * the server says that another process has its key.
+   *
+   * @param withMesh opens the mesh, and combines it with the server's transport
+   */
+  public static Transport connect(LocalNode node, String url, UnaryOperator<Transport> withMesh) {
+    return connect(node, options(node, url), new Plain(withMesh, true));
+  }
+
+  /** The general form of the other two, which also serves a node that has no genesis yet. */
+  public static Transport connect(LocalNode node, CdnClientOptions options, CdnStartup startup) {
+    CdnAddress server = options.address();
+    CdnConnection connection = new CdnConnection(node, options, startup);
+    CdnClient client = create(options, connection);
     try {
-      node.suggestTiming(client.network.get().timing());
-      return client.transport();
+      return connection.open(client.network, client.transport());
+    } catch (RuntimeException e) {
+      // Failure policy: the caller gets the failure, and nothing stays open.
+      client.close();
+      throw e;
     } catch (ExecutionException e) {
       client.close();
       throw e.getCause() instanceof TransportException refusal
@@ -65,6 +76,15 @@ public final class CdnClient implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new TransportException("interrupted while waiting for the CDN server " + server, e);
     }
+  }
+
+  private static CdnClientOptions options(LocalNode node, String url) {
+    Genesis genesis = node.genesis();
+    CdnClientOptions options =
+        CdnClientOptions.of(CdnAddress.parse(url), node.crypto().signer(), genesis.chainId());
+    return node.hasRun()
+        ? options.withStoredGenesis(genesis)
+        : options.withConfiguredGenesis(genesis);
   }
 
   /**
@@ -92,18 +112,10 @@ public final class CdnClient implements AutoCloseable {
     relay.close();
   }
 
-  /** Logs why {@link #connect} waits. */
-  private record Logging(CdnAddress server) implements CdnClientListener {
-    private static final Logger LOG = LoggerFactory.getLogger(CdnClient.class);
-
+  private record Plain(UnaryOperator<Transport> wrapper, boolean hasMesh) implements CdnStartup {
     @Override
-    public void onProgress(int connected, int expected) {
-      onNotice(connected + " of " + expected + " members are connected");
-    }
-
-    @Override
-    public void onNotice(String text) {
-      LOG.info("CDN server {}: {}", server, text);
+    public Transport open(Genesis genesis, Transport relay) {
+      return wrapper.apply(relay);
     }
   }
 

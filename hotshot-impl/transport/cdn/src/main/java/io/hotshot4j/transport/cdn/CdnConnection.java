@@ -1,0 +1,162 @@
+package io.hotshot4j.transport.cdn;
+
+import io.hotshot4j.api.LocalNode;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.transport.Transport;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs a node's connection to the CDN server, and decides when the node may start. It may not use a
+ * mesh while the server says that another process has the same key. Thread-safe.
+ */
+final class CdnConnection implements CdnClientListener {
+  private static final Logger LOG = LoggerFactory.getLogger(CdnConnection.class);
+
+  /** How the client begins its notice that it has given up for good. */
+  private static final String REFUSED = "refused: ";
+
+  /** How a server refuses a second process. The wire code is the same as for a full server. */
+  private static final String KEY_IN_USE = "this key is in use by another process";
+
+  /** How a server of the first release drops the first process in favour of a second. */
+  private static final String REPLACED = "another connection with the same key has taken over";
+
+  /** Longer than the client's timeouts for one attempt, which do not cover a name lookup. */
+  private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(8);
+
+  /** Time after that attempt for the signal, or for a server that starts together with the node. */
+  private static final Duration GRACE = Duration.ofSeconds(2);
+
+  private final LocalNode node;
+  private final CdnClientOptions options;
+  private final CdnStartup startup;
+
+  /** Completes on admission, or when an attempt has failed and the key is not in use. */
+  final CompletableFuture<Void> cleared = new CompletableFuture<>();
+
+  /** Completes with the start signal, or empty for a start without the server. */
+  private final CompletableFuture<Optional<NetworkConfig>> start = new CompletableFuture<>();
+
+  // Guarded by this.
+  private boolean keyInUse;
+  private boolean usesMesh;
+
+  CdnConnection(LocalNode node, CdnClientOptions options, CdnStartup startup) {
+    this.node = node;
+    this.options = options;
+    this.startup = startup;
+    this.keyInUse = node.wasDisplaced();
+  }
+
+  /** Waits until the node may start, and returns its transport. */
+  Transport open(CompletionStage<NetworkConfig> signal, Transport relay)
+      throws ExecutionException, InterruptedException {
+    // A server lets a non-member resume before it says that the key is in use.
+    (startup.hasMesh() ? signal.thenCompose(network -> cleared.thenApply(any -> network)) : signal)
+        .thenAccept(network -> start.complete(Optional.of(network)))
+        .whenComplete(
+            (any, failure) -> Optional.ofNullable(failure).ifPresent(start::completeExceptionally));
+    Optional<Timing> stored = node.storedTiming();
+    // A new node always waits: the server starts a new network only when all members are there.
+    boolean hasRun = options.hasRun() && options.genesis().isPresent();
+    if (hasRun && startup.hasMesh() && (stored.isPresent() || startup.knowsPeers())) {
+      // A server that answers within the client's timeouts has its say before the node signs.
+      cleared
+          .copy()
+          .completeOnTimeout(null, FIRST_ATTEMPT.toMillis(), TimeUnit.MILLISECONDS)
+          .thenRunAsync(
+              this::stopWaiting,
+              CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS));
+    }
+    Optional<NetworkConfig> network = start.get();
+    network.map(NetworkConfig::timing).or(() -> stored).ifPresent(node::suggestTiming);
+    if (network.isEmpty()) {
+      LOG.warn(
+          "starting without the CDN server at {}, with the {} timing",
+          options.address(),
+          stored.isPresent() ? "stored" : "default");
+      // For the next start. Not on the client's thread, because the node writes a file.
+      signal.thenAcceptAsync(
+          late -> node.suggestTiming(late.timing()),
+          task -> new Thread(task, "hotshot-cdn-signal").start());
+    }
+    if (startup.hasMesh()) {
+      awaitMesh();
+    }
+    Genesis genesis = network.map(NetworkConfig::genesis).or(options::genesis).orElseThrow();
+    return startup.open(genesis, relay);
+  }
+
+  private synchronized void stopWaiting() {
+    if (!keyInUse) {
+      start.complete(Optional.empty());
+    }
+  }
+
+  private synchronized void awaitMesh() throws InterruptedException {
+    while (!tryMesh()) {
+      wait();
+    }
+  }
+
+  /** Records that the node uses the mesh from now on, unless another process has its key. */
+  synchronized boolean tryMesh() {
+    usesMesh = !keyInUse;
+    return usesMesh;
+  }
+
+  @Override
+  public synchronized void onConnected(CdnAddress address) {
+    LOG.info("connected to the CDN server at {}", address);
+    startup.onConnected(address);
+    keyInUse = false;
+    notifyAll();
+    cleared.complete(null);
+  }
+
+  @Override
+  public void onDisconnected(String reason) {
+    LOG.warn("lost the CDN server at {}: {}", options.address(), reason);
+    startup.onDisconnected(reason);
+  }
+
+  @Override
+  public void onProgress(int connected, int expected) {
+    LOG.info("{}/{} nodes connected", connected, expected);
+    startup.onProgress(connected, expected);
+  }
+
+  @Override
+  public synchronized void onNotice(String text) {
+    LOG.warn("CDN server at {}: {}", options.address(), text);
+    startup.onNotice(text);
+    if (text.startsWith(REFUSED)) {
+      refuse(text.substring(REFUSED.length()));
+      return;
+    }
+    keyInUse |= text.startsWith(KEY_IN_USE) || text.startsWith(REPLACED);
+    if (usesMesh && text.startsWith(KEY_IN_USE)) {
+      node.displace("waiting for the CDN server at " + options.address() + ": " + text);
+    } else if (usesMesh && text.startsWith(REPLACED)) {
+      // Reconnecting would push the other process out, and both would sign in turn.
+      refuse(text);
+    } else if (!keyInUse) {
+      cleared.complete(null);
+    }
+  }
+
+  private void refuse(String reason) {
+    CdnRefusedException refusal = new CdnRefusedException(reason);
+    if (usesMesh || !start.completeExceptionally(refusal)) {
+      node.fail(refusal);
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.hotshot4j.transport.cdn;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.LocalNode;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.transport.Transport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class CdnConnectionTest {
+  private static final CdnAddress SERVER = new CdnAddress("localhost", 1);
+  private static final String IN_USE = "this key is in use by another process, at 127.0.0.1:2";
+  private static final String DOWN = "no connection";
+
+  private final List<String> consequences = new ArrayList<>();
+
+  private final class Probe implements LocalNode, CdnStartup {
+    private final boolean wasDisplaced;
+
+    Probe(boolean wasDisplaced) {
+      this.wasDisplaced = wasDisplaced;
+    }
+
+    @Override
+    public Genesis genesis() {
+      return Genesis.of(Committee.ofEqualStake(List.of(crypto().signer().publicKey())));
+    }
+
+    @Override
+    public CryptoSuite crypto() {
+      return Ed25519.suite(Ed25519.insecureKeyPair(0));
+    }
+
+    @Override
+    public Optional<String> home() {
+      return Optional.empty();
+    }
+
+    @Override
+    public boolean hasRun() {
+      return true;
+    }
+
+    @Override
+    public void suggestTiming(Timing timing) {}
+
+    @Override
+    public boolean wasDisplaced() {
+      return wasDisplaced;
+    }
+
+    @Override
+    public void displace(String reason) {
+      consequences.add("displaced");
+    }
+
+    @Override
+    public void fail(Throwable cause) {
+      consequences.add("refused");
+    }
+
+    @Override
+    public Transport open(Genesis genesis, Transport relay) {
+      return relay;
+    }
+
+    @Override
+    public boolean hasMesh() {
+      return true;
+    }
+  }
+
+  private CdnConnection connection(boolean keyInUse) {
+    Probe node = new Probe(keyInUse);
+    return new CdnConnection(node, CdnClientOptions.of(SERVER, node.crypto().signer(), 0), node);
+  }
+
+  @Test
+  void anUnreachableServerDoesNotHoldTheNodeBack() {
+    CdnConnection connection = connection(false);
+    assertFalse(connection.cleared.isDone());
+    connection.onNotice(DOWN);
+    assertTrue(connection.cleared.isDone());
+    assertTrue(connection.tryMesh());
+    connection.onNotice("observer limit of 1 reached");
+    assertEquals(List.of(), consequences);
+  }
+
+  @Test
+  void aKeyInUseHoldsTheNodeBackUntilItIsAdmitted() {
+    CdnConnection refused = connection(false);
+    refused.onNotice(IN_USE);
+    for (CdnConnection connection : List.of(refused, connection(true))) {
+      connection.onNotice(DOWN);
+      assertFalse(connection.tryMesh());
+      assertFalse(connection.cleared.isDone());
+      connection.onConnected(SERVER);
+      assertTrue(connection.cleared.isDone());
+      assertTrue(connection.tryMesh());
+    }
+    assertEquals(List.of(), consequences);
+  }
+
+  @Test
+  void aRefusalJustBeforeTheMeshOpensCounts() {
+    CdnConnection connection = connection(false);
+    connection.onNotice(DOWN);
+    connection.onNotice(IN_USE);
+    assertFalse(connection.tryMesh());
+    connection.onConnected(SERVER);
+    assertTrue(connection.tryMesh());
+    assertEquals(List.of(), consequences);
+    connection.onNotice(IN_USE);
+    assertEquals(List.of("displaced"), consequences);
+  }
+
+  @Test
+  void aNodeOnTheMeshStopsIfAServerOfTheFirstReleaseReplacesIt() {
+    CdnConnection connection = connection(false);
+    String replaced = "another connection with the same key has taken over";
+    connection.onNotice(replaced);
+    assertEquals(List.of(), consequences, "without the mesh, it reaches nobody");
+    connection.onConnected(SERVER);
+    assertTrue(connection.tryMesh());
+    connection.onNotice(replaced);
+    assertEquals(List.of("refused"), consequences);
+  }
+}
