@@ -32,7 +32,7 @@ public final class DocumentsFuzz {
       Laws.requireReason(e);
       return;
     }
-    Verdict verdict = CHECKER.check(document, Optional.of(document));
+    Verdict verdict = CHECKER.check(document, Optional.of(document), Optional.empty());
     require(verdict.text().length() > 5, "a verdict without words");
     require(!verdict.proven() || document.height() == 0, "a block that nobody signed is final");
   }

@@ -37,10 +37,6 @@ final class Planes {
     return longs;
   }
 
-  boolean isZero(int row) {
-    return zero[row];
-  }
-
   /** Makes rows zero; their planes keep what they hold until they are written. */
   void clear(int from, int to) {
     Arrays.fill(zero, from, to, true);

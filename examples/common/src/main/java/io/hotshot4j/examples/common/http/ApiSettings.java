@@ -18,20 +18,4 @@ public record ApiSettings(
     TrustedProxies trustedProxies,
     PageOrigins pageOrigins,
     Access access,
-    String version) {
-  /** Over plain HTTP and for everybody. */
-  public ApiSettings(
-      Optional<String> host,
-      int port,
-      TrustedProxies trustedProxies,
-      PageOrigins pageOrigins,
-      String version) {
-    this(host, port, trustedProxies, pageOrigins, Access.OPEN, version);
-  }
-
-  /** On loopback and a free port, as programs need it that talk to their own API. */
-  public static ApiSettings local(String version) {
-    return new ApiSettings(
-        Optional.of("127.0.0.1"), 0, TrustedProxies.NONE, PageOrigins.OWN, version);
-  }
-}
+    String version) {}

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.common.http;
 
+import io.hotshot4j.examples.common.ProgramException;
 import java.util.Optional;
 
 /**
@@ -13,13 +14,13 @@ public record Guards(Optional<TlsConnector> tls, Optional<SubmitTokens> tokens)
   /**
    * Reads the files.
    *
-   * @throws ApiServerException if one of them cannot be used
+   * @throws ProgramException if one of them cannot be used
    */
   public static Guards open(Access access) {
     Optional<TlsConnector> tls = access.tls().map(TlsConnector::new);
     try {
       return new Guards(tls, access.submitTokens().map(SubmitTokens::new));
-    } catch (ApiServerException e) {
+    } catch (ProgramException e) {
       tls.ifPresent(TlsConnector::close);
       throw e;
     }

@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.common.http;
 
 import com.google.common.hash.Hashing;
+import io.hotshot4j.examples.common.ProgramException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -38,7 +39,7 @@ public final class SubmitTokens implements AutoCloseable {
   /**
    * Reads the file.
    *
-   * @throws ApiServerException if it cannot be used
+   * @throws ProgramException if it cannot be used
    */
   SubmitTokens(Path file) {
     files = new WatchedFiles(List.of(file), new Loader(file));

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.common.http;
 
+import io.hotshot4j.examples.common.ProgramException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
@@ -32,7 +33,7 @@ public final class TlsConnector implements AutoCloseable {
   /**
    * Reads the files.
    *
-   * @throws ApiServerException if they cannot be used
+   * @throws ProgramException if they cannot be used
    */
   TlsConnector(Access.Tls named) {
     tls.setKeyStorePassword(PASSWORD);

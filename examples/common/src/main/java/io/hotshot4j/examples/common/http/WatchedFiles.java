@@ -1,5 +1,7 @@
 package io.hotshot4j.examples.common.http;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,11 +50,7 @@ final class WatchedFiles implements AutoCloseable {
   private final Use use;
   private final ScheduledExecutorService clock =
       Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "watched-files");
-            thread.setDaemon(true);
-            return thread;
-          });
+          new ThreadFactoryBuilder().setNameFormat("watched-files").setDaemon(true).build());
 
   // Guarded by this: what was read last, good or bad, and what was last found wrong.
   private List<String> last;
@@ -61,7 +59,7 @@ final class WatchedFiles implements AutoCloseable {
   /**
    * Uses them now, and whenever they change until it is closed.
    *
-   * @throws ApiServerException if they cannot be used now
+   * @throws ProgramException if they cannot be used now
    */
   WatchedFiles(List<Path> files, Use use) {
     this.files = List.copyOf(files);
@@ -71,7 +69,7 @@ final class WatchedFiles implements AutoCloseable {
       use.take(last);
     } catch (IllegalArgumentException e) {
       clock.shutdownNow();
-      throw new ApiServerException(String.valueOf(e.getMessage()), e);
+      throw new ProgramException(String.valueOf(e.getMessage()), e);
     }
     clock.scheduleWithFixedDelay(
         this::look, SECONDS_BETWEEN_LOOKS, SECONDS_BETWEEN_LOOKS, TimeUnit.SECONDS);

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import io.hotshot4j.examples.common.http.ApiServerException;
+import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.http.ApiSettings;
 import io.hotshot4j.examples.common.http.Guards;
 import io.hotshot4j.examples.common.http.HttpBounds;
@@ -53,13 +53,9 @@ public final class ApiServer implements AutoCloseable {
    * @param settings where and how
    * @param chain what was decided
    * @param node the node, running or not
-   * @throws ApiServerException if the address or port cannot be bound, or a file not be used
+   * @param execution what a node that executes blocks adds
+   * @throws ProgramException if the address or port cannot be bound, or a file not be used
    */
-  public static ApiServer start(ApiSettings settings, ChainReader chain, NodeGateway node) {
-    return start(settings, chain, node, Optional.empty());
-  }
-
-  /** The same for a node that may execute blocks. */
   public static ApiServer start(
       ApiSettings settings,
       ChainReader chain,
@@ -95,7 +91,6 @@ public final class ApiServer implements AutoCloseable {
               // Answers are compressed for who takes that.
               config.routes.before(context -> context.header("Vary", "Accept-Encoding"));
               config.routes.before(settings.pageOrigins()::answer);
-              EspressoRoutes.addTo(submission);
               submission.register(config);
               Throttle large = new Throttle(LARGE_ANSWERS);
               Lasting lasting = new Lasting(node);
@@ -125,7 +120,7 @@ public final class ApiServer implements AutoCloseable {
       page.close();
       streams.close();
       guards.close();
-      throw new ApiServerException(objection(settings, e), e);
+      throw new ProgramException(objection(settings, e), e);
     }
     return new ApiServer(server, closing, page, streams, guards);
   }

@@ -6,7 +6,6 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import java.io.IOException;
-import java.util.function.LongFunction;
 
 /** What was decided: leaves, headers, blocks and payloads. */
 final class Availability {
@@ -40,31 +39,37 @@ final class Availability {
     routes.get(path + "/limits", c -> Json.write(c, new Limits(SMALL_RANGE, LARGE_RANGE)));
 
     small(routes, path + "/leaf/hash/{hash}", c -> leaf(c, chain.heightOfBlock(c)));
-    small(routes, path + "/leaf/{from}/{until}", c -> range(c, SMALL_RANGE, this::leaf));
-    small(routes, path + "/leaf/{height}", c -> leaf(c, height(c)));
+    small(
+        routes,
+        path + "/leaf/{from}/{until}",
+        c -> chain.writeRange(c, SMALL_RANGE, false, this::leaf));
+    small(routes, path + "/leaf/{height}", c -> leaf(c, Parameters.height(c)));
 
     small(routes, path + "/header/hash/{hash}", c -> Json.write(c, header(chain.heightOfBlock(c))));
     routes.get(
         path + "/header/payload-hash/{hash}", c -> Json.write(c, header(chain.heightOfPayload(c))));
-    small(routes, path + "/header/{from}/{until}", c -> range(c, SMALL_RANGE, this::header));
-    small(routes, path + "/header/{height}", c -> Json.write(c, header(height(c))));
+    small(
+        routes,
+        path + "/header/{from}/{until}",
+        c -> chain.writeRange(c, SMALL_RANGE, false, this::header));
+    small(routes, path + "/header/{height}", c -> Json.write(c, header(Parameters.height(c))));
 
     small(
         routes,
         path + "/block/summary/{height}",
-        c -> Json.write(c, answers.summary(chain.block(height(c)))));
+        c -> Json.write(c, answers.summary(chain.block(Parameters.height(c)))));
     small(
         routes,
         path + "/block/summaries/{from}/{until}",
-        c -> payloadRange(c, at -> answers.summary(chain.block(at))));
+        c -> chain.writeRange(c, LARGE_RANGE, true, at -> answers.summary(chain.block(at))));
     large(routes, path + "/block/hash/{hash}", c -> block(c, chain.heightOfBlock(c)));
     routes.get(
         path + "/block/payload-hash/{hash}", large.around(c -> block(c, chain.heightOfPayload(c))));
     large(
         routes,
         path + "/block/{from}/{until}",
-        c -> payloadRange(c, at -> answers.block(chain.block(at))));
-    large(routes, path + "/block/{height}", c -> block(c, height(c)));
+        c -> chain.writeRange(c, LARGE_RANGE, true, at -> answers.block(chain.block(at))));
+    large(routes, path + "/block/{height}", c -> block(c, Parameters.height(c)));
 
     routes.get(
         path + "/payload/hash/{hash}", large.around(c -> payload(c, chain.heightOfPayload(c))));
@@ -72,8 +77,8 @@ final class Availability {
     large(
         routes,
         path + "/payload/{from}/{until}",
-        c -> payloadRange(c, at -> answers.payload(chain.block(at))));
-    large(routes, path + "/payload/{height}", c -> payload(c, height(c)));
+        c -> chain.writeRange(c, LARGE_RANGE, true, at -> answers.payload(chain.block(at))));
+    large(routes, path + "/payload/{height}", c -> payload(c, Parameters.height(c)));
   }
 
   /**
@@ -122,26 +127,5 @@ final class Availability {
     } else {
       Json.write(context, answers.payload(chain.block(height)));
     }
-  }
-
-  private void range(Context context, int limit, LongFunction<?> answer) throws IOException {
-    checkRange(context, limit);
-    Json.writeRange(
-        context, Parameters.height(context, "from"), Parameters.height(context, "until"), answer);
-  }
-
-  private void payloadRange(Context context, LongFunction<?> answer) throws IOException {
-    checkRange(context, LARGE_RANGE);
-    chain.requirePayloads(Parameters.height(context, "from"), Parameters.height(context, "until"));
-    range(context, LARGE_RANGE, answer);
-  }
-
-  private void checkRange(Context context, int limit) {
-    chain.requireRange(
-        Parameters.height(context, "from"), Parameters.height(context, "until"), limit);
-  }
-
-  private static long height(Context context) {
-    return Parameters.height(context, "height");
   }
 }

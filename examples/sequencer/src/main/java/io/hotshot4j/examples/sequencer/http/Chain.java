@@ -5,11 +5,14 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.examples.common.http.ApiError;
+import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.query.ArchivedBlock;
 import io.hotshot4j.query.ChainReader;
 import io.javalin.http.Context;
+import java.io.IOException;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * Looks up what a path names; what is not there is an error that says whether it may still come.
@@ -60,8 +63,14 @@ final class Chain {
     return reader.headerAt(height).orElseThrow(() -> unknown(height));
   }
 
-  /** Refuses a range, the last height excluded, that is too long or not all there. */
-  void requireRange(long from, long until, int limit) {
+  /**
+   * Answers the range in the path, whose last height is excluded. Clients count heights by
+   * position, so a range that is too long or incomplete is refused before the answer begins.
+   */
+  void writeRange(Context context, int limit, boolean needsPayloads, LongFunction<?> answer)
+      throws IOException {
+    long from = Parameters.height(context, "from");
+    long until = Parameters.height(context, "until");
     if (from > until || until - from > limit) {
       throw ApiError.badRequest(
           "invalid_range",
@@ -72,6 +81,10 @@ final class Chain {
       header(until - 1);
       requireKept(from, until);
     }
+    if (needsPayloads) {
+      requirePayloads(from, until);
+    }
+    Json.writeRange(context, from, until, answer);
   }
 
   /** Refuses an index beyond the transactions of a block. */

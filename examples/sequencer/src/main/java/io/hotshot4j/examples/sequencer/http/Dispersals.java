@@ -90,7 +90,7 @@ final class Dispersals {
   record ShareAnswer(ShareBody share, CommonBody common, Shapes.LeafAnswer block) {}
 
   private void common(Context context) throws IOException {
-    ArchivedBlock block = chain.block(Parameters.height(context, "height"));
+    ArchivedBlock block = chain.block(Parameters.height(context));
     VidCommon common = kept(block).map(Kept::common).orElseGet(() -> disperse(block).common());
     if (Binary.isWanted(context)) {
       CanonicalWriter writer = Binary.leaf(new CanonicalWriter(4096), block);
@@ -104,7 +104,7 @@ final class Dispersals {
   }
 
   private void share(Context context) throws IOException {
-    ArchivedBlock block = chain.block(Parameters.height(context, "height"));
+    ArchivedBlock block = chain.block(Parameters.height(context));
     int member = member(block);
     Kept kept = kept(block).orElseGet(() -> Kept.of(disperse(block), member));
     if (Binary.isWanted(context)) {

@@ -1,8 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.common.http.Throttle;
@@ -17,7 +15,6 @@ import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.websocket.WsContext;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,26 +54,6 @@ final class EspressoRoutes {
     this.hashes = chain.reader().bySecondHash(EspressoEncoding::hash);
   }
 
-  /** Adds {@code submit/submit} under the prefix. */
-  static void addTo(Submission submission) {
-    submission.add(PREFIX, EspressoRoutes::readSubmission, EspressoRoutes::answerSubmission);
-  }
-
-  private static Transaction readSubmission(ByteBuffer body, boolean isBinary) {
-    return isBinary
-        ? EspressoEncoding.readSubmission(Bytes.wrap(body), Submission.MAX_PAYLOAD)
-        : SubmitBody.CURRENT.read(body, Submission.MAX_PAYLOAD);
-  }
-
-  private static Submission.Answer answerSubmission(Transaction transaction, boolean wantsBinary) {
-    return wantsBinary
-        ? new Submission.Answer(
-            "application/octet-stream",
-            Bytes.wrap(EspressoEncoding.submissionAnswer(EspressoEncoding.hash(transaction))))
-        : new Submission.Answer(
-            "application/json", Streams.json(EspressoShapes.hashOf(transaction)));
-  }
-
   /** Answers are JSON whatever the request accepts: the Rust client goes by their content type. */
   void register(RoutesConfig routes, Streams streams) {
     routes.get(
@@ -108,7 +85,7 @@ final class EspressoRoutes {
         path + byPayload + "/{hash}",
         large.around(one(c -> chain.heightOfPayload(c, hash(c, TaggedBase64.HASH)), answer)));
     routes.get(path + "/{from}/{until}", unchanging(c -> range(c, limit, answer)));
-    routes.get(path + "/{height}", unchanging(one(EspressoRoutes::height, answer)));
+    routes.get(path + "/{height}", unchanging(one(Parameters::height, answer)));
   }
 
   private void namespaces(RoutesConfig routes) {
@@ -117,7 +94,7 @@ final class EspressoRoutes {
         unchanging(
             c -> {
               long namespace = Parameters.namespace(c);
-              ArchivedBlock block = chain.block(height(c));
+              ArchivedBlock block = chain.block(Parameters.height(c));
               Json.write(c, NamespaceAnswer.of(own.namespace(block, namespace)));
             }));
     routes.get(
@@ -132,7 +109,7 @@ final class EspressoRoutes {
             }));
     routes.get(
         AVAILABILITY + "/vid/common/{height}",
-        lasting.around(c -> Json.write(c, CommonAnswer.of(chain.header(height(c))))));
+        lasting.around(c -> Json.write(c, CommonAnswer.of(chain.header(Parameters.height(c))))));
   }
 
   private void transactions(RoutesConfig routes) {
@@ -143,7 +120,7 @@ final class EspressoRoutes {
           unchanging(
               c -> {
                 int index = Parameters.index(c, "index");
-                Json.write(c, answers.transaction(chain.block(height(c)), index));
+                Json.write(c, answers.transaction(chain.block(Parameters.height(c)), index));
               }));
     }
     routes.get(
@@ -183,7 +160,7 @@ final class EspressoRoutes {
             large.around(c -> Json.write(c, answers.window(windows.span(c, first.applyAsLong(c)))));
     String path = BASE + "/node/header/window";
     routes.get(path + "/from/hash/{hash}/{end}", from.apply(this::heightOfBlock));
-    routes.get(path + "/from/{height}/{end}", from.apply(EspressoRoutes::height));
+    routes.get(path + "/from/{height}/{end}", from.apply(Parameters::height));
     routes.get(
         path + "/{start}/{end}", from.apply(c -> windows.firstKept(Parameters.height(c, "start"))));
   }
@@ -221,14 +198,9 @@ final class EspressoRoutes {
     return context -> Json.write(context, answer.apply(chain.block(height.applyAsLong(context))));
   }
 
-  /** Clients count heights by position, so the array is complete or the request fails. */
   private void range(Context context, int limit, Function<ArchivedBlock, ?> answer)
       throws IOException {
-    long from = Parameters.height(context, "from");
-    long until = Parameters.height(context, "until");
-    chain.requireRange(from, until, limit);
-    chain.requirePayloads(from, until);
-    Json.writeRange(context, from, until, height -> answer.apply(chain.block(height)));
+    chain.writeRange(context, limit, true, height -> answer.apply(chain.block(height)));
   }
 
   private long heightOfBlock(Context context) {
@@ -237,9 +209,5 @@ final class EspressoRoutes {
 
   private static Hash hash(Context context, TaggedBase64 tag) {
     return tag.parse(context.pathParam("hash"));
-  }
-
-  private static long height(Context context) {
-    return Parameters.height(context, "height");
   }
 }

@@ -16,6 +16,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What a web page shows of the chain: its latest blocks and transactions, and a search. */
@@ -52,9 +53,7 @@ final class Explorer {
     transactions(
         routes,
         path + "/transactions/from/{height}/{offset}/{limit}",
-        c ->
-            new TransactionPlace(
-                known(Parameters.height(c, "height")), Parameters.index(c, "offset")));
+        c -> new TransactionPlace(known(Parameters.height(c)), Parameters.index(c, "offset")));
     routes.get(path + "/explorer-summary", large.around(this::summary));
     routes.get(path + "/search/{query}", large.around(this::search));
   }
@@ -189,12 +188,8 @@ final class Explorer {
     Json.write(context, new Blocks(blocks(from, limit(context))));
   }
 
-  /** Where a list begins. */
-  private interface Start {
-    TransactionPlace of(Context context);
-  }
-
-  private void transactions(RoutesConfig routes, String path, Start start) {
+  private void transactions(
+      RoutesConfig routes, String path, Function<Context, TransactionPlace> start) {
     routes.get(path, list(start, c -> new LatestReader.All()));
     routes.get(
         path + "/block/{block}",
@@ -209,17 +204,13 @@ final class Explorer {
             }));
   }
 
-  /** What a list has. */
-  private interface Filter {
-    LatestReader.Which of(Context context);
-  }
-
-  private Handler list(Start start, Filter filter) {
+  private Handler list(
+      Function<Context, TransactionPlace> start, Function<Context, LatestReader.Which> filter) {
     return large.around(
         context -> {
           int limit = limit(context);
-          LatestReader.Which which = filter.of(context);
-          LatestReader.Page page = latest.transactions(start.of(context), limit, which);
+          LatestReader.Which which = filter.apply(context);
+          LatestReader.Page page = latest.transactions(start.apply(context), limit, which);
           Json.write(
               context,
               new Transactions(lines(page), page.next().map(next -> next(next)).orElse(null)));

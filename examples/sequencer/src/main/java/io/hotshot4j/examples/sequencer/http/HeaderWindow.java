@@ -24,7 +24,7 @@ final class HeaderWindow {
     routes.get(base + "/node/limits", c -> Json.write(c, new Limits(MOST)));
     String path = base + "/node/header/window";
     routes.get(path + "/from/hash/{hash}/{end}", c -> window(c, chain.heightOfBlock(c)));
-    routes.get(path + "/from/{height}/{end}", c -> window(c, Parameters.height(c, "height")));
+    routes.get(path + "/from/{height}/{end}", c -> window(c, Parameters.height(c)));
     routes.get(path + "/{start}/{end}", c -> window(c, firstKept(Parameters.height(c, "start"))));
   }
 

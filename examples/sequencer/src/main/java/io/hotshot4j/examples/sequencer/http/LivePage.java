@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.types.Committee;
@@ -14,15 +15,11 @@ import io.hotshot4j.examples.sequencer.live.RecentBlock;
 import io.hotshot4j.examples.sequencer.live.Second;
 import io.javalin.config.RoutesConfig;
 import io.javalin.websocket.WsContext;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -51,11 +48,7 @@ final class LivePage implements AutoCloseable {
   private final Map<String, Watcher> watchers = new ConcurrentHashMap<>();
   private final ScheduledExecutorService clock =
       Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "live-page");
-            thread.setDaemon(true);
-            return thread;
-          });
+          new ThreadFactoryBuilder().setNameFormat("live-page").setDaemon(true).build());
 
   LivePage(NodeGateway node) {
     this.node = node;
@@ -78,7 +71,7 @@ final class LivePage implements AutoCloseable {
   }
 
   private static void file(RoutesConfig routes, String path, String name, String type) {
-    byte[] content = read(name);
+    byte[] content = Operations.resource("/web/" + name);
     routes.get(
         path,
         context ->
@@ -88,14 +81,6 @@ final class LivePage implements AutoCloseable {
                 .header("Referrer-Policy", "no-referrer")
                 .contentType(type)
                 .result(content));
-  }
-
-  private static byte[] read(String name) {
-    try (InputStream in = LivePage.class.getResourceAsStream("/web/" + name)) {
-      return Objects.requireNonNull(in, name).readAllBytes();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   // ---------------------------------------------------------------- who watches

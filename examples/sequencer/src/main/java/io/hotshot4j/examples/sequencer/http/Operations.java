@@ -48,7 +48,7 @@ final class Operations {
     for (String path : List.of("/metrics", base + "/status/metrics")) {
       routes.get(path, c -> c.contentType(Meters.TYPE).result(node.meters()));
     }
-    byte[] description = description();
+    byte[] description = resource("/openapi.json");
     routes.get("/openapi.json", c -> c.contentType("application/json").result(description));
     routes.get("/version", c -> Json.write(c, new Version("hotshot4j-sequencer", version)));
   }
@@ -77,9 +77,10 @@ final class Operations {
         : "; paths to members: " + String.join(", ", used);
   }
 
-  private static byte[] description() {
-    try (InputStream in = Operations.class.getResourceAsStream("/openapi.json")) {
-      return Objects.requireNonNull(in, "openapi.json is missing").readAllBytes();
+  /** Returns a file from the jar. */
+  static byte[] resource(String name) {
+    try (InputStream in = Operations.class.getResourceAsStream(name)) {
+      return Objects.requireNonNull(in, name + " is missing").readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

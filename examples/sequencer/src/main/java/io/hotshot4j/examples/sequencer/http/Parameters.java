@@ -15,6 +15,10 @@ public final class Parameters {
     return height(context.pathParam(name), name);
   }
 
+  static long height(Context context) {
+    return height(context, "height");
+  }
+
   static long height(String text, String name) {
     return number(text, name, View.MAX_VALUE);
   }

@@ -58,7 +58,7 @@ final class Proofs {
   }
 
   private void namespace(Context context) throws IOException {
-    ArchivedBlock block = chain.block(Parameters.height(context, "height"));
+    ArchivedBlock block = chain.block(Parameters.height(context));
     long namespace = Parameters.namespace(context);
     NamespaceTree tree = chain.provable(block);
     BlockAnswers.OfNamespace found =
@@ -72,7 +72,7 @@ final class Proofs {
   }
 
   private void transactionByIndex(Context context) throws IOException {
-    long height = Parameters.height(context, "height");
+    long height = Parameters.height(context);
     int index = Parameters.index(context, "index");
     transaction(context, chain.block(height), index);
   }
@@ -106,7 +106,7 @@ final class Proofs {
 
   /** That the block at height {@code key} lies below the one at {@code height}. */
   private void blockState(Context context) throws IOException {
-    long height = Parameters.height(context, "height");
+    long height = Parameters.height(context);
     long key = Parameters.height(context, "key");
     if (key >= height) {
       throw ApiError.badRequest(

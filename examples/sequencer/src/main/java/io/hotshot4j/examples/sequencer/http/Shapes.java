@@ -6,7 +6,6 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
-import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
@@ -184,15 +183,6 @@ final class Shapes {
           certificate.signers().indices(),
           certificate.proof().toByteArray());
     }
-
-    static Certificate of(CommitCertificate certificate) {
-      return new Certificate(
-          certificate.leaf().toString(),
-          certificate.view().value(),
-          certificate.epoch().value(),
-          certificate.signers().indices(),
-          certificate.proof().toByteArray());
-    }
   }
 
   /** Has either a child with its certificate, or a commit certificate. */
@@ -203,11 +193,11 @@ final class Shapes {
       @Nullable Certificate childQc,
       @Nullable Certificate commitCertificate) {
     static Finality of(CommitProof proof) {
-      return new Finality(
-          proof.path().stream().map(LeafBody::of).toList(),
-          proof.quorumCertificate().isPresent() ? LeafBody.of(proof.child()) : null,
-          proof.quorumCertificate().map(Certificate::of).orElse(null),
-          proof.commitCertificate().map(Certificate::of).orElse(null));
+      List<LeafBody> path = proof.path().stream().map(LeafBody::of).toList();
+      Certificate certificate = Certificate.of(proof.childQc());
+      return proof.commitCertificate().isPresent()
+          ? new Finality(path, null, null, certificate)
+          : new Finality(path, LeafBody.of(proof.child()), certificate, null);
     }
   }
 

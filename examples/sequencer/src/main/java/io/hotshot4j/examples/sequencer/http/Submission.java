@@ -9,6 +9,7 @@ import io.hotshot4j.examples.common.http.DirectRoutes;
 import io.hotshot4j.examples.common.http.Exchange;
 import io.hotshot4j.examples.common.http.ForeignPages;
 import io.hotshot4j.examples.common.http.Guards;
+import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.common.http.Preferences;
 import io.hotshot4j.examples.common.http.SubmitTokens;
 import io.hotshot4j.examples.common.http.TrustedProxies;
@@ -50,19 +51,6 @@ final class Submission {
   private static final ApiError BACKLOGGED =
       ApiError.of(429, "pool_full", "the query database is behind consensus; try again later");
 
-  /** Reads a whole request body; every fault of it is an {@link ApiError}. */
-  interface BodyReader {
-    Transaction read(ByteBuffer body, boolean isBinary);
-  }
-
-  /** Makes the response for a transaction that the node has taken. It must not block. */
-  interface Answerer {
-    Answer answer(Transaction transaction, boolean wantsBinary);
-  }
-
-  /** A response with the status 200. */
-  record Answer(String contentType, Bytes body) {}
-
   /** A request that may submit, with the name of its token. */
   private record Admitted(Exchange exchange, Optional<String> submitter, boolean isBinary) {}
 
@@ -88,17 +76,12 @@ final class Submission {
     post("", "submit", true, request -> single(request, SubmitBody.CURRENT, MAX_JSON));
     post("", "batch", false, this::batch);
     post("", "wait", true, this::submitAndWait);
+    post(EspressoRoutes.PREFIX, "submit", true, this::espresso);
     paths.add("/api/submit");
     direct.post(
         "/api/submit",
         true,
         exchange -> single(admit(exchange), SubmitBody.LEGACY, MAX_LEGACY_JSON));
-  }
-
-  /** Adds {@code submit/submit} in every version under a prefix. Call it before registering. */
-  Submission add(String prefix, BodyReader reader, Answerer answerer) {
-    post(prefix, "submit", true, request -> single(request, reader, answerer));
-    return this;
   }
 
   private void post(String prefix, String name, boolean isQuick, Consumer<Admitted> route) {
@@ -143,15 +126,23 @@ final class Submission {
         });
   }
 
-  private void single(Admitted request, BodyReader reader, Answerer answerer) {
+  /** Espresso's clients have their own binary format, and their own hash of a transaction. */
+  private void espresso(Admitted request) {
     Exchange exchange = request.exchange();
     exchange.read(
         MAX_JSON,
         body -> {
-          Transaction transaction = reader.read(body, request.isBinary());
+          Transaction transaction =
+              request.isBinary()
+                  ? EspressoEncoding.readSubmission(Bytes.wrap(body), MAX_PAYLOAD)
+                  : SubmitBody.CURRENT.read(body, MAX_PAYLOAD);
           submit(request, transaction);
-          Answer answer = answerer.answer(transaction, wantsBinary(exchange));
-          exchange.answer(answer.contentType(), answer.body().asReadOnlyBuffer());
+          boolean binary = wantsBinary(exchange);
+          byte[] answer =
+              binary
+                  ? EspressoEncoding.submissionAnswer(EspressoEncoding.hash(transaction))
+                  : Json.bytes(EspressoShapes.hashOf(transaction));
+          exchange.answer(binary ? BINARY : JSON, ByteBuffer.wrap(answer));
         });
   }
 

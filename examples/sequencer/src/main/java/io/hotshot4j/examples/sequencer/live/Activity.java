@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -178,37 +177,26 @@ public final class Activity {
   }
 
   /**
-   * Each member, in order; none before the network is known.
+   * Returns each member of the node's current epoch, whose beginning the events may not have
+   * reported.
    *
-   * @param self this node if it is one of them: it is there
+   * @param self this node's key; it counts as present
    */
-  public synchronized List<MemberActivity> members(OptionalInt self) {
-    return committee == null ? List.of() : members(epoch, committee, self);
-  }
-
-  /** Each member of the node's current epoch, whose beginning the events may not have reported. */
   public synchronized List<MemberActivity> members(Membership now, Optional<PublicKey> self) {
     enter(now.epoch(), now.committee());
-    return members(
-        now.epoch(),
-        now.committee(),
-        self.map(now.committee()::indexOf).orElse(OptionalInt.empty()));
-  }
-
-  private List<MemberActivity> members(Epoch in, Committee of, OptionalInt self) {
     List<MemberActivity> members = new ArrayList<>();
-    for (int member = 0; member < of.size(); member++) {
-      PublicKey key = of.member(member).key();
+    for (int member = 0; member < now.committee().size(); member++) {
+      PublicKey key = now.committee().member(member).key();
       StringBuilder votes = new StringBuilder();
       for (QuorumCertificate certificate : certificates) {
-        if (certificate.epoch().equals(in)) {
+        if (certificate.epoch().equals(now.epoch())) {
           votes.append(certificate.signers().contains(member) ? '1' : '0');
         }
       }
       Tally tally = tallies.getOrDefault(key, new Tally());
       members.add(
           new MemberActivity(
-              self.equals(OptionalInt.of(member)) || present.contains(key.toPeerId()),
+              self.equals(Optional.of(key)) || present.contains(key.toPeerId()),
               votes.toString(),
               tally.led,
               tally.failed,

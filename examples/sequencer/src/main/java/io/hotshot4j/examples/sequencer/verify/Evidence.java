@@ -28,11 +28,6 @@ import java.util.Optional;
  */
 public record Evidence(
     Leaf leaf, BlockHeader header, Optional<CommitProof> proof, Optional<Proposer> proposer) {
-  /** Creates evidence that names no proposer. */
-  public Evidence(Leaf leaf, BlockHeader header, Optional<CommitProof> proof) {
-    this(leaf, header, proof, Optional.empty());
-  }
-
   static Evidence read(Fields fields) throws DocumentException {
     Optional<CommitProof> proof =
         fields.has("commit_proof")

@@ -34,18 +34,10 @@ public final class ProofChecker {
   }
 
   /**
-   * Verifies a document.
-   *
-   * @param ofBlock a second document that proves the same block final, if the first does not
-   */
-  public Verdict check(ProofDocument document, Optional<ProofDocument> ofBlock) {
-    return check(document, ofBlock, Optional.empty());
-  }
-
-  /**
-   * Verifies a document together with the block's payload. With a DA committee, the payload is
+   * Verifies a document, optionally with the block's payload. With a DA committee, the payload is
    * needed to prove that transactions are in the block.
    *
+   * @param ofBlock a second document that proves the same block final, if the first does not
    * @param encoded the claimed payload
    */
   public Verdict check(

@@ -12,6 +12,7 @@ import io.hotshot4j.examples.common.http.ApiSettings;
 import io.hotshot4j.examples.common.http.PageOrigins;
 import io.hotshot4j.examples.common.http.TrustedProxies;
 import io.hotshot4j.examples.sequencer.node.MemberAddresses;
+import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
@@ -82,11 +83,19 @@ final class ApiFixture implements AutoCloseable {
     node.epochs = chain.epochs();
     server =
         ApiServer.start(
-            new ApiSettings(Optional.of("127.0.0.1"), 0, proxies, pages, access, "test"),
-            database.reader(),
-            node);
+            settings(proxies, pages, access), database.reader(), node, Optional.empty());
     database.bind(genesis);
     database.follow(chain.epochs());
+  }
+
+  private static ApiSettings settings(TrustedProxies proxies, PageOrigins pages, Access access) {
+    return new ApiSettings(Optional.of("127.0.0.1"), 0, proxies, pages, access, "test");
+  }
+
+  /** Starts a server without restrictions on a free loopback port. */
+  static ApiServer serve(ChainReader chain, NodeGateway node) {
+    ApiSettings open = settings(TrustedProxies.NONE, PageOrigins.OWN, Access.OPEN);
+    return ApiServer.start(open, chain, node, Optional.empty());
   }
 
   List<String> routes() {

@@ -125,7 +125,7 @@ class CommitVotesApiTest {
             "block-state/5/1")) {
       Verdict verdict =
           new ProofChecker(SampleChain.GENESIS, verifier)
-              .check(parse(switched.get("/v0/" + route)), Optional.empty());
+              .check(parse(switched.get("/v0/" + route)), Optional.empty(), Optional.empty());
       assertTrue(
           verdict.proven() && verdict.text().contains("commit votes signed by 3 of 4"),
           verdict.text());
@@ -185,7 +185,8 @@ class CommitVotesApiTest {
     assertUnproven(
         why,
         chain.genesis(),
-        new ProofDocument.OfLeaf(new Evidence(block.leaf(), block.header(), Optional.of(commits))));
+        new ProofDocument.OfLeaf(
+            new Evidence(block.leaf(), block.header(), Optional.of(commits), Optional.empty())));
   }
 
   @Test
@@ -218,7 +219,7 @@ class CommitVotesApiTest {
   }
 
   private static void assertUnproven(String why, Genesis genesis, ProofDocument document) {
-    Verdict verdict = new ProofChecker(genesis).check(document, Optional.empty());
+    Verdict verdict = new ProofChecker(genesis).check(document, Optional.empty(), Optional.empty());
     assertTrue(!verdict.proven() && verdict.text().contains(why), verdict.text());
   }
 

@@ -8,7 +8,6 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.NamespaceStream;
-import io.hotshot4j.examples.common.http.ApiSettings;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.QueryDatabase;
@@ -48,10 +47,7 @@ class ConsumerPaceTest {
         database.add(chain.next(transactions(height))).toCompletableFuture().join();
       }
       try (ApiServer server =
-              ApiServer.start(
-                  ApiSettings.local("test"),
-                  database.reader(),
-                  new FakeGateway(SampleChain.GENESIS, true));
+              ApiFixture.serve(database.reader(), new FakeGateway(SampleChain.GENESIS, true));
           HotShotClient client =
               HotShotClient.of(
                   SampleChain.GENESIS, List.of(URI.create("http://127.0.0.1:" + server.port())))) {

@@ -139,9 +139,10 @@ class DispersalApiTest {
 
   private static String proven(JsonNode document) throws Exception {
     ProofDocument parsed = ProofDocument.parse(document.toString().getBytes());
-    Verdict verdict = new ProofChecker(DISPERSED).check(parsed, Optional.empty());
+    Verdict verdict = new ProofChecker(DISPERSED).check(parsed, Optional.empty(), Optional.empty());
     assertTrue(verdict.proven(), verdict.text());
-    Verdict elsewhere = new ProofChecker(SampleChain.GENESIS).check(parsed, Optional.empty());
+    Verdict elsewhere =
+        new ProofChecker(SampleChain.GENESIS).check(parsed, Optional.empty(), Optional.empty());
     assertTrue(!elsewhere.proven(), elsewhere.text());
     return verdict.text();
   }

@@ -165,7 +165,10 @@ class ProofApiTest {
   /** What the answer of a route proves, knowing only the genesis. */
   private String proven(String path) throws Exception {
     Verdict verdict =
-        checker.check(ProofDocument.parse(api.send(api.request(path)).body()), Optional.empty());
+        checker.check(
+            ProofDocument.parse(api.send(api.request(path)).body()),
+            Optional.empty(),
+            Optional.empty());
     assertTrue(verdict.proven(), verdict.text());
     return verdict.text();
   }

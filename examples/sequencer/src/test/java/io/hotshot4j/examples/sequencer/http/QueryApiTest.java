@@ -13,7 +13,6 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.common.http.ApiSettings;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.query.internal.db.QueryDatabase;
 import java.net.URI;
@@ -317,7 +316,7 @@ class QueryApiTest {
   @Test
   void beforeTheStartThereIsNoGenesisBlock() throws Exception {
     try (QueryDatabase empty = QueryDatabase.inMemory();
-        ApiServer server = ApiServer.start(ApiSettings.local("test"), empty.reader(), api.node)) {
+        ApiServer server = ApiFixture.serve(empty.reader(), api.node)) {
       URI genesis = URI.create("http://127.0.0.1:" + server.port() + BASE + "/leaf/0");
       String message = api.error(404, "unknown_height", api.send(HttpRequest.newBuilder(genesis)));
       assertTrue(message.contains("has not started"), message);

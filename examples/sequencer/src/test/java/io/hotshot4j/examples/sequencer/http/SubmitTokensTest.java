@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.http.Access;
-import io.hotshot4j.examples.common.http.ApiServerException;
 import io.hotshot4j.query.SampleChain;
 import java.io.IOException;
 import java.net.URI;
@@ -122,7 +122,7 @@ class SubmitTokensTest {
       })
   void faultsOfTheFileAreNamedWithoutAToken(String line, String fault) throws IOException {
     Files.writeString(file, "first s3cr3tffffffffffff\n" + line);
-    ApiServerException refusal = assertThrows(ApiServerException.class, this::start);
+    ProgramException refusal = assertThrows(ProgramException.class, this::start);
     String message = String.valueOf(refusal.getMessage());
     assertTrue(message.contains(file.toString()) && message.contains(fault), message);
     assertFalse(message.contains("s3cr3t"), message);

@@ -8,8 +8,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.TransactionStatus;
+import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.http.Access;
-import io.hotshot4j.examples.common.http.ApiServerException;
 import io.hotshot4j.examples.common.http.PemPair;
 import io.hotshot4j.query.SampleChain;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -91,7 +91,7 @@ class TlsTest {
       assertFault(certificate, encrypted, "privkey.pem is encrypted", "without a password");
     }
     Files.delete(files.key());
-    ApiServerException missing = assertThrows(ApiServerException.class, this::start);
+    ProgramException missing = assertThrows(ProgramException.class, this::start);
     assertEquals(files.key() + " does not exist", missing.getMessage());
   }
 
@@ -224,7 +224,7 @@ class TlsTest {
 
   private void assertFault(String certificates, String keys, String... parts) throws Exception {
     write(certificates, keys);
-    ApiServerException fault = assertThrows(ApiServerException.class, this::start);
+    ProgramException fault = assertThrows(ProgramException.class, this::start);
     for (String part : parts) {
       assertTrue(String.valueOf(fault.getMessage()).contains(part), fault.getMessage());
     }

@@ -16,13 +16,11 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What people see of members and blocks is what they have done. */
 class ActivityTest {
-  private static final OptionalInt SELF = OptionalInt.of(1);
 
   private final SampleChain chain = new SampleChain();
   private long millis = 1_700_000_000_500L;
@@ -99,7 +97,6 @@ class ActivityTest {
 
   @Test
   void membersAreWhatTheyDid() {
-    assertEquals(List.of(), activity.members(SELF));
     activity.learn(SampleChain.GENESIS.committee());
     activity.onPeer(key(0).toPeerId(), true);
     activity.onPeer(key(2).toPeerId(), true);
@@ -109,7 +106,7 @@ class ActivityTest {
     activity.onNext(new NodeEvent.Equivocation(3, key(0), new View(1), "two votes"));
     decide(0);
     decide(0);
-    List<MemberActivity> members = activity.members(SELF);
+    List<MemberActivity> members = activity.members(chain.epochs().latest(), Optional.of(key(1)));
     assertTrue(members.get(0).present());
     assertTrue(members.get(1).present(), "this node");
     assertFalse(members.get(2).present());

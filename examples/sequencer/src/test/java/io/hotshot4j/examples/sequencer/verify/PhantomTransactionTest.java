@@ -91,9 +91,10 @@ class PhantomTransactionTest {
         new ProofDocument.OfTransaction(
             CLAIMED.proveTransaction(0),
             PHANTOM,
-            new Evidence(block.block().leaf(), block.block().header(), block.proof()));
+            new Evidence(
+                block.block().leaf(), block.block().header(), block.proof(), Optional.empty()));
     ProofChecker checker = new ProofChecker(genesis);
-    Verdict verdict = checker.check(document, Optional.empty());
+    Verdict verdict = checker.check(document, Optional.empty(), Optional.empty());
     assertFalse(verdict.proven(), verdict.text());
     assertTrue(verdict.text().contains("may not have seen a matching payload"), verdict.text());
     for (Payload payload : List.of(CLAIMED.payload(), SENT, Payload.EMPTY)) {
