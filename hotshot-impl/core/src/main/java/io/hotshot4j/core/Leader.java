@@ -39,9 +39,7 @@ final class Leader {
   /** A view began. Whether to propose is looked at once the step has decided what it can. */
   void onViewEntered(EntryReason reason) {
     pipeline.onViewEntered(reason);
-    boolean mine =
-        state.leads(state.view()) && state.view().isAfter(state.record.lastProposedView());
-    stage = mine ? Stage.WAITING : Stage.DONE;
+    stage = state.hasYetToPropose() ? Stage.WAITING : Stage.DONE;
   }
 
   /** Who leads the current view takes too long for one who can do no more than wait: the next. */

@@ -113,6 +113,11 @@ final class ReplicaState {
     return self.isPresent() && self.getAsInt() == leaders.leader(view);
   }
 
+  /** Whether this member leads the current view and has not proposed in it. */
+  boolean hasYetToPropose() {
+    return leads(view()) && view().isAfter(record.lastProposedView());
+  }
+
   /** Whether anything may be signed in this view. */
   boolean maySign() {
     View entered = View.max(view(), record.highQc().view().next()); // Before the start as well.

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Says again what was said in the current view, so that a lost message costs a second and not a
- * timer, and tells those who are behind what they missed.
+ * Retransmits this replica's messages for the current view, so that a lost message does not cost a
+ * timeout, and sends the highest certificates to peers that are behind.
  */
 final class Retransmitter {
   /** How old the current view must be for a trailing message to mean that its sender is behind. */
@@ -105,8 +105,21 @@ final class Retransmitter {
   void greet(PeerId peer) {
     sayAgain(Recipients.only(peer));
     if (state.record.highQc().view().isAfter(View.GENESIS) || state.record.highTc().isPresent()) {
+      sendCertificates(peer);
+    }
+  }
+
+  /** If they would look like a heartbeat, the leader stops idling and its proposal carries them. */
+  private void sendCertificates(PeerId peer) {
+    if (wouldLookLikeHeartbeat(peer)) {
+      schedule.onDemand();
+    } else {
       state.send(Recipients.only(peer), state.certificates());
     }
+  }
+
+  private boolean wouldLookLikeHeartbeat(PeerId peer) {
+    return state.hasYetToPropose() && !state.hasGivenUp() && state.member(peer).isPresent();
   }
 
   private void sayAgain(Recipients to) {
@@ -167,11 +180,14 @@ final class Retransmitter {
     if (state.isSelf(peer) || last != null && state.now - last < pauseNanos) {
       return;
     }
+    if (wouldLookLikeHeartbeat(peer) && schedule.hasJustBegun()) {
+      return; // Messages always trail the certificate. A member that is behind will retransmit.
+    }
     if (answered.size() >= Limits.LAGGARDS) {
       answered.clear();
     }
     answered.put(peer, state.now);
-    state.send(Recipients.only(peer), state.certificates());
+    sendCertificates(peer);
   }
 
   /** How many peers it is remembered about. */

@@ -3,7 +3,7 @@ package io.hotshot4j.core;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.rules.LeaderSchedule;
-import java.util.function.ToLongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -18,8 +18,6 @@ final class TimeoutRule {
   static final long SHORTEST_NANOS = 100_000_000L;
 
   private static final long SECOND = 1_000_000_000L;
-  private static final ToLongFunction<Turn> LATENCY = turn -> turn.latencyNanos;
-  private static final ToLongFunction<Turn> OVERRAN = turn -> turn.overran ? 1 : 0;
 
   /** The outcome of a leader's last view. */
   private static final class Turn {
@@ -27,9 +25,6 @@ final class TimeoutRule {
 
     /** The part of the duration that counts towards the backoff. */
     long slowNanos;
-
-    /** The time from proposal to certificate, less a voter's wait; negative until measured. */
-    long latencyNanos = -1;
 
     boolean failed;
     boolean silent;
@@ -45,12 +40,12 @@ final class TimeoutRule {
   private final long minimumNanos;
   private final long maximumNanos;
   private final Turn[] turns;
+  private final Latency latency;
 
   /** By leader: twice its last view, plus 1 if that failed. Only a higher outcome is news. */
   private final long[] outcomes;
 
   private long slowNanos;
-  private long latencyNanos = -1;
   private int grants;
 
   /** Creates a rule without measurements. No timeout exceeds {@code maximumNanos}. */
@@ -61,6 +56,7 @@ final class TimeoutRule {
     // In a larger committee, more leaders in a row can be faulty.
     minimumNanos = committee.size() <= 16 ? SECOND : SECOND / 2;
     turns = Stream.generate(Turn::new).limit(committee.size()).toArray(Turn[]::new);
+    latency = new Latency(committee);
     outcomes = new long[committee.size()];
   }
 
@@ -74,7 +70,7 @@ final class TimeoutRule {
       return fullNanos(minimumNanos(turns[leader], failedViews));
     }
     // Before the first measurement, a message may take any time.
-    return Math.min(stakeReaching(0, LATENCY) > 0 ? overdueNanos() : minimumNanos, maximumNanos);
+    return Math.min(latency.guessedNanos() >= 0 ? overdueNanos() : minimumNanos, maximumNanos);
   }
 
   /** The minimum is halved after each failed view, but leaves time for a first heartbeat. */
@@ -89,7 +85,7 @@ final class TimeoutRule {
 
   /** Covers a view in which everything that faulty members can withhold must be recovered. */
   private long baseNanos(long minimum) {
-    return minimum + 2 * FACTOR * Math.max(0, latencyNanos);
+    return minimum + 2 * FACTOR * Math.max(0, latency.provenNanos());
   }
 
   private long fullNanos(long minimum) {
@@ -98,18 +94,23 @@ final class TimeoutRule {
 
   /** Returns how long a message that a view needs may be in transit. */
   long overdueNanos() {
-    return SHORTEST_NANOS + 2 * Math.max(0, latencyNanos);
+    return SHORTEST_NANOS + 2 * Math.max(0, latency.provenNanos());
   }
 
   /** Returns how long to wait before a statement is first retransmitted. */
   long retransmitNanos(int failedViews) {
     long halved = halvedNanos(failedViews);
     // The first few measurements may shorten the wait, but not lengthen it.
-    long most = latencyNanos < 0 ? halved * 9 / 10 : Long.MAX_VALUE;
-    long latency = reachedByMoreThan(2 * stakeReaching(0, LATENCY) / 3, LATENCY);
-    // Once there is any latency, the views of distant leaders take several times as long.
-    long spread = Math.min(15 * latency, 2 * SHORTEST_NANOS);
-    return latency < 0 ? most : Math.min(most, halved / 4 + 5 * latency + spread);
+    long most = halved * 9 / 10;
+    long guessed = latency.guessedNanos();
+    return Math.max(
+        guessed < 0 ? most : Math.min(most, halved / 4 + votingNanos(guessed)),
+        halved / 4 + votingNanos(Math.max(0, latency.provenNanos())));
+  }
+
+  /** Once there is any latency, the views of distant leaders take several times as long. */
+  private static long votingNanos(long latencyNanos) {
+    return 5 * latencyNanos + Math.min(15 * latencyNanos, 2 * SHORTEST_NANOS);
   }
 
   /**
@@ -125,8 +126,8 @@ final class TimeoutRule {
   }
 
   private boolean provesSlowBuilds(int leader) {
-    long own = turns[leader].overran ? 0 : committee.member(leader).stake();
-    return own + stakeReaching(1, OVERRAN) > (committee.totalStake() - 1) / 3;
+    return stakeOf(turn -> turn.overran || turn == turns[leader])
+        > (committee.totalStake() - 1) / 3;
   }
 
   /** Records how a view ended. A proof of slow builds is good for the two views of a decision. */
@@ -175,9 +176,12 @@ final class TimeoutRule {
     turn.durationNanos = Math.min(nanos, fullNanos(minimumNanos));
     turn.slowNanos = Math.max(buildNanos, nanos < baseNanos(minimumNanos) ? 0 : turn.durationNanos);
     if (votingNanos >= 0) {
-      turn.latencyNanos = Math.max(0, Math.min(votingNanos, SECOND) - SHORTEST_NANOS);
+      long sample = Math.max(0, Math.min(votingNanos, SECOND) - SHORTEST_NANOS);
+      // If everyone collects the votes, only the leader can delay the certificate.
+      boolean everyone = turns.length <= Limits.VOTE_TO_EVERYONE_MEMBERS;
+      latency.add(leader, everyone ? leader : leaders.leader(view.next()), sample);
     }
-    summarize();
+    updateSlowDuration();
   }
 
   /**
@@ -196,43 +200,44 @@ final class TimeoutRule {
         turn.slowNanos = fullNanos(minimumNanos(turn, failedViews)) < full ? 0 : full;
         turn.durationNanos = full;
         turn.failed = true;
-        summarize();
+        updateSlowDuration();
         isNew = true;
       }
     }
     return isNew;
   }
 
-  /** Takes over a leader's last view in the previous epoch. Call {@link #summarize} afterwards. */
-  void inherit(int leader, TimeoutRule previous, int before) {
-    turns[leader] = previous.turns[before];
+  /** Takes over the previous epoch's measurements of the members that remain. */
+  void inherit(TimeoutRule previous) {
+    int[] seats = new int[previous.turns.length];
+    for (int before = 0; before < seats.length; before++) {
+      seats[before] = committee.indexOf(previous.committee.member(before).key()).orElse(-1);
+      if (seats[before] >= 0) {
+        turns[seats[before]] = previous.turns[before];
+      }
+    }
+    latency.inherit(previous.latency, seats);
+    updateSlowDuration();
   }
 
-  /** A faulty member can delay the certificates of two views: as leader and as collector. */
-  void summarize() {
-    slowNanos = reachedByMoreThan(committee.totalStake() / 3, turn -> turn.slowNanos);
-    latencyNanos = reachedByMoreThan(2 * committee.totalStake() / 3, LATENCY);
-  }
-
-  /** Returns the highest value that leaders with more than this stake have reached, or -1. */
-  private long reachedByMoreThan(long stake, ToLongFunction<Turn> value) {
-    long reached = -1;
+  /** Finds the longest slow duration that leaders with more than a third of the stake have. */
+  private void updateSlowDuration() {
+    slowNanos = 0;
     long missed = Long.MAX_VALUE;
-    for (Turn turn : turns) {
-      long candidate = value.applyAsLong(turn);
-      if (candidate > reached && candidate < missed) {
-        boolean enough = stakeReaching(candidate, value) > stake;
-        reached = enough ? candidate : reached;
+    for (Turn each : turns) {
+      long candidate = each.slowNanos;
+      if (candidate > slowNanos && candidate < missed) {
+        boolean enough = stakeOf(turn -> turn.slowNanos >= candidate) > committee.totalStake() / 3;
+        slowNanos = enough ? candidate : slowNanos;
         missed = enough ? missed : candidate;
       }
     }
-    return reached;
   }
 
-  private long stakeReaching(long least, ToLongFunction<Turn> value) {
+  private long stakeOf(Predicate<Turn> counts) {
     long stake = 0;
     for (int member = 0; member < turns.length; member++) {
-      stake += value.applyAsLong(turns[member]) >= least ? committee.member(member).stake() : 0;
+      stake += counts.test(turns[member]) ? committee.member(member).stake() : 0;
     }
     return stake;
   }

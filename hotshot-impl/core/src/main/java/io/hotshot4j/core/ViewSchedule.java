@@ -121,7 +121,7 @@ final class ViewSchedule {
    * heartbeat, and to the leader a reminder, except those that are sent when a view begins.
    */
   void onCertificates(int sender) {
-    boolean late = state.now - state.pacemaker.enteredNanos() >= ViewClock.HEARTBEAT_NANOS / 4;
+    boolean late = !hasJustBegun();
     if (sender != state.leader()) {
       rule.setSilent(sender, false);
       if (late && state.leads(state.view())) {
@@ -134,6 +134,11 @@ final class ViewSchedule {
         demand(state.now - ViewClock.HEARTBEAT_NANOS);
       }
     }
+  }
+
+  /** Whether messages that belong to the start of this view are still arriving. */
+  boolean hasJustBegun() {
+    return state.now - state.pacemaker.enteredNanos() < ViewClock.HEARTBEAT_NANOS / 4;
   }
 
   /** A proposal has arrived. It shows that its leader is not silent even if its view has ended. */
@@ -251,10 +256,9 @@ final class ViewSchedule {
       OptionalInt before = previous.state.committee.indexOf(state.committee.member(member).key());
       if (before.isPresent()) {
         presence.inherit(member, previous.presence, before.getAsInt());
-        rule.inherit(member, previous.rule, before.getAsInt());
       }
     }
-    rule.summarize();
+    rule.inherit(previous.rule);
     changed = true;
   }
 

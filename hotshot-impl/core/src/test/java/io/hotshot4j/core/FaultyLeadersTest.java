@@ -104,6 +104,43 @@ class FaultyLeadersTest {
     cluster.runUntil("view 4", () -> cluster.node(0).view().value() >= 4, 3_000);
   }
 
+  /** The links of an honest leader keep reconnecting, and then its proposal is lost. */
+  @Test
+  void reconnectionsOfAnHonestLeaderEarnAFaultyOneNoTime() {
+    Cluster cluster = withSilent(4, Set.of(3));
+    cluster.messageLost = (to, message) -> message instanceof Proposal it && it.view().value() == 2;
+    cluster.buildMillis = payload -> 99;
+    cluster.node(0).submit("first");
+    cluster.runUntil("view 2", () -> cluster.node(0).view().value() == 2, 5_000);
+    for (int i = 0; i < 3; i++) {
+      cluster.run(30);
+      cluster.node(2).input(new Input.PeerChanged(cluster.node(0).peer(), true));
+      cluster.node(2).input(new Input.PeerChanged(cluster.node(1).peer(), true));
+    }
+    sendHeartbeats(cluster, 0b111);
+    cluster.runUntil("view 4", () -> cluster.node(0).view().value() >= 4, 3_000);
+  }
+
+  /** Its proposal brings the certificates to a member that has missed them. */
+  @Test
+  void anIdleLeaderProposesWhenAMemberReconnects() {
+    Cluster cluster = withSilent(4, Set.of());
+    cluster.runUntil("view 3", () -> cluster.node(3).view().value() == 3, 120_000);
+    cluster.run(1_000);
+    cluster.node(3).input(new Input.PeerChanged(cluster.node(0).peer(), true));
+    cluster.runUntil("view 4", () -> cluster.node(0).view().value() == 4, 10);
+  }
+
+  /** The last timeout of a failed view arrives just after the next leader has formed the TC. */
+  @Test
+  void aTrailingTimeoutDoesNotWakeAnIdleLeader() {
+    Cluster cluster = withSilent(4, Set.of());
+    cluster.messageLost = (to, message) -> message instanceof Proposal it && it.view().value() == 2;
+    cluster.runUntil("view 3", () -> cluster.node(3).view().value() == 3, 120_000);
+    cluster.run(10_000);
+    assertEquals(3, cluster.node(0).view().value());
+  }
+
   private static void sendHeartbeats(Cluster cluster, int recipients) {
     for (Cluster.Node node : cluster.nodes) {
       if ((recipients >> node.index & 1) == 1) {

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Faulty leaders propose as late as they can. They also withhold the certificate of the view before
- * theirs and keep their block from the next leader, to lengthen the views of honest leaders.
+ * theirs and keep their block from the next leader, to lengthen the views of honest leaders. With
+ * false heartbeats, the first of them in a round also uses most of the budget for builds.
  */
 @SuppressWarnings("NullAway.Init") // The test begins by setting the fields.
 class InflatedTimeoutTest {
@@ -37,6 +38,7 @@ class InflatedTimeoutTest {
   private int members;
   private int apart;
   private boolean withholds;
+  private long budgetMillis;
   private int sender;
   private long longestStall;
 
@@ -50,23 +52,31 @@ class InflatedTimeoutTest {
 
   @Test
   void withholdingAtMostDoublesARoundAndRaisesNoTimeout() {
-    assertAtMostDoubled(19, 3, 3);
+    assertAtMostDoubled(19, 3, 3, 0);
+  }
+
+  @Test
+  void thatHoldsTogetherWithFalseHeartbeats() {
+    assertAtMostDoubled(19, 3, 3, 1_000);
   }
 
   @Tag("slow")
-  @ParameterizedTest(name = "{0} members, faulty seats {1} apart")
-  @CsvSource({"19, 3", "31, 3", "31, 4"})
-  void thatHoldsForManyRoundsAndMembers(int size, int distance) {
-    assertAtMostDoubled(size, distance, 6);
+  @ParameterizedTest(name = "{0} members, faulty seats {1} apart, heartbeats for {2} ms")
+  @CsvSource({"19, 3, 0", "31, 3, 0", "31, 4, 0", "19, 3, 1000", "31, 3, 1800"})
+  void thatHoldsForManyRoundsAndMembers(int size, int distance, long budget) {
+    assertAtMostDoubled(size, distance, 6, budget);
   }
 
-  private static void assertAtMostDoubled(int size, int distance, int rounds) {
-    long onlyLate = new InflatedTimeoutTest().longestRoundMillis(size, distance, false, 1);
-    long longest = new InflatedTimeoutTest().longestRoundMillis(size, distance, true, rounds);
-    assertTrue(longest <= 2 * onlyLate, longest + " ms instead of " + onlyLate);
+  private static void assertAtMostDoubled(int size, int distance, int rounds, long budget) {
+    long onlyLate = new InflatedTimeoutTest().longestRoundMillis(size, distance, false, 1, 0);
+    long longest =
+        new InflatedTimeoutTest().longestRoundMillis(size, distance, true, rounds, budget);
+    assertTrue(longest <= 2 * onlyLate + budget, longest + " ms instead of " + onlyLate);
   }
 
-  private long longestRoundMillis(int size, int distance, boolean withholding, int rounds) {
+  private long longestRoundMillis(
+      int size, int distance, boolean withholding, int rounds, long budget) {
+    budgetMillis = budget;
     members = size;
     apart = distance;
     withholds = withholding;
@@ -118,7 +128,8 @@ class InflatedTimeoutTest {
                 roundMillis,
                 lost);
     System.out.println(outcome);
-    assertTrue(longestStall <= 500 * Cluster.MILLI, outcome);
+    assertTrue(longestStall <= (500 + budget) * Cluster.MILLI, outcome);
+    assertTrue(longestStall >= budget * Cluster.MILLI, outcome);
     return Collections.max(roundMillis);
   }
 
@@ -132,7 +143,13 @@ class InflatedTimeoutTest {
     }
     List<Long> durations = lastDuration.values().stream().sorted((a, b) -> b.compareTo(a)).toList();
     long slow = durations.size() > members / 3 ? durations.get(members / 3) : 0;
-    long stall = Math.max(500 * Cluster.MILLI, 4 * slow) * 8 / 10;
+    long extension = leader(view) == 2 ? budgetMillis * Cluster.MILLI : 0;
+    long stall = Math.max(500 * Cluster.MILLI, 4 * slow) * 8 / 10 + extension;
+    var heartbeat = new Certificates(proposal.justify(), Optional.empty());
+    for (long at = 0; budgetMillis > 0 && at < stall; at += 50 * Cluster.MILLI) {
+      cluster.agenda.after(
+          at, () -> cluster.nodes.forEach(to -> cluster.node(leader(view)).forge(to, heartbeat)));
+    }
     cluster.agenda.after(stall, () -> release(proposal, stall));
   }
 

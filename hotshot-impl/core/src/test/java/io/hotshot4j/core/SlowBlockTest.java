@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.Proposal;
 import java.util.List;
 import java.util.function.IntToLongFunction;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,20 @@ class SlowBlockTest {
       long millis = slowBlockMillis();
       assertTrue(millis <= 5 * build, "the block took " + millis + " ms");
     }
+  }
+
+  /** An earlier leader of the round has used the whole budget, as a faulty one can. */
+  @ParameterizedTest
+  @CsvSource({"7, 1000, 1390, 1100", "19, 500, 1490, 550", "31, 500, 2290, 550"})
+  void withoutTheBudgetItCostsOneTimeoutMoreForEachToleratedFault(
+      int members, long timeout, long earlierBuild, long build) {
+    start(members, earlierBuild, node -> 0);
+    assertTrue(slowBlockMillis() <= earlierBuild + 50);
+    cluster.buildMillis = payload -> payload.equals(Payload.EMPTY) ? 0 : build;
+    long millis = client.decide(1);
+    System.out.printf("%d members, %d ms to build: %d ms%n", members, build, millis);
+    assertTrue(millis > build + timeout, "the budget was not spent");
+    assertTrue(millis <= build + (members - 1) / 3 * timeout, "the block took " + millis + " ms");
   }
 
   @ParameterizedTest
@@ -172,7 +187,10 @@ class SlowBlockTest {
   @Test
   void aLeaderThatNeverFinishesBuildingCostsOneTimeout() {
     start(4, 0, node -> 0);
-    cluster.buildMillis = payload -> cluster.node(0).view().value() % 4 == 2 ? 3_600_000 : 0;
+    // The leader that builds is in the highest view, which the others may not have entered yet.
+    LongSupplier view =
+        () -> cluster.nodes.stream().mapToLong(node -> node.view().value()).max().orElseThrow();
+    cluster.buildMillis = payload -> view.getAsLong() % 4 == 2 ? 3_600_000 : 0;
     long first = client.decide(2);
     assertTrue(first <= 1_100, "the first turn took " + first + " ms");
     cluster.run(600_000);

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.rules.LeaderSchedule;
+import java.util.BitSet;
+import java.util.Random;
 import java.util.function.IntToLongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -120,6 +122,82 @@ class TimeoutRuleTest {
     votingRound(leader -> leader < 13 ? 400 : 100);
     assertEquals(500 + 8 * 300, timeoutMillis(0, 0));
     assertEquals((125 + 5 * 300 + 200) * MILLI, rule.retransmitNanos(0));
+  }
+
+  /** Creates the rule with the real schedule for these stakes, and returns that schedule. */
+  private LeaderSchedule unequalStakes(long[] stakes) {
+    Genesis genesis = new Fixture(stakes).genesis;
+    LeaderSchedule leaders = LeaderSchedule.of(genesis);
+    rule = new TimeoutRule(genesis.committee(), leaders, MAXIMUM_MILLIS * MILLI);
+    return leaders;
+  }
+
+  private void certifyNextView(long votingMillis) {
+    rule.certified(new View(++view), 400 * MILLI, 0, votingMillis * MILLI);
+  }
+
+  /** Faulty members delay every certificate of a view that one of them leads or collects. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 10, 1_000})
+  void faultyMembersCannotRaiseTheLatencyWithUnequalStakes(int highestStake) {
+    Random random = new Random(highestStake);
+    for (int run = 0; run < 20; run++) {
+      long[] stakes = random.longs(17 + run, 1, highestStake + 1).toArray();
+      LeaderSchedule leaders = unequalStakes(stakes);
+      BitSet faulty = new BitSet();
+      long spare = (LongStream.of(stakes).sum() - 1) / 3;
+      for (int member = 0; member < stakes.length; member++) {
+        faulty.set(member, stakes[member] <= spare && random.nextInt(5) < 2);
+        spare -= faulty.get(member) ? stakes[member] : 0;
+      }
+      for (int i = 0; i < 300; i++) {
+        View next = new View(view + 1);
+        boolean late = faulty.get(leaders.leader(next)) || faulty.get(leaders.leader(next.next()));
+        certifyNextView(late ? 400 : 5);
+        assertEquals(500, timeoutMillis(0, 0), "run " + run + ", view " + i);
+      }
+      assertEquals(125 * MILLI, rule.retransmitNanos(0), "run " + run);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 10, 1_000})
+  void theLatencyFollowsTheNetworkWithUnequalStakes(int highestStake) {
+    Random random = new Random(highestStake);
+    for (int size = 17; size < 50; size++) {
+      unequalStakes(random.longs(size, 1, highestStake + 1).toArray());
+      for (long latency : new long[] {300, 0}) {
+        for (int i = 0; i < 6 * size; i++) {
+          certifyNextView(100 + latency);
+          if (i >= 3 * size) {
+            assertEquals(500 + 8 * latency, timeoutMillis(0, 0), size + " members, view " + i);
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void faultyMembersDelayRetransmissionsOnlyInTheFirstRoundAndWithinTheMinimum() {
+    equalStakes(19);
+    for (int leader = 1; leader <= 14; leader++) {
+      certifyNextView(leader <= 12 ? 400 : 5);
+    }
+    assertEquals(450 * MILLI, rule.retransmitNanos(0));
+    for (int leader = 15; leader <= 19; leader++) {
+      certifyNextView(5);
+    }
+    assertEquals(125 * MILLI, rule.retransmitNanos(0));
+  }
+
+  @Test
+  void theNextEpochKeepsTheLatency() {
+    equalStakes(19);
+    votingRound(leader -> 400);
+    TimeoutRule previous = rule;
+    equalStakes(20);
+    rule.inherit(previous);
+    assertEquals(500 + 8 * 300, timeoutMillis(0, 0));
   }
 
   @Test

@@ -114,7 +114,7 @@ class SimulationTest {
   void commitVotesDecideUnderEveryAttackOnThem() throws InterruptedException, IOException {
     List<SimConfig> configs =
         List.of(
-            SimConfig.swarmWithChanges(10),
+            SimConfig.swarmWithChanges(20),
             SimConfig.swarm(24).withViews(30).withProtocolVersion(2));
     Tally tally = new Tally();
     List<SimReport> reports = Runs.inParallel(configs, THREADS, tally::add);

@@ -39,6 +39,8 @@ final class Coalition {
   private static final long HEARTBEAT_NANOS = 100 * VirtualTime.MILLI;
   private static final long LATE_ANSWER_NANOS = 450 * VirtualTime.MILLI;
   private static final int MOST_PLANTED = 16;
+  private static final int RECONNECTIONS = 10;
+  private static final long RECONNECTION_NANOS = 15 * VirtualTime.MILLI;
 
   private final FairnessRun run;
   private final Seating seating;
@@ -300,11 +302,26 @@ final class Coalition {
         run.time.after(0, () -> run.node(member).step(new Input.PeerChanged(next, true)));
       }
     }
+    if (tactics.reconnects() && !leads(view)) {
+      for (int i = 1; i <= RECONNECTIONS; i++) {
+        run.time.after(i * RECONNECTION_NANOS, () -> reconnectLeader(view));
+      }
+    }
     if (tactics.heartbeats() == Tactics.Heartbeats.ALL) {
       faulty.forEach(this::sendCertificates);
     }
     if (tactics.heartbeats() != Tactics.Heartbeats.NOBODY && leads(view)) {
       beat(view, HEARTBEAT_NANOS / 2);
+    }
+  }
+
+  /** What a leader sends over a new connection must not pass for a heartbeat. */
+  private void reconnectLeader(long view) {
+    Node leader = run.node(run.leader(view));
+    for (int member : honest) {
+      if (member != leader.index && run.highestView() == view) {
+        leader.step(new Input.PeerChanged(run.node(member).peer, true));
+      }
     }
   }
 

@@ -17,7 +17,8 @@ import java.util.List;
  * @param heartbeats who sends certificates to appear to be working
  * @param marginNanos how long before a member's timeout a late message arrives; after it if
  *     negative
- * @param reconnects whether they disconnect and connect again before they lead
+ * @param reconnects whether they disconnect and connect again before they lead. In the other views,
+ *     the links of the honest leader keep reconnecting
  */
 record Tactics(
     Victims victims,

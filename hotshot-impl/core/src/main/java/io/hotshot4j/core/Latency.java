@@ -1,0 +1,88 @@
+package io.hotshot4j.core;
+
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Member;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time from proposal to certificate that honest members need. A view's leader and its collector
+ * can each lengthen that time, so a member's stake counts once in each role. Samples that weigh
+ * more than two thirds of the stake then include one in which both were honest (L12).
+ */
+final class Latency {
+  private record Sample(int leader, int collector, long nanos) {}
+
+  private final long[] stakes;
+  private final long totalStake;
+
+  /** The last view that each member has led, followed by the last that each has collected. */
+  private final @Nullable Sample[] samples;
+
+  private long measuredViews;
+  private long provenNanos = -1;
+  private long guessedNanos = -1;
+
+  Latency(Committee committee) {
+    stakes = committee.members().stream().mapToLong(Member::stake).toArray();
+    totalStake = committee.totalStake();
+    samples = new Sample[2 * stakes.length];
+  }
+
+  /** Returns the latency, or -1 until enough views have been measured. */
+  long provenNanos() {
+    return provenNanos;
+  }
+
+  /**
+   * Returns the latency after a round of measurements. Until then it returns an estimate that
+   * faulty members can raise, or -1 before the first measurement.
+   */
+  long guessedNanos() {
+    return provenNanos >= 0 && measuredViews >= stakes.length ? provenNanos : guessedNanos;
+  }
+
+  void add(int leader, int collector, long nanos) {
+    samples[leader] = samples[stakes.length + collector] = new Sample(leader, collector, nanos);
+    measuredViews++;
+    update();
+  }
+
+  /** Takes over the previous epoch's samples. {@code seats} has the new indices, or -1. */
+  void inherit(Latency previous, int[] seats) {
+    for (int slot = 0; slot < previous.samples.length; slot++) {
+      Sample old = previous.samples[slot];
+      if (old != null && seats[old.leader] >= 0 && seats[old.collector] >= 0) {
+        samples[slot / seats.length * stakes.length + seats[slot % seats.length]] =
+            new Sample(seats[old.leader], seats[old.collector], old.nanos);
+      }
+    }
+    measuredViews = previous.measuredViews;
+    update();
+  }
+
+  private void update() {
+    List<Sample> slowestFirst =
+        Stream.of(samples)
+            .filter(Objects::nonNull)
+            .sorted(Comparator.comparingLong(Sample::nanos).reversed())
+            .toList();
+    long[] asLeader = stakes.clone();
+    long[] asCollector = stakes.clone();
+    long missing = 2 * totalStake / 3 + 1;
+    for (int i = 0; i < slowestFirst.size() && missing > 0; i++) {
+      Sample sample = slowestFirst.get(i);
+      long weight = Math.min(asLeader[sample.leader], asCollector[sample.collector]);
+      asLeader[sample.leader] -= weight;
+      asCollector[sample.collector] -= weight;
+      missing -= weight;
+      // If all samples together weigh too little, they can only lower the latency.
+      provenNanos = missing > 0 ? Math.min(provenNanos, sample.nanos) : sample.nanos;
+    }
+    guessedNanos =
+        slowestFirst.isEmpty() ? -1 : slowestFirst.get(2 * slowestFirst.size() / 3).nanos;
+  }
+}
