@@ -38,6 +38,9 @@ public final class Demo {
   private volatile boolean stopping;
   private boolean commitVotes;
 
+  /** Until this is set, the listed processes are those of another run of the demo. */
+  private volatile boolean ownsProcesses;
+
   /**
    * Creates a demo.
    *
@@ -112,6 +115,7 @@ public final class Demo {
       throw new DemoException("the demo is already running; stop it with: examples/demo down");
     }
     files.clear();
+    ownsProcesses = true;
     return port.map(first -> Ports.requireFree(first, count))
         .orElseGet(() -> Ports.firstOfFree(Math.max(PORTS, count)));
   }
@@ -174,15 +178,19 @@ public final class Demo {
     }
   }
 
-  /** Calls {@link #stop} and prints the result. */
+  /** Stops the processes that any run of the demo has started, and prints the result. */
   public void down() {
+    ownsProcesses = true;
     int stopped = stop();
     say(stopped == 0 ? "the demo is not running" : "stopped " + stopped + " processes");
   }
 
-  /** Stops only the processes that the demo started, and returns their number. */
+  /** Stops only the processes that this run has started, and returns their number. */
   public synchronized int stop() {
     stopping = true;
+    if (!ownsProcesses) {
+      return 0;
+    }
     List<ProcessHandle> running =
         files.started().stream().flatMap(process -> process.handle().stream()).toList();
     running.forEach(ProcessHandle::destroy);
