@@ -1,17 +1,17 @@
 package io.hotshot4j.examples.evmnode.cli;
 
-import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.evmnode.demo.EvmDemo;
 import io.hotshot4j.examples.evmnode.demo.Workspace;
+import io.hotshot4j.examples.sequencer.cli.DemoOptions;
 import io.hotshot4j.examples.sequencer.cli.DemoSteps;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -41,13 +41,7 @@ public final class EvmDemoProgram implements Callable<Integer> {
   @Option(names = "--background", description = "Return at the end, and leave the chain running.")
   private boolean background;
 
-  @Option(
-      names = "--port",
-      paramLabel = "PORT",
-      converter = Converters.Port.class,
-      description =
-          "First of 20 consecutive ports. [default: 20000, or 20100, 20200 ... if a port is in use]")
-  private @Nullable Integer port;
+  @Mixin private DemoOptions options = new DemoOptions();
 
   EvmDemoProgram() {}
 
@@ -63,11 +57,7 @@ public final class EvmDemoProgram implements Callable<Integer> {
         (demo, bin, state) -> {
           Workspace space =
               Workspace.prepare(
-                  demo,
-                  bin,
-                  state.resolve(TOOLS),
-                  state.resolve("demo-evm"),
-                  Optional.ofNullable(port));
+                  demo, bin, state.resolve(TOOLS), state.resolve("demo-evm"), options.port());
           if (!background) {
             Programs.closeAtExit(demo::stop);
           }
@@ -78,15 +68,5 @@ public final class EvmDemoProgram implements Callable<Integer> {
             demo.watch();
           }
         });
-  }
-
-  @Command(name = "status", description = "Lists the demo's processes.")
-  int status() {
-    return DemoSteps.run(spec, (demo, bin, state) -> demo.status());
-  }
-
-  @Command(name = "down", description = "Stops only the processes that the demo started.")
-  int down() {
-    return DemoSteps.run(spec, (demo, bin, state) -> demo.down());
   }
 }

@@ -1,21 +1,21 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.l2adaptor.demo.RollupDemo;
+import io.hotshot4j.examples.sequencer.cli.DemoOptions;
 import io.hotshot4j.examples.sequencer.cli.DemoSteps;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Starts the demo of a rollup; {@code examples/demo} stops it like the plain one. */
+/** Starts, shows and stops the demo of a rollup. */
 @Command(
     name = "demo --rollup",
     mixinStandardHelpOptions = true,
@@ -42,14 +42,7 @@ public final class RollupDemoProgram implements Callable<Integer> {
   @Option(names = "--background", description = "Return once the transfer is recorded on L1.")
   private boolean background;
 
-  @Option(
-      names = "--port",
-      paramLabel = "PORT",
-      converter = Converters.Port.class,
-      description =
-          "Port of the CDN server; the other processes use the next ports. [default: 20000, "
-              + "or 20100, 20200 ... if a port is in use]")
-  private @Nullable Integer port;
+  @Mixin private DemoOptions options = new DemoOptions();
 
   private RollupDemoProgram() {}
 
@@ -68,6 +61,6 @@ public final class RollupDemoProgram implements Callable<Integer> {
         spec,
         background,
         (demo, bin, state) ->
-            new RollupDemo(demo, bin, state.resolve("tools"), phase).up(Optional.ofNullable(port)));
+            new RollupDemo(demo, bin, state.resolve("tools"), phase).up(options.port()));
   }
 }

@@ -1,14 +1,13 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.Version;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -30,14 +29,7 @@ public final class DemoProgram implements Callable<Integer> {
       description = "Leave the network running in the background once transactions are decided.")
   private boolean background;
 
-  @Option(
-      names = "--port",
-      paramLabel = "PORT",
-      converter = Converters.Port.class,
-      description =
-          "Port of the CDN server; the sequencers use the following ports. [default: 20000, or"
-              + " 20100, 20200 ... if a port is in use]")
-  private @Nullable Integer port;
+  @Mixin private DemoOptions options = new DemoOptions();
 
   @Option(
       names = "--commit-votes",
@@ -62,19 +54,7 @@ public final class DemoProgram implements Callable<Integer> {
           if (commitVotes) {
             demo.useCommitVotes();
           }
-          demo.up(Optional.ofNullable(port));
+          demo.up(options.port());
         });
-  }
-
-  /** Says what runs. */
-  @Command(name = "status", description = "Lists the demo's processes.")
-  int status() {
-    return DemoSteps.run(spec, (demo, bin, state) -> demo.status());
-  }
-
-  /** Stops the demo. */
-  @Command(name = "down", description = "Stops only the processes that the demo started.")
-  int down() {
-    return DemoSteps.run(spec, (demo, bin, state) -> demo.down());
   }
 }

@@ -1,0 +1,48 @@
+package io.hotshot4j.examples.sequencer.cli;
+
+import io.hotshot4j.examples.common.cli.Converters;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The option and the subcommands that every demo has. */
+@Command(subcommands = {DemoOptions.Status.class, DemoOptions.Down.class})
+public final class DemoOptions {
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      converter = Converters.Port.class,
+      description =
+          "First of up to 20 consecutive ports; the CDN server, if any, uses it. [default: 20000,"
+              + " or 20100, 20200 ... if a port is in use]")
+  private @Nullable Integer port;
+
+  /** Returns the first port, if the user has chosen one. */
+  public Optional<Integer> port() {
+    return Optional.ofNullable(port);
+  }
+
+  @Command(name = "status", description = "Lists the demo's processes.")
+  static final class Status implements Callable<Integer> {
+    @Spec private @Nullable CommandSpec spec;
+
+    @Override
+    public Integer call() {
+      return DemoSteps.run(spec, (demo, bin, state) -> demo.status());
+    }
+  }
+
+  @Command(name = "down", description = "Stops only the processes that the demo started.")
+  static final class Down implements Callable<Integer> {
+    @Spec private @Nullable CommandSpec spec;
+
+    @Override
+    public Integer call() {
+      return DemoSteps.run(spec, (demo, bin, state) -> demo.down());
+    }
+  }
+}
