@@ -141,7 +141,6 @@
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-vid</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-contracts</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-ethereum</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-l2-adaptor</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-sequencer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.hotshot4j</groupId><artifactId>hotshot-runtime-sim</artifactId><version>${project.version}</version></dependency>

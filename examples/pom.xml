@@ -31,7 +31,6 @@
     <module>chaos</module>
     <module>common</module>
     <module>contracts</module>
-    <module>ethereum</module>
     <module>evm-node</module>
     <module>hello-consensus</module>
     <module>l2-adaptor</module>

@@ -22,12 +22,6 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-ethereum</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-light</artifactId>
       <scope>test</scope>
     </dependency>

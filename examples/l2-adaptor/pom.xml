@@ -30,10 +30,6 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-ethereum</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-sequencer</artifactId>
     </dependency>
     <dependency>

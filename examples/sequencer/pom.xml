@@ -42,10 +42,6 @@
     </dependency>
     <dependency>
       <groupId>io.hotshot4j</groupId>
-      <artifactId>hotshot-ethereum</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-light</artifactId>
     </dependency>
     <dependency>

@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.contracts;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -18,7 +18,7 @@ final class Anvil implements AutoCloseable {
   private static final String READY = "Listening on ";
 
   private final Process process;
-  private final JsonRpcClient client;
+  private final JsonRpc client;
   private final String account;
 
   Anvil(Path program, Path home) throws IOException {
@@ -35,8 +35,8 @@ final class Anvil implements AutoCloseable {
     builder.environment().put("HOME", home.toString());
     process = builder.start();
     try {
-      client = new JsonRpcClient(URI.create("http://" + address(process)), Duration.ofSeconds(30));
-      account = client.call("eth_accounts").required(0).textValue();
+      client = new JsonRpc(URI.create("http://" + address(process)), Duration.ofSeconds(30));
+      account = client.call("eth_accounts").items().get(0).text();
     } catch (IOException | RuntimeException e) {
       process.destroy();
       throw e;
@@ -58,11 +58,11 @@ final class Anvil implements AutoCloseable {
 
   /** Deploys a contract and gives its address. */
   String deploy(Bytes data) throws IOException {
-    return send(Map.of("data", "0x" + data.toHex())).required("contractAddress").textValue();
+    return send(Map.of("data", "0x" + data.toHex())).field("contractAddress").text();
   }
 
   /** Calls a function in a transaction of its own and gives the receipt. */
-  JsonNode transact(String contract, Bytes data) throws IOException {
+  Json transact(String contract, Bytes data) throws IOException {
     return send(Map.of("to", contract, "data", "0x" + data.toHex()));
   }
 
@@ -71,15 +71,15 @@ final class Anvil implements AutoCloseable {
     client.call("anvil_setStorageAt", contract, "0x" + slot.toHex(), "0x" + value.toHex());
   }
 
-  private JsonNode send(Map<String, String> what) throws IOException {
+  private Json send(Map<String, String> what) throws IOException {
     Map<String, String> transaction = new HashMap<>(what);
     transaction.put("from", account);
     transaction.put("gas", "0xf00000");
-    String hash = client.call("eth_sendTransaction", transaction).textValue();
+    String hash = client.call("eth_sendTransaction", transaction).text();
     client.call("evm_mine");
-    JsonNode receipt = client.call("eth_getTransactionReceipt", hash);
-    if (!receipt.path("status").asText().equals("0x1")) {
-      throw new IOException("the transaction failed: " + receipt);
+    Json receipt = client.call("eth_getTransactionReceipt", hash);
+    if (!receipt.field("status").text().equals("0x1")) {
+      throw new IOException("the transaction failed: " + receipt.plain());
     }
     return receipt;
   }

@@ -107,7 +107,7 @@ class GasTest {
       StateCertificate certificate = new StateCertificate(GENESIS, state, committee);
       keys.forEach(key -> certificate.add(key.sign(state.signingHash(GENESIS))));
       Bytes call = certificate.arguments().call(SEQUENCE);
-      gas[i] = Long.decode(chain.transact(rollup, call).required("gasUsed").textValue());
+      gas[i] = chain.transact(rollup, call).field("gasUsed").counter();
     }
     return gas;
   }

@@ -2,8 +2,6 @@ package io.hotshot4j.examples.l2adaptor;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
@@ -27,7 +25,6 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -66,7 +63,7 @@ public final class Adaptor implements AutoCloseable {
           KnownNetwork.genesis(settings.genesis(), settings.storage(), settings.sequencers());
       HotShotClient anybody = add(KnownNetwork.connect(genesis, settings.sequencers(), checkpoint));
       HotShotClient hotshot = settings.token().map(anybody::withToken).orElse(anybody);
-      JsonRpcClient rollup = new JsonRpcClient(settings.rollup(), PATIENCE);
+      JsonRpc rollup = new JsonRpc(settings.rollup(), PATIENCE);
       Rules rules = new Rules(chainId(rollup));
       long namespace = settings.namespace().orElse(rules.chainId());
       Optional<EthereumAddress> contract = settings.contract().map(ContractSettings::address);
@@ -138,13 +135,12 @@ public final class Adaptor implements AutoCloseable {
    *
    * @throws IllegalArgumentException if the node does not report it
    */
-  public static long chainId(JsonRpcClient rollup) {
+  public static long chainId(JsonRpc rollup) {
     try {
-      String chainId = rollup.call("eth_chainId").asText();
-      return new BigInteger(chainId.replaceFirst("0x", ""), 16).longValueExact();
-    } catch (IOException | JsonRpcException | ArithmeticException | NumberFormatException e) {
+      return rollup.call("eth_chainId").counter();
+    } catch (IOException e) {
       throw new IllegalArgumentException(
-          "cannot get the chain id from " + rollup.server() + ": " + e, e);
+          "cannot get the chain id from " + rollup.server() + ": " + e.getMessage(), e);
     }
   }
 

@@ -1,12 +1,14 @@
 package io.hotshot4j.examples.l2adaptor;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.common.text.Urls;
-import io.hotshot4j.examples.ethereum.BoundedHttp;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.support.internal.file.DurableFiles;
+import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.net.URI;
@@ -87,19 +89,19 @@ public final class KnownNetwork {
   private static void keep(Path file, Hash genesis) {
     try {
       Directories.createForState(file.resolveSibling(""));
-      Files.writeString(file, genesis + "\n");
+      DurableFiles.write(file, Bytes.ofUtf8(genesis + "\n").toByteArray());
     } catch (IOException e) {
       throw new IllegalArgumentException("cannot write " + file + ": " + e, e);
     }
   }
 
   private static Hash ask(List<URI> nodes) {
-    BoundedHttp http = new BoundedHttp(PATIENCE, MAX_ANSWER);
+    Http http = new Http("genesis-client", MAX_ANSWER);
     String problem = "";
     for (URI node : nodes) {
       String origin = Urls.origins(node.toString());
       try {
-        Hash genesis = Hash.parse(http.getJson(node, "/v0/config/genesis").path("hash").asText());
+        Hash genesis = http.getJson(node, "/v0/config/genesis", PATIENCE).field("hash").hash();
         LOG.warn(
             "trusting {} that the network has genesis {}; set --genesis to pin it",
             origin,

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,8 +165,7 @@ public final class Chain {
             options(number));
     URI eth = clients.ethUrls().get(number - 1);
     Member member =
-        new Member(
-            number, node, client, new NodeClient(port), eth, new JsonRpcClient(eth, CALL_LIMIT));
+        new Member(number, node, client, new NodeClient(port), eth, new JsonRpc(eth, CALL_LIMIT));
     members.add(member);
     return member;
   }

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.evmnode.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
+import io.hotshot4j.support.internal.json.Json;
+import java.io.IOException;
 import java.util.List;
 
 /**
@@ -11,14 +11,12 @@ import java.util.List;
  */
 public record ClientBlock(
     long number, String hash, String stateRoot, long timestamp, List<String> transactions) {
-  static ClientBlock of(JsonNode block) {
-    List<String> transactions = new ArrayList<>();
-    block.path("transactions").forEach(hash -> transactions.add(hash.asText()));
+  static ClientBlock of(Json block) throws IOException {
     return new ClientBlock(
-        Long.decode(block.path("number").asText()),
-        block.path("hash").asText(),
-        block.path("stateRoot").asText(),
-        Long.decode(block.path("timestamp").asText()),
-        List.copyOf(transactions));
+        block.field("number").counter(),
+        block.field("hash").text(),
+        block.field("stateRoot").text(),
+        block.field("timestamp").counter(),
+        block.field("transactions").texts());
   }
 }

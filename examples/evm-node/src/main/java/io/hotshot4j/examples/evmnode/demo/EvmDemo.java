@@ -86,7 +86,7 @@ public final class EvmDemo {
           "%s  (its member: %s/v0/evm/block/latest)"
               .formatted(member.ethUrl(), member.api().base()));
     }
-    print("chain id", "" + Long.decode(chain.member(1).call("eth_chainId").asText()));
+    print("chain id", "" + Long.decode(chain.member(1).call("eth_chainId")));
     print("funded account", clients.fundedAccount().toString());
     print("its private key", "in " + clients.fundedKey());
     print("counter", traffic.counter() + ", with increment() and count()");

@@ -1,10 +1,11 @@
 package io.hotshot4j.examples.evmnode.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.examples.sequencer.demo.NodeClient;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
@@ -16,26 +17,27 @@ import java.util.Optional;
  * @param client the client's process; empty if the user runs it
  */
 public record Member(
-    int number,
-    Service node,
-    Optional<Service> client,
-    NodeClient api,
-    URI ethUrl,
-    JsonRpcClient eth) {
-  /** Calls the client, which must answer. */
-  public JsonNode call(String method, Object... parameters) {
+    int number, Service node, Optional<Service> client, NodeClient api, URI ethUrl, JsonRpc eth) {
+  /** Calls a method that returns a string. The client must answer. */
+  public String call(String method, Object... parameters) {
     try {
-      return callAgainIfClosed(method, parameters);
-    } catch (IOException | JsonRpcException e) {
-      throw new DemoException(
-          "%s failed on client %s: %s".formatted(method, number, e.getMessage()), e);
+      return callAgainIfClosed(method, parameters).text();
+    } catch (IOException e) {
+      throw failed(method, e);
     }
   }
 
+  private DemoException failed(String method, IOException cause) {
+    return new DemoException(
+        "%s failed on client %s: %s".formatted(method, number, cause.getMessage()), cause);
+  }
+
   /** A client may close an idle connection just as it is reused. */
-  private JsonNode callAgainIfClosed(String method, Object... parameters) throws IOException {
+  private Json callAgainIfClosed(String method, Object... parameters) throws IOException {
     try {
       return eth.call(method, parameters);
+    } catch (RpcErrorException e) {
+      throw e;
     } catch (IOException e) {
       return eth.call(method, parameters);
     }
@@ -44,21 +46,23 @@ public record Member(
   /** Returns the client's block with a tag; empty if it has none or does not answer. */
   public Optional<ClientBlock> find(String tag) {
     try {
-      return Optional.of(eth.call("eth_getBlockByNumber", tag, false))
-          .filter(JsonNode::isObject)
-          .map(ClientBlock::of);
-    } catch (IOException | JsonRpcException e) {
+      return Optional.of(ClientBlock.of(eth.call("eth_getBlockByNumber", tag, false)));
+    } catch (IOException e) {
       return Optional.empty();
     }
   }
 
   /** Returns the client's block with a tag, which must exist. */
   public ClientBlock block(String tag) {
-    JsonNode block = call("eth_getBlockByNumber", tag, false);
-    if (!block.isObject()) {
-      throw new DemoException("client %s has no block %s".formatted(number, tag));
+    try {
+      Json block = callAgainIfClosed("eth_getBlockByNumber", tag, false);
+      if (!block.isObject()) {
+        throw new DemoException("client %s has no block %s".formatted(number, tag));
+      }
+      return ClientBlock.of(block);
+    } catch (IOException e) {
+      throw failed("eth_getBlockByNumber", e);
     }
-    return ClientBlock.of(block);
   }
 
   /** Returns the client's block with a number, which must exist. */

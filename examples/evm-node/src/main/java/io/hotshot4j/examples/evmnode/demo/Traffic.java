@@ -57,7 +57,7 @@ public final class Traffic {
   public void verify() {
     chain.awaitEverywhere(lastBlock);
     for (Member member : chain.members()) {
-      long balance = Long.decode(member.call("eth_getBalance", recipient, "finalized").asText());
+      long balance = Long.decode(member.call("eth_getBalance", recipient, "finalized"));
       for (Wallet.Library library : Wallet.Library.values()) {
         long count = wallet.ask(library, member, "count", counter).result().asLong();
         if (count != calls || balance != transfers) {

@@ -69,7 +69,7 @@ public final class Measurement {
       }
       Member via = chain.member(sent.size() % Chain.FOUNDERS + 1);
       long start = Call.now();
-      String hash = via.call("eth_sendRawTransaction", raw).asText();
+      String hash = via.call("eth_sendRawTransaction", raw);
       sent.put(hash, new Sent(via.number(), start, Call.now()));
       if (sent.size() % REPORT_TRANSACTIONS == 0) {
         chain.say("  %s of %s transactions".formatted(sent.size(), signed.size()));

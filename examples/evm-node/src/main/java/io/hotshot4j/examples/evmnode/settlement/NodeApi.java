@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.evmnode.settlement;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
@@ -10,21 +9,20 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.engine.ExecutionBlock;
-import io.hotshot4j.examples.ethereum.BoundedHttp;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.TransactionProof;
+import io.hotshot4j.support.internal.http.Http;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 
 /** Fetches the parts of a proof from a node, which is not trusted. */
 final class NodeApi {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_ANSWER = 4 << 20;
 
-  private final BoundedHttp http = new BoundedHttp(Duration.ofSeconds(10), MAX_ANSWER);
+  private final Http http = new Http("proof-client", MAX_ANSWER);
   private final URI node;
 
   NodeApi(URI node) {
@@ -32,7 +30,7 @@ final class NodeApi {
   }
 
   Hash genesis() throws IOException {
-    return Hash.parse(http.getJson(node, "/v0/config/genesis").path("hash").asText());
+    return http.getJson(node, "/v0/config/genesis", TIMEOUT).field("hash").hash();
   }
 
   /**
@@ -40,7 +38,8 @@ final class NodeApi {
    * only a hash, so the number is checked here, against that block's payload commitment.
    */
   Block carrier(long number) throws IOException, DecodeException {
-    Block block = block(http.getJson(node, "/v0/evm/block/" + number).path("height").asLong());
+    Block block =
+        block(http.getJson(node, "/v0/evm/block/" + number, TIMEOUT).field("height").integer());
     CanonicalReader answer =
         binary("/v0/availability/transaction/" + block.height().value() + "/0");
     skipDecidedBlock(answer);
@@ -75,13 +74,6 @@ final class NodeApi {
   }
 
   private CanonicalReader binary(String path) throws IOException {
-    URI place = URI.create(node.toString().replaceFirst("/+$", "") + path);
-    BoundedHttp.Answer answer =
-        http.send(HttpRequest.newBuilder(place).header("Accept", "application/octet-stream"));
-    if (answer.status() != 200) {
-      throw new IOException(
-          JSON.readTree(answer.body()).path("message").asText("status " + answer.status()));
-    }
-    return new CanonicalReader(Bytes.wrap(answer.body()));
+    return new CanonicalReader(Bytes.wrap(http.getBinary(node, path, TIMEOUT)));
   }
 }

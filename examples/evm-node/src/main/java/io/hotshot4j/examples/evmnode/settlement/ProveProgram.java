@@ -17,7 +17,6 @@ import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcErrorException;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.ConnectException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -96,8 +95,8 @@ final class ProveProgram extends Subcommand {
         prove(new NodeApi(node), l1, lightClient, l1Number);
         return;
       } catch (IOException | DecodeException | IllegalArgumentException e) {
-        String problem = e instanceof ConnectException ? "cannot connect" : Problems.text(e);
-        nodesByProblem.merge(problem, Urls.origins(node.toString()), (a, b) -> a + ", " + b);
+        nodesByProblem.merge(
+            Problems.text(e), Urls.origins(node.toString()), (a, b) -> a + ", " + b);
       }
     }
     throw new IOException(

@@ -3,9 +3,10 @@ package io.hotshot4j.examples.evmnode.settlement;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.examples.contracts.Tools;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -21,7 +22,9 @@ final class LocalL1 implements AutoCloseable {
   static final String MNEMONIC = "test ".repeat(11) + "junk";
 
   /** Bypasses the provider. */
-  final JsonRpcClient direct;
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  final JsonRpc direct;
 
   final AtomicInteger requests = new AtomicInteger();
   volatile boolean offline;
@@ -32,7 +35,7 @@ final class LocalL1 implements AutoCloseable {
   LocalL1(Path home) throws IOException, InterruptedException {
     String program = Tools.anvil(Path.of("target", "tools")).toString();
     int port = FreePorts.next();
-    direct = new JsonRpcClient(URI.create("http://127.0.0.1:" + port), Duration.ofSeconds(30));
+    direct = new JsonRpc(URI.create("http://127.0.0.1:" + port), Duration.ofSeconds(30));
     provider = Server.provider(this::forward);
     List<String> command = List.of(program, "--host=127.0.0.1", "--port=" + port, "--silent");
     anvil = new Program("anvil", home.resolve("anvil.log"), command);
@@ -50,7 +53,7 @@ final class LocalL1 implements AutoCloseable {
     if (offline) {
       throw new IOException("offline");
     }
-    return direct.post(request);
+    return post(request);
   }
 
   URI url() {
@@ -59,7 +62,7 @@ final class LocalL1 implements AutoCloseable {
 
   boolean answers() {
     try {
-      return direct.call("eth_chainId").isTextual();
+      return direct.call("eth_chainId").isText();
     } catch (IOException e) {
       return false;
     }
@@ -76,12 +79,16 @@ final class LocalL1 implements AutoCloseable {
         request ->
             request.path("method").asText().equals("eth_blockNumber")
                 ? Map.of("result", block)
-                : direct.post(request));
+                : post(request));
   }
 
   @Override
   public void close() {
     provider.close();
     anvil.close();
+  }
+
+  private JsonNode post(JsonNode request) throws IOException {
+    return JSON.readTree(direct.post(JSON.writeValueAsBytes(request)).body());
   }
 }

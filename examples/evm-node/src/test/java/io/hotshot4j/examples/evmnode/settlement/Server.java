@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.hotshot4j.examples.ethereum.BoundedHttp;
+import io.hotshot4j.support.internal.http.Http;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,7 +33,7 @@ final class Server implements AutoCloseable {
   }
 
   private interface Handler {
-    BoundedHttp.Answer answer(HttpExchange exchange) throws IOException;
+    Http.Response answer(HttpExchange exchange) throws IOException;
   }
 
   private Server(Handler handler) throws IOException {
@@ -42,7 +42,7 @@ final class Server implements AutoCloseable {
         "/",
         exchange -> {
           try (exchange) {
-            BoundedHttp.Answer answer = handler.answer(exchange);
+            Http.Response answer = handler.answer(exchange);
             exchange.sendResponseHeaders(answer.status(), answer.body().length);
             exchange.getResponseBody().write(answer.body());
           }
@@ -56,20 +56,21 @@ final class Server implements AutoCloseable {
           JsonNode request = JSON.readTree(exchange.getRequestBody());
           ObjectNode response = JSON.valueToTree(rpc.answer(request));
           response.set("id", request.get("id"));
-          return new BoundedHttp.Answer(200, JSON.writeValueAsBytes(response));
+          return new Http.Response(200, JSON.writeValueAsBytes(response));
         });
   }
 
   /** Returns a node that gives an honest node's answers to other routes than those requested. */
   static Server lyingNode(URI honest, Map<String, String> replacedRoutes) throws IOException {
-    BoundedHttp client = new BoundedHttp(Duration.ofSeconds(30), 1 << 20);
+    Http client = new Http("test", 1 << 20);
     return new Server(
         exchange -> {
           String route = exchange.getRequestURI().getPath().substring(1 + API_KEY.length());
           String accept = exchange.getRequestHeaders().getFirst("Accept");
           return client.send(
               HttpRequest.newBuilder(honest.resolve(replacedRoutes.getOrDefault(route, route)))
-                  .header("Accept", Objects.requireNonNullElse(accept, "application/json")));
+                  .header("Accept", Objects.requireNonNullElse(accept, "application/json")),
+              Duration.ofSeconds(30));
         });
   }
 

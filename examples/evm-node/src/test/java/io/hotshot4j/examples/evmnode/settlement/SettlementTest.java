@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
-import io.hotshot4j.examples.ethereum.BoundedHttp;
 import io.hotshot4j.examples.evmnode.cli.Command;
 import io.hotshot4j.examples.evmnode.cli.LocalChain;
 import io.hotshot4j.examples.evmnode.cli.LocalChain.Node;
@@ -18,6 +17,7 @@ import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
+import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,7 +60,7 @@ class SettlementTest {
 
   /** Each step continues where the previous one ended. */
   private static final class Scenario {
-    private final BoundedHttp http = new BoundedHttp(Duration.ofSeconds(30), 1 << 20);
+    private final Http http = new Http("test", 1 << 20);
     private final LocalL1 l1;
     private final LocalChain chain;
     private final Node writer;
@@ -93,7 +93,7 @@ class SettlementTest {
       String data = prove(2, "--call-data").output().split("call data ", 2)[1].strip();
       Map<String, String> call = Map.of("to", contracts.executionBlocks().toString(), "data", data);
       assertEquals(
-          "0x%064x".formatted(height(2)), l1.direct.call("eth_call", call, "latest").asText());
+          "0x%064x".formatted(height(2)), l1.direct.call("eth_call", call, "latest").text());
     }
 
     void aNodeCannotPassOneBlockOffAsAnother() throws IOException {
@@ -148,7 +148,7 @@ class SettlementTest {
     void theWriterCatchesUpAcrossTheChange() throws IOException {
       long latest = awaitBlocks(1);
       long height = height(latest);
-      long endOnL1 = Long.decode(l1.direct.call("eth_blockNumber").asText()) + 1;
+      long endOnL1 = l1.direct.call("eth_blockNumber").counter() + 1;
       l1.offline = false;
       chain.await("the writer has caught up", () -> metric("writer_height") >= height);
       assertProven(latest, prove(latest));
@@ -273,7 +273,10 @@ class SettlementTest {
 
     private double metric(String name) {
       try {
-        byte[] page = http.send(HttpRequest.newBuilder(url(writer).resolve("/metrics"))).body();
+        byte[] page =
+            http.send(
+                    HttpRequest.newBuilder(url(writer).resolve("/metrics")), Duration.ofSeconds(30))
+                .body();
         return new String(page, StandardCharsets.UTF_8)
             .lines()
             .filter(line -> line.startsWith("hotshot_settlement_" + name))

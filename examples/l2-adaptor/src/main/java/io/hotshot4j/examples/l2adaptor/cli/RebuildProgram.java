@@ -1,8 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
@@ -11,6 +9,7 @@ import io.hotshot4j.examples.l2adaptor.setup.KnownContract;
 import io.hotshot4j.examples.l2adaptor.writer.PostedBlocks;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -59,7 +58,7 @@ final class RebuildProgram extends Subcommand {
               + " was deployed with release 2, so L1 lacks the blocks' times: run an adaptor to"
               + " feed the node from HotShot");
     }
-    JsonRpcClient node = new JsonRpcClient(rollup, L1Arguments.TIMEOUT);
+    JsonRpc node = new JsonRpc(rollup, L1Arguments.TIMEOUT);
     Rules rules = new Rules(Adaptor.chainId(node));
     ChainBuilder builder = new ChainBuilder(new AnvilNode(node), rules.chainId());
     try (PostedBlocks blocks = download(l1)) {
@@ -67,10 +66,10 @@ final class RebuildProgram extends Subcommand {
       blocks.forEach(rules, inputs -> {});
       blocks.forEach(rules, builder::execute);
     }
-    JsonNode head = node.call("eth_getBlockByNumber", "latest", false);
-    say("block " + JsonRpcClient.quantity(head.path("number"), "the rollup node"));
-    say("hash " + head.path("hash").asText());
-    say("state root " + head.path("stateRoot").asText());
+    Json head = node.call("eth_getBlockByNumber", "latest", false);
+    say("block " + head.field("number").quantity());
+    say("hash " + head.field("hash").text());
+    say("state root " + head.field("stateRoot").text());
   }
 
   private PostedBlocks download(List<JsonRpc> l1) throws IOException, InterruptedException {

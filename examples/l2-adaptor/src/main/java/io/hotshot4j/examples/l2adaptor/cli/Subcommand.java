@@ -3,10 +3,9 @@ package io.hotshot4j.examples.l2adaptor.cli;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Version;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
+import io.hotshot4j.support.internal.http.RpcException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.ConnectException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +30,10 @@ public abstract class Subcommand implements Callable<Integer> {
     try {
       run();
       return 0;
-    } catch (ConnectException e) {
-      // It has no message of its own.
-      throw new ProgramException(
-          "cannot connect to a JSON-RPC server: check the provider's URL", e);
-    } catch (IOException | JsonRpcException | ClientException | IllegalArgumentException e) {
+    } catch (RpcException e) {
+      String advice = e.isUnreachable() ? "; check the provider's URL" : "";
+      throw new ProgramException(e.getMessage() + advice, e);
+    } catch (IOException | ClientException | IllegalArgumentException e) {
       throw new ProgramException(String.valueOf(e.getMessage()), e);
     }
   }

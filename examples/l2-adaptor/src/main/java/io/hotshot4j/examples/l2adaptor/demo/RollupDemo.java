@@ -5,8 +5,6 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.examples.contracts.Tools;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilNode;
 import io.hotshot4j.examples.l2adaptor.feed.Position;
@@ -68,7 +66,7 @@ public final class RollupDemo {
           () -> {
             try {
               start(anvil, wallet, port);
-            } catch (IOException | JsonRpcException e) {
+            } catch (IOException e) {
               throw new DemoException(String.valueOf(e.getMessage()), e);
             } catch (InterruptedException e) {
               throw interrupted(e);
@@ -91,7 +89,7 @@ public final class RollupDemo {
     int first = demo.network("demo-rollup", port, 3);
     node("l1", first, anvil, List.of("--block-time", "2"));
     JsonRpc chain = new JsonRpc(local(first), PATIENCE);
-    JsonRpcClient rollup =
+    JsonRpc rollup =
         node(
             "rollup-node",
             first + 1,
@@ -127,12 +125,12 @@ public final class RollupDemo {
             + "' are funded");
   }
 
-  private JsonRpcClient node(String name, int port, Path anvil, List<String> options) {
+  private JsonRpc node(String name, int port, Path anvil, List<String> options) {
     List<String> arguments =
         Stream.concat(Stream.of("--host", "127.0.0.1", "--port", "" + port), options.stream())
             .toList();
     demo.start(name, port, anvil, arguments, Map.of());
-    JsonRpcClient client = new JsonRpcClient(local(port), PATIENCE);
+    JsonRpc client = new JsonRpc(local(port), PATIENCE);
     demo.await("response from " + name, () -> answers(client));
     return client;
   }
@@ -141,9 +139,9 @@ public final class RollupDemo {
     return URI.create("http://127.0.0.1:" + port);
   }
 
-  private static Optional<Boolean> answers(JsonRpcClient client) {
+  private static Optional<Boolean> answers(JsonRpc client) {
     try {
-      return Optional.of(client.call("eth_chainId").isTextual());
+      return Optional.of(client.call("eth_chainId").isText());
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -176,7 +174,7 @@ public final class RollupDemo {
       Hash genesis,
       List<URI> sequencers,
       JsonRpc chain,
-      JsonRpcClient rollup,
+      JsonRpc rollup,
       EthereumAddress contract) {
     demo.start(
         "l2-adaptor",
@@ -200,7 +198,7 @@ public final class RollupDemo {
   }
 
   private void show(
-      Wallet wallet, URI adaptor, JsonRpc chain, JsonRpcClient rollup, EthereumAddress contract)
+      Wallet wallet, URI adaptor, JsonRpc chain, JsonRpc rollup, EthereumAddress contract)
       throws IOException, InterruptedException {
     EthereumAddress receiver = Mnemonic.account(MNEMONIC, 1).address();
     JsonNode sent = wallet.transfer(adaptor, CHAIN, MNEMONIC, receiver);

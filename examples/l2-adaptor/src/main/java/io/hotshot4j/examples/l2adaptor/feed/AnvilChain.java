@@ -1,10 +1,11 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.JsonRpc.Call;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,19 +16,15 @@ import java.util.stream.IntStream;
 final class AnvilChain {
   static final String LATEST = "latest";
 
-  private final JsonRpcClient rpc;
+  private final JsonRpc rpc;
 
   /** The last exact answer of {@link #lastBlockBelow}. The node discards old states. */
   private volatile Boundary known = new Boundary(0, 0);
 
   private record Boundary(long height, long block) {}
 
-  AnvilChain(JsonRpcClient rpc) {
+  AnvilChain(JsonRpc rpc) {
     this.rpc = rpc;
-  }
-
-  static String hex(long number) {
-    return "0x" + Long.toHexString(number);
   }
 
   static Call block(String tag) {
@@ -35,18 +32,11 @@ final class AnvilChain {
   }
 
   static Call slot(int slot, String tag) {
-    return new Call("eth_getStorageAt", Cursor.ACCOUNT.toString(), hex(slot), tag);
-  }
-
-  static Bytes word(JsonNode result) throws IOException {
-    if (!result.asText().matches("0x[0-9a-fA-F]{64}")) {
-      throw new IOException("the rollup node did not return a storage word");
-    }
-    return Bytes.ofHex(result.asText());
+    return new Call("eth_getStorageAt", Cursor.ACCOUNT.toString(), Json.quantity(slot), tag);
   }
 
   Header header(long number) throws IOException {
-    return Header.of(rpc.call("eth_getBlockByNumber", hex(number), false));
+    return Header.of(rpc.call("eth_getBlockByNumber", Json.quantity(number), false));
   }
 
   Header latest() throws IOException {
@@ -89,10 +79,12 @@ final class AnvilChain {
 
   private List<Bytes> words(long block) throws IOException {
     List<Call> calls =
-        IntStream.rangeClosed(0, Cursor.ACTIVATION).mapToObj(it -> slot(it, hex(block))).toList();
+        IntStream.rangeClosed(0, Cursor.ACTIVATION)
+            .mapToObj(it -> slot(it, Json.quantity(block)))
+            .toList();
     List<Bytes> words = new ArrayList<>();
-    for (JsonNode result : rpc.call(calls)) {
-      words.add(word(result));
+    for (Json result : rpc.call(calls)) {
+      words.add(result.bytes(Hash.LENGTH));
     }
     return words;
   }
@@ -144,7 +136,7 @@ final class AnvilChain {
       Position cursor;
       try {
         cursor = probe < first ? Cursor.positionOf(header(probe).miner()) : stored(probe);
-      } catch (JsonRpcException e) {
+      } catch (RpcErrorException e) {
         return low;
       }
       if (cursor.height() < height) {
@@ -158,7 +150,7 @@ final class AnvilChain {
   }
 
   private Position stored(long block) throws IOException {
-    Call call = slot(Cursor.POSITION, hex(block));
-    return Cursor.positionOf(word(rpc.call(call.method(), call.parameters())), block);
+    Json word = rpc.call(slot(Cursor.POSITION, Json.quantity(block)));
+    return Cursor.positionOf(word.bytes(Hash.LENGTH), block);
   }
 }

@@ -1,11 +1,12 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.JsonRpc.Call;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ final class AnvilMiner {
   private static final String DROP_ALL = "anvil_dropAllTransactions";
   private static final String NO_INTERVAL = "anvil_removeBlockTimestampInterval";
 
-  private final JsonRpcClient rpc;
+  private final JsonRpc rpc;
   private final AnvilChain chain;
 
   private String instance = "";
@@ -75,7 +76,7 @@ final class AnvilMiner {
     }
   }
 
-  AnvilMiner(JsonRpcClient rpc, AnvilChain chain) {
+  AnvilMiner(JsonRpc rpc, AnvilChain chain) {
     this.rpc = rpc;
     this.chain = chain;
   }
@@ -137,15 +138,15 @@ final class AnvilMiner {
   }
 
   /** Makes calls in one batch, and throws unless the node is still where it was left. */
-  List<JsonNode> atHead(List<Call> calls) throws IOException {
+  List<Json> atHead(List<Call> calls) throws IOException {
     List<Call> all = new ArrayList<>(calls);
     all.add(METADATA);
-    List<JsonNode> results = rpc.call(all);
-    JsonNode metadata = results.get(calls.size());
-    if (!metadata.path("instanceId").asText().equals(instance)) {
+    List<Json> results = rpc.call(all);
+    Json metadata = results.get(calls.size());
+    if (!metadata.field("instanceId").text().equals(instance)) {
       throw new IOException("the rollup node was restarted");
     }
-    if (!metadata.path("latestBlockHash").asText().equals(head().hash())) {
+    if (!metadata.field("latestBlockHash").text().equals(head().hash())) {
       throw new IOException("the rollup node has lost blocks, or something else is mining on it");
     }
     return results.subList(0, calls.size());
@@ -153,12 +154,11 @@ final class AnvilMiner {
 
   /** Puts one transaction into anvil's pool. */
   void send(SignedTransaction transaction) throws IOException {
-    Call call = sending(transaction);
-    rpc.call(call.method(), call.parameters());
+    rpc.call(sending(transaction));
   }
 
   private static Call sending(SignedTransaction transaction) {
-    return new Call("eth_sendRawTransaction", "0x" + transaction.encoded().toHex());
+    return new Call("eth_sendRawTransaction", transaction.encoded());
   }
 
   /** Sends a request's transactions, if it has any, and mines it. */
@@ -208,9 +208,7 @@ final class AnvilMiner {
         .words()
         .forEach(
             (slot, word) ->
-                calls.add(
-                    new Call(
-                        "anvil_setStorageAt", account, AnvilChain.hex(slot), "0x" + word.toHex())));
+                calls.add(new Call("anvil_setStorageAt", account, Json.quantity(slot), word)));
     Header pending = Header.of(atHead(calls).get(0));
     if (!pending.baseFee().equals(head().nextBaseFee())
         || pending.gasLimit() != head().gasLimit()) {
@@ -240,9 +238,9 @@ final class AnvilMiner {
     List<Call> calls = new ArrayList<>();
     slots.forEach(slot -> calls.add(AnvilChain.slot(slot, AnvilChain.LATEST)));
     calls.add(AnvilChain.block(AnvilChain.LATEST));
-    calls.add(AnvilChain.block(AnvilChain.hex(head().number() + 1)));
+    calls.add(AnvilChain.block(Json.quantity(head().number() + 1)));
     calls.add(new Call(NO_INTERVAL));
-    List<JsonNode> results = rpc.call(calls);
+    List<Json> results = rpc.call(calls);
     Header last = Header.of(results.get(slots.size()));
     if (last.number() != head().number() + request.count()) {
       return Optional.empty();
@@ -258,7 +256,7 @@ final class AnvilMiner {
             && last.timeSeconds()
                 == request.firstSeconds() + (request.count() - 1L) * request.interval();
     for (int i = 0; i < slots.size(); i++) {
-      right &= Objects.equals(AnvilChain.word(results.get(i)), request.words().get(slots.get(i)));
+      right &= Objects.equals(results.get(i).bytes(Hash.LENGTH), request.words().get(slots.get(i)));
     }
     return right ? Optional.of(last) : Optional.empty();
   }

@@ -1,16 +1,16 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.chain.Activation;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.examples.l2adaptor.feed.AnvilMiner.Request;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.JsonRpc.Call;
+import io.hotshot4j.support.internal.http.RpcErrorException;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,13 +37,13 @@ public final class AnvilNode implements BlockNode {
   /** Anvil holds fees and costs in integers of this size. */
   private static final int COST_BITS = 128;
 
-  private final JsonRpcClient rpc;
+  private final JsonRpc rpc;
   private final AnvilChain chain;
   private final AnvilMiner miner;
   private volatile @Nullable Tip tip;
 
   /** Creates a driver that calls anvil through this client. */
-  public AnvilNode(JsonRpcClient rpc) {
+  public AnvilNode(JsonRpc rpc) {
     this.rpc = rpc;
     this.chain = new AnvilChain(rpc);
     this.miner = new AnvilMiner(rpc, chain);
@@ -56,7 +56,7 @@ public final class AnvilNode implements BlockNode {
       LOG.info("the rollup node's block 0 is {}", chain.header(0).hash());
     } catch (AnvilSetup.WrongSetupException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
-    } catch (IOException | JsonRpcException e) {
+    } catch (IOException e) {
       LOG.debug("cannot check the rollup node's setup yet: {}", e.getMessage());
     }
   }
@@ -109,13 +109,12 @@ public final class AnvilNode implements BlockNode {
       calls.add(new Call("eth_getTransactionCount", hex, AnvilChain.LATEST));
       calls.add(new Call("eth_getBalance", hex, AnvilChain.LATEST));
     }
-    List<JsonNode> results = miner.atHead(calls);
+    List<Json> results = miner.atHead(calls);
     Map<EthereumAddress, BlockRule.Account> accounts = new HashMap<>();
     for (int i = 0; i < ordered.size(); i++) {
       accounts.put(
           ordered.get(i),
-          new BlockRule.Account(
-              Header.quantity(results.get(2 * i)), Header.quantity(results.get(2 * i + 1))));
+          new BlockRule.Account(results.get(2 * i).quantity(), results.get(2 * i + 1).quantity()));
     }
     return accounts;
   }
@@ -137,11 +136,11 @@ public final class AnvilNode implements BlockNode {
     }
     try {
       miner.send(transaction);
-    } catch (JsonRpcException e) {
-      if (!refusedEverywhere(transaction.transaction(), String.valueOf(e.getMessage()))) {
+    } catch (RpcErrorException e) {
+      if (!refusedEverywhere(transaction.transaction(), e.reason())) {
         throw e;
       }
-      return Optional.of(new Skip("the rollup node rejected it: " + e.getMessage(), false));
+      return Optional.of(new Skip("the rollup node rejected it: " + e.reason(), false));
     }
     return mineAlone(transaction, at, Math.max(timeSeconds, tip().timeSeconds()));
   }
@@ -168,8 +167,7 @@ public final class AnvilNode implements BlockNode {
       return Optional.empty();
     }
     // If the EVM leaves out what the pool holds, rules 1 have an empty block.
-    JsonNode pool = rpc.call("txpool_content").path("pending");
-    if (!pending.isEmpty() || !pool.findValuesAsText("hash").equals(hashes)) {
+    if (!pending.isEmpty() || !pooled().equals(hashes)) {
       throw new IOException("the rollup node's pool does not hold exactly the ordered transaction");
     }
     Request empty = Request.of(time, request.miner(), List.of(), Map.of());
@@ -177,6 +175,17 @@ public final class AnvilNode implements BlockNode {
     rpc.call("anvil_dropAllTransactions");
     LOG.warn("transaction {} was accepted but is missing from its block", transaction.hash());
     return Optional.of(new Skip("the rollup node did not include it in the block", false));
+  }
+
+  /** Returns the hashes of the pool's executable transactions. */
+  private List<String> pooled() throws IOException {
+    List<String> hashes = new ArrayList<>();
+    for (Json ofSender : rpc.call("txpool_content").field("pending").values()) {
+      for (Json transaction : ofSender.values()) {
+        hashes.add(transaction.field("hash").text());
+      }
+    }
+    return hashes;
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.JsonRpc.Call;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,28 +27,28 @@ final class AnvilSetup {
   }
 
   /** Returns the id of the anvil process, or throws with what is wrong and how to correct it. */
-  static String check(JsonRpcClient rpc, OptionalLong chainId) throws IOException {
-    List<JsonNode> answers =
+  static String check(JsonRpc rpc, OptionalLong chainId) throws IOException {
+    List<Json> answers =
         rpc.call(
             List.of(
                 new Call("anvil_metadata"),
                 new Call("anvil_nodeInfo"),
                 new Call("anvil_getAutomine"),
                 new Call("anvil_getIntervalMining")));
-    JsonNode metadata = answers.get(0);
+    Json metadata = answers.get(0);
     List<String> faults = new ArrayList<>();
-    long actual = metadata.path("chainId").asLong();
+    long actual = metadata.field("chainId").integer();
     if (actual != chainId.orElse(actual)) {
       faults.add("its chain id is " + actual);
     }
-    if (metadata.path("forkedNetwork").isObject()) {
+    if (metadata.field("forkedNetwork").isObject()) {
       faults.add("it is a fork of another chain");
     }
-    String hardfork = answers.get(1).path("hardFork").asText();
+    String hardfork = answers.get(1).field("hardFork").text();
     if (!hardfork.equalsIgnoreCase(HARDFORK)) {
       faults.add("its hardfork is " + hardfork);
     }
-    if (answers.get(2).asBoolean(true)) {
+    if (!Boolean.FALSE.equals(answers.get(2).plain())) {
       faults.add("it mines each transaction at once");
     }
     if (!answers.get(3).isNull()) {
@@ -61,7 +61,7 @@ final class AnvilSetup {
               .formatted(
                   String.join(", ", faults), GENESIS_SECONDS, HARDFORK, chainId.orElse(actual)));
     }
-    return metadata.path("instanceId").asText();
+    return metadata.field("instanceId").text();
   }
 
   /** Throws unless a chain under rules 1 starts in time. Release 2 allowed any such genesis. */

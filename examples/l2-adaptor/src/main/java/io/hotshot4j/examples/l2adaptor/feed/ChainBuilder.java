@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
-import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.chain.Inputs;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
@@ -109,17 +108,13 @@ public final class ChainBuilder {
   private void attempt(Step step) throws IOException {
     boolean wasOpen = open;
     open = false;
-    try {
-      if (!wasOpen && blocks.isPresent()) {
-        blocks.get().open(chainId);
-        resume(blocks.get().tip().position(), blocks.get().tip().number());
-      } else if (!wasOpen) {
-        resume(node.position(), 0);
-      }
-      step.run();
-    } catch (JsonRpcException e) {
-      throw new IOException("the rollup node returned an error: " + e.getMessage(), e);
+    if (!wasOpen && blocks.isPresent()) {
+      blocks.get().open(chainId);
+      resume(blocks.get().tip().position(), blocks.get().tip().number());
+    } else if (!wasOpen) {
+      resume(node.position(), 0);
     }
+    step.run();
     open = true;
   }
 

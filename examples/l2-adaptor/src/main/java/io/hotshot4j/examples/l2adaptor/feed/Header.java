@@ -1,11 +1,9 @@
 package io.hotshot4j.examples.l2adaptor.feed;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,30 +21,24 @@ record Header(
   private static final BigInteger FEE_CHANGE_DENOMINATOR = BigInteger.valueOf(8);
 
   /** Reads a result of {@code eth_getBlockByNumber} without full transactions. */
-  static Header of(JsonNode block) throws IOException {
-    if (!block.path("transactions").isArray()) {
+  static Header of(Json block) throws IOException {
+    if (!block.has("transactions")) {
       throw new IOException("the rollup node did not return a block that it should have");
     }
-    List<String> transactions = new ArrayList<>();
-    block.path("transactions").forEach(hash -> transactions.add(hash.asText()));
     try {
       return new Header(
-          quantity(block.path("number")).longValueExact(),
-          block.path("hash").asText(),
-          block.path("parentHash").asText(),
-          quantity(block.path("timestamp")).longValueExact(),
-          EthereumAddress.parse(block.path("miner").asText()),
-          quantity(block.path("baseFeePerGas")),
-          quantity(block.path("gasLimit")).longValueExact(),
-          quantity(block.path("gasUsed")).longValueExact(),
-          transactions);
-    } catch (IllegalArgumentException | ArithmeticException e) {
+          block.field("number").counter(),
+          block.field("hash").text(),
+          block.field("parentHash").text(),
+          block.field("timestamp").counter(),
+          EthereumAddress.parse(block.field("miner").text()),
+          block.field("baseFeePerGas").quantity(),
+          block.field("gasLimit").counter(),
+          block.field("gasUsed").counter(),
+          block.field("transactions").texts());
+    } catch (IllegalArgumentException e) {
       throw new IOException("the rollup node returned an invalid block: " + e.getMessage(), e);
     }
-  }
-
-  static BigInteger quantity(JsonNode quantity) throws IOException {
-    return JsonRpcClient.quantity(quantity, "the rollup node");
   }
 
   /** Returns the next block's base fee by EIP-1559. Anvil keeps that of block 0, and a zero. */

@@ -1,10 +1,9 @@
 package io.hotshot4j.examples.l2adaptor.outbox;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction;
+import io.hotshot4j.support.internal.http.JsonRpc.Call;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -42,14 +41,14 @@ public record AccountState(long nonce, BigInteger balance, BigInteger baseFee, l
    *
    * @throws IOException if one is malformed
    */
-  public static AccountState parse(List<JsonNode> results) throws IOException {
-    JsonNode block = results.get(2);
-    long gasLimit = number(block.path("gasLimit")).longValue();
-    long gasUsed = number(block.path("gasUsed")).longValue();
+  public static AccountState parse(List<Json> results) throws IOException {
+    Json block = results.get(2);
+    long gasLimit = block.field("gasLimit").quantity().longValue();
+    long gasUsed = block.field("gasUsed").quantity().longValue();
     return new AccountState(
-        number(results.get(0)).longValue(),
-        number(results.get(1)),
-        nextBaseFee(number(block.path("baseFeePerGas")), gasUsed, Math.max(1, gasLimit / 2)),
+        results.get(0).quantity().longValue(),
+        results.get(1).quantity(),
+        nextBaseFee(block.field("baseFeePerGas").quantity(), gasUsed, Math.max(1, gasLimit / 2)),
         gasLimit);
   }
 
@@ -61,10 +60,6 @@ public record AccountState(long nonce, BigInteger balance, BigInteger baseFee, l
             .divide(BigInteger.valueOf(target))
             .divide(BigInteger.valueOf(FEE_CHANGE_DIVISOR));
     return baseFee.add(gasUsed > target ? change.max(BigInteger.ONE) : change);
-  }
-
-  private static BigInteger number(JsonNode quantity) throws IOException {
-    return JsonRpcClient.quantity(quantity, "the rollup node");
   }
 
   /**

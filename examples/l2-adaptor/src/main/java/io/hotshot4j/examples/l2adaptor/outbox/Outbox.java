@@ -5,8 +5,6 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.TransactionStatus;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.feed.FeedListener;
@@ -14,6 +12,7 @@ import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import io.hotshot4j.examples.l2adaptor.feed.Skip;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -96,7 +95,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
 
   /** Opens an outbox, which resumes any transactions that are stored in {@code directory}. */
   public static Outbox open(
-      Hotshot hotshot, JsonRpcClient rollup, Progress progress, Optional<Path> directory) {
+      Hotshot hotshot, JsonRpc rollup, Progress progress, Optional<Path> directory) {
     OutboxFile file = OutboxFile.open(directory);
     // One thread each for submitting, checking and syncing, since any of them may block.
     ScheduledExecutorService threads =
@@ -410,7 +409,7 @@ public final class Outbox implements FeedListener, AutoCloseable {
       for (EthereumAddress address : overdueAccounts()) {
         update(address, rollup.of(address));
       }
-    } catch (IOException | JsonRpcException e) {
+    } catch (IOException e) {
       LOG.debug("cannot check accounts: {}", e.getMessage());
     }
   }

@@ -1,16 +1,16 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
 import io.hotshot4j.settlement.internal.l1.BatchWriter;
 import io.hotshot4j.settlement.internal.l1.FinalityPoller;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.util.Optional;
 
 /** The parts of the adaptor that its server answers from. */
 public record Backend(
-    JsonRpcClient rollup,
+    JsonRpc rollup,
     Rules rules,
     Outbox outbox,
     Progress progress,

@@ -1,11 +1,13 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotshot4j.examples.ethereum.BoundedHttp;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.JsonRpc.Call;
+import io.hotshot4j.support.internal.http.RpcException;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,12 +35,14 @@ final class NodeReader {
   private static final String TOO_LARGE =
       "the response is too large; ask for fewer blocks or narrow the filter";
 
-  private final JsonRpcClient rollup;
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+
+  private final JsonRpc rollup;
   private final SyncState sync;
   private final Semaphore reads = new Semaphore(READS, true);
   private final Semaphore expensiveReads = new Semaphore(EXPENSIVE_READS, true);
 
-  NodeReader(JsonRpcClient rollup, SyncState sync) {
+  NodeReader(JsonRpc rollup, SyncState sync) {
     this.rollup = rollup;
     this.sync = sync;
   }
@@ -103,8 +107,8 @@ final class NodeReader {
     }
     try {
       return checked(calls);
-    } catch (BoundedHttp.TooLargeException e) {
-      throw new RpcError(RpcError.LIMIT, TOO_LARGE);
+    } catch (RpcException e) {
+      throw e.isTooLarge() ? new RpcError(RpcError.LIMIT, TOO_LARGE) : unavailable();
     } catch (IOException e) {
       throw unavailable();
     } finally {
@@ -124,10 +128,9 @@ final class NodeReader {
       add(requests, new Call("eth_blockNumber"));
     }
     Map<Integer, JsonNode> answers = new HashMap<>();
-    rollup.post(requests).forEach(answer -> answers.put(answer.path("id").asInt(-1), answer));
-    if (known > 0
-        && JsonRpcClient.quantity(result(answers.get(calls.size())), "the node").longValue()
-            < known) {
+    byte[] response = rollup.post(MAPPER.writeValueAsBytes(requests)).body();
+    MAPPER.readTree(response).forEach(answer -> answers.put(answer.path("id").asInt(-1), answer));
+    if (known > 0 && parsed(result(answers.get(calls.size()))).counter() < known) {
       return Optional.empty();
     }
     List<JsonNode> results = new ArrayList<>();
@@ -146,14 +149,19 @@ final class NodeReader {
     }
   }
 
-  private static JsonNode result(@Nullable JsonNode answer) throws RpcError {
+  private JsonNode result(@Nullable JsonNode answer) throws IOException, RpcError {
     if (answer != null && answer.path("error").isObject()) {
-      throw RpcError.of(answer.path("error"));
+      throw RpcError.of(rollup.error("a read", parsed(answer.path("error"))));
     }
     if (answer == null || !answer.has("result")) {
       throw unavailable();
     }
     return answer.path("result");
+  }
+
+  /** Converts a value for the code that reads the node directly. */
+  static Json parsed(JsonNode value) throws IOException {
+    return Json.parse("the rollup node's response", MAPPER.writeValueAsBytes(value));
   }
 
   /** Returns whether a read failed because its response was too long. */

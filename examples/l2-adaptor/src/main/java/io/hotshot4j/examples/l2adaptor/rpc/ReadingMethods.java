@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
-import io.hotshot4j.examples.ethereum.JsonRpcClient.Call;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
+import io.hotshot4j.support.internal.http.JsonRpc;
+import io.hotshot4j.support.internal.http.JsonRpc.Call;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -31,7 +31,7 @@ final class ReadingMethods {
 
   /** {@code finalizedUntil} gives the HotShot height that L1 has finalized, if there is an L1. */
   ReadingMethods(
-      JsonRpcClient rollup,
+      JsonRpc rollup,
       long chainId,
       Progress progress,
       SyncState sync,

@@ -1,9 +1,9 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.jspecify.annotations.Nullable;
+import io.hotshot4j.examples.common.text.JsonTrees;
+import io.hotshot4j.support.internal.http.RpcErrorException;
 
 /** A refusal, with a code of JSON-RPC or one that Ethereum nodes use. */
 final class RpcError extends Exception {
@@ -27,26 +27,17 @@ final class RpcError extends Exception {
   private final transient ObjectNode body;
 
   RpcError(int code, String message) {
-    this(JsonNodeFactory.instance.objectNode().put("code", code).put("message", message));
+    super(message, null, false, false);
+    body = JsonNodeFactory.instance.objectNode().put("code", code).put("message", message);
   }
 
-  private RpcError(ObjectNode body) {
-    super(body.path("message").asText(), null, false, false);
-    this.body = body;
-  }
-
-  /**
-   * What the rollup node said, with everything that it added: the reason of a revert is in there.
-   */
-  static RpcError of(JsonNode error) {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    body.put("code", error.path("code").asInt(INTERNAL))
-        .put("message", error.path("message").asText());
-    @Nullable JsonNode data = error.get("data");
-    if (data != null) {
-      body.set("data", data);
+  /** Passes on the rollup node's error with its data, which holds the reason of a revert. */
+  static RpcError of(RpcErrorException error) {
+    RpcError copy = new RpcError((int) error.code(), error.reason());
+    if (!error.data().isNull()) {
+      copy.body.set("data", JsonTrees.of(error.data()));
     }
-    return new RpcError(body);
+    return copy;
   }
 
   ObjectNode body() {

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.hotshot4j.api.types.Bytes;
@@ -11,9 +12,12 @@ import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
 import io.hotshot4j.examples.l2adaptor.outbox.OutboxException;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 
 /** Carries out {@code eth_sendRawTransaction}. */
@@ -83,7 +87,11 @@ final class Submissions {
 
   private AccountState state(EthereumAddress account) throws RpcError {
     try {
-      return AccountState.parse(reading.batch(AccountState.calls(account)));
+      List<Json> results = new ArrayList<>();
+      for (JsonNode result : reading.batch(AccountState.calls(account))) {
+        results.add(NodeReader.parsed(result));
+      }
+      return AccountState.parse(results);
     } catch (IOException e) {
       throw new RpcError(RpcError.UNAVAILABLE, "the rollup node is unavailable; try again later");
     }

@@ -1,18 +1,18 @@
 package io.hotshot4j.examples.l2adaptor.setup;
 
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.common.file.Directories;
 import io.hotshot4j.examples.l2adaptor.writer.ContractFacts;
 import io.hotshot4j.settlement.internal.l1.Problems;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.http.RpcException;
 import io.hotshot4j.support.internal.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -178,13 +178,9 @@ public final class KnownContract {
             Long.toUnsignedString(facts.namespace()),
             facts.genesis().map(Hash::toString).orElse(ABSENT),
             facts.firstHeight().map(String::valueOf).orElse(ABSENT));
-    Path unfinished = file.resolveSibling("contract.new");
     try {
       Directories.createForState(file.resolveSibling(""));
-      Files.deleteIfExists(unfinished);
-      Files.writeString(
-          unfinished, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
-      Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.write(file, Bytes.ofUtf8(line + "\n").toByteArray());
     } catch (IOException e) {
       throw new IllegalArgumentException("cannot write " + file + ": " + e, e);
     }

@@ -1,8 +1,8 @@
 package io.hotshot4j.examples.l2adaptor.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hotshot4j.examples.common.text.JsonTrees;
 import io.hotshot4j.examples.contracts.Tools;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.Program;
 import io.hotshot4j.support.internal.http.JsonRpc;
@@ -18,7 +18,7 @@ import java.util.List;
 final class Anvil implements AutoCloseable {
 
   private final int port = FreePorts.next();
-  private final JsonRpcClient rpc;
+  private final JsonRpc rpc;
   private final Program process;
 
   private Anvil(List<String> options) throws IOException, InterruptedException {
@@ -26,7 +26,7 @@ final class Anvil implements AutoCloseable {
     command.add(Tools.anvil(Path.of("target", "tools")).toString());
     command.addAll(List.of("--host", "127.0.0.1", "--port", "" + port, "--silent"));
     command.addAll(options);
-    rpc = new JsonRpcClient(address(), Duration.ofSeconds(20));
+    rpc = new JsonRpc(address(), Duration.ofSeconds(20));
     process = new Program("anvil", Path.of("target", "anvil.log"), command);
     start();
   }
@@ -52,7 +52,7 @@ final class Anvil implements AutoCloseable {
 
   private void start() {
     process.start();
-    Eventually.retryUntil("anvil answers", () -> rpc.call("eth_chainId").isTextual());
+    Eventually.retryUntil("anvil answers", () -> rpc.call("eth_chainId").isText());
   }
 
   /** Kills it and starts it again, empty. */
@@ -66,20 +66,20 @@ final class Anvil implements AutoCloseable {
   }
 
   JsonNode call(String method, Object... parameters) throws IOException {
-    return rpc.call(method, parameters);
+    return JsonTrees.of(rpc.call(method, parameters));
   }
 
   /** Returns the block with a tag or number. */
   JsonNode block(Object which) throws IOException {
     String tag = which instanceof Number number ? "0x%x".formatted(number.longValue()) : "" + which;
-    return rpc.call("eth_getBlockByNumber", tag, false);
+    return call("eth_getBlockByNumber", tag, false);
   }
 
   JsonRpc provider() {
     return new JsonRpc(address(), Duration.ofSeconds(20));
   }
 
-  JsonRpcClient rpc() {
+  JsonRpc rpc() {
     return rpc;
   }
 

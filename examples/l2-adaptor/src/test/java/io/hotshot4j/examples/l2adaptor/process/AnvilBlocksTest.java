@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.Activation;
 import io.hotshot4j.examples.l2adaptor.chain.Inputs;
@@ -22,6 +21,7 @@ import io.hotshot4j.examples.l2adaptor.process.FaultyNode.Fault;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumTransaction.Type;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,7 +137,7 @@ class AnvilBlocksTest {
             new FaultyNode(
                 anvil.rpc(),
                 request -> isWrite(request) && isNew(seen, request) ? Fault.LOST : Fault.NONE)) {
-      JsonRpcClient rpc = client(faulty);
+      JsonRpc rpc = client(faulty);
       retry(() -> build(rpc, INPUTS));
       assertSameChain(anvil);
       assertTrue(faulty.faults() > 30, faulty.faults() + " faults only");
@@ -269,8 +269,8 @@ class AnvilBlocksTest {
     return seen.add(request.findValues("params").toString());
   }
 
-  private static JsonRpcClient client(FaultyNode node) {
-    return new JsonRpcClient(node.address(), Duration.ofSeconds(20));
+  private static JsonRpc client(FaultyNode node) {
+    return new JsonRpc(node.address(), Duration.ofSeconds(20));
   }
 
   private interface Attempt {
@@ -290,7 +290,7 @@ class AnvilBlocksTest {
     }
   }
 
-  private static ChainBuilder build(JsonRpcClient rpc, List<Inputs> all) throws IOException {
+  private static ChainBuilder build(JsonRpc rpc, List<Inputs> all) throws IOException {
     return executeAll(new ChainBuilder(new AnvilNode(rpc), Wallet.CHAIN), all);
   }
 

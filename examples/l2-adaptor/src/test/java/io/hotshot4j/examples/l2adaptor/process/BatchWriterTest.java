@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
@@ -27,6 +26,7 @@ import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -106,7 +106,7 @@ class BatchWriterTest {
             client,
             id,
             rules,
-            new AnvilNode(new JsonRpcClient(providers[0], Duration.ofSeconds(2))),
+            new AnvilNode(new JsonRpc(providers[0], Duration.ofSeconds(2))),
             Optional.empty()),
         TransactionBatches.of(
             client, id, () -> client.height() + 1, () -> Optional.of(Stage.USED), false),

@@ -13,8 +13,6 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.common.http.TrustedProxies;
-import io.hotshot4j.examples.ethereum.BoundedHttp;
-import io.hotshot4j.examples.ethereum.JsonRpcException;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.Envelope;
@@ -36,6 +34,8 @@ import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.http.RpcErrorException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -76,13 +76,15 @@ class ChangingMembersTest {
       change(hotshot, List.of(4, 5, 6, 7), List.of(5, 6, 7, 8));
       IntStream.rangeClosed(5, 8).mapToObj(hotshot::address).forEach(urls::add);
       // The last newcomer was not there when the founders signed.
-      BoundedHttp http = new BoundedHttp(Duration.ofSeconds(20), 1 << 20);
+      Http http = new Http("test", 1 << 20);
       Eventually.retryUntil(
           "the newcomer has the first end",
           () ->
-              http.getJson(hotshot.address(8), "/v0/state-signature/epoch/1")
-                  .at("/end/complete")
-                  .asBoolean());
+              http.getJson(
+                      hotshot.address(8), "/v0/state-signature/epoch/1", Duration.ofSeconds(20))
+                  .field("end")
+                  .field("complete")
+                  .isTrue());
 
       try (HotShotClient client = HotShotClient.of(genesis, urls);
           Adaptor adaptor = new Adaptor(settings(genesis, urls, l1, l2, rollup))) {
@@ -108,7 +110,7 @@ class ChangingMembersTest {
           certificate
               .arguments()
               .call("update((uint64,uint64,bytes32,bytes32,uint64,uint64,bytes32),bytes,bytes)");
-      assertThrows(JsonRpcException.class, () -> call(l1, lightClient, update));
+      assertThrows(RpcErrorException.class, () -> call(l1, lightClient, update));
       call(l1, deployment.lightClient(Membership.of(genesis), urls), update); // Still in epoch 1.
 
       EthereumAddress later = deploy(l1, hotshot.address(8), genesis);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -46,7 +46,7 @@ final class FaultyNode implements AutoCloseable {
     }
   }
 
-  private final JsonRpcClient node;
+  private final JsonRpc node;
   private final Function<JsonNode, Fault> choice;
   private final ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -55,7 +55,7 @@ final class FaultyNode implements AutoCloseable {
   private Optional<JsonNode> late = Optional.empty();
   private int lateIn;
 
-  FaultyNode(JsonRpcClient node, Function<JsonNode, Fault> choice) throws IOException {
+  FaultyNode(JsonRpc node, Function<JsonNode, Fault> choice) throws IOException {
     this.node = node;
     this.choice = choice;
     threads.execute(this::accept);
@@ -116,13 +116,13 @@ final class FaultyNode implements AutoCloseable {
 
   private synchronized JsonNode answer(JsonNode request) throws IOException {
     if (late.isPresent() && --lateIn == 0) {
-      node.post(late.get());
+      forward(late.get());
       late = Optional.empty();
     }
     Fault fault = choice.apply(request);
     faults += fault == Fault.NONE ? 0 : 1;
     if (fault == Fault.LOST) {
-      node.post(request);
+      forward(request);
     } else if (fault == Fault.LATE && request.path("method").asText().equals("evm_mine")) {
       late = Optional.of(request);
       lateIn = 1 + faults % 17;
@@ -131,12 +131,12 @@ final class FaultyNode implements AutoCloseable {
       throw new IOException("no answer");
     }
     if (fault == Fault.NONE || !request.isArray()) {
-      return fault == Fault.ERROR ? error(request) : node.post(request);
+      return fault == Fault.ERROR ? error(request) : forward(request);
     }
     ArrayNode answers = JSON.createArrayNode();
     for (int i = request.size() - 1; i >= 0; i--) {
       boolean fails = fault == Fault.ERROR || (fault == Fault.PARTIAL && i < request.size() / 2);
-      answers.add(fails ? error(request.get(i)) : node.post(request.get(i)));
+      answers.add(fails ? error(request.get(i)) : forward(request.get(i)));
     }
     return answers;
   }
@@ -154,5 +154,9 @@ final class FaultyNode implements AutoCloseable {
       socket.close();
     }
     threads.shutdownNow();
+  }
+
+  private JsonNode forward(JsonNode request) throws IOException {
+    return JSON.readTree(node.post(JSON.writeValueAsBytes(request)).body());
   }
 }

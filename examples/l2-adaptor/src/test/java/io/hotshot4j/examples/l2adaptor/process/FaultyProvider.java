@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -46,11 +46,11 @@ final class FaultyProvider implements AutoCloseable {
   /** The number of contract reads so far. */
   final AtomicInteger reads = new AtomicInteger();
 
-  private final JsonRpcClient chain;
+  private final JsonRpc chain;
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
-  FaultyProvider(JsonRpcClient chain) throws IOException {
+  FaultyProvider(JsonRpc chain) throws IOException {
     this.chain = chain;
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setExecutor(threads);
@@ -75,10 +75,10 @@ final class FaultyProvider implements AutoCloseable {
       return;
     }
     if (isRead && fault == Fault.STALE) {
-      long head = Long.decode(chain.call("eth_blockNumber").asText());
+      long head = chain.call("eth_blockNumber").counter();
       ((ArrayNode) request.get("params")).set(1, "0x" + Long.toHexString(Math.max(1, head - 10)));
     }
-    JsonNode answer = chain.post(request);
+    JsonNode answer = forward(request);
     String result = answer.path("result").asText();
     if (isRead && fault == Fault.LYING && result.length() > 60) {
       ((ObjectNode) answer)
@@ -110,5 +110,9 @@ final class FaultyProvider implements AutoCloseable {
   public void close() {
     server.stop(0);
     threads.shutdownNow();
+  }
+
+  private JsonNode forward(JsonNode request) throws IOException {
+    return JSON.readTree(chain.post(JSON.writeValueAsBytes(request)).body());
   }
 }

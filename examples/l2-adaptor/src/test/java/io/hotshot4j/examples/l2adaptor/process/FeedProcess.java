@@ -3,7 +3,6 @@ package io.hotshot4j.examples.l2adaptor.process;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.client.HotShotClient;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
@@ -16,6 +15,7 @@ import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ final class FeedProcess implements AutoCloseable {
             client,
             new RollupId(client.genesis().hash(), NAMESPACE, Wallet.CHAIN, 1, contract),
             new Rules(Wallet.CHAIN),
-            new AnvilNode(new JsonRpcClient(node, Duration.ofSeconds(20))),
+            new AnvilNode(new JsonRpc(node, Duration.ofSeconds(20))),
             Optional.empty());
     feed.start(
         new FeedListener() {

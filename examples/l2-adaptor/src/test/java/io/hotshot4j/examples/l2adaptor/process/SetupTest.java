@@ -14,7 +14,7 @@ import io.hotshot4j.client.NamespaceStream;
 import io.hotshot4j.client.OrderedTransaction;
 import io.hotshot4j.client.TransactionStatus;
 import io.hotshot4j.examples.common.http.TrustedProxies;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.examples.common.text.JsonTrees;
 import io.hotshot4j.examples.l2adaptor.Adaptor;
 import io.hotshot4j.examples.l2adaptor.AdaptorSettings;
 import io.hotshot4j.examples.l2adaptor.Envelope;
@@ -388,20 +388,21 @@ class SetupTest {
 
   /** Sends transactions as a wallet does, and returns the block of the last. */
   private static long send(Adaptor adaptor, SignedTransaction... transactions) {
-    JsonRpcClient rpc =
-        new JsonRpcClient(URI.create("http://127.0.0.1:" + adaptor.port()), TIMEOUT);
+    JsonRpc rpc = new JsonRpc(URI.create("http://127.0.0.1:" + adaptor.port()), TIMEOUT);
     for (SignedTransaction transaction : transactions) {
       String raw = "0x" + transaction.encoded().toHex();
-      Eventually.retryUntil("accepted", () -> rpc.call("eth_sendRawTransaction", raw).isTextual());
+      Eventually.retryUntil("accepted", () -> rpc.call("eth_sendRawTransaction", raw).isText());
     }
     String last = transactions[transactions.length - 1].hash().toString();
     return Long.decode(receipt(rpc, last).path("blockNumber").asText());
   }
 
-  private static JsonNode receipt(JsonRpcClient rpc, String hash) {
+  private static JsonNode receipt(JsonRpc rpc, String hash) {
     return Eventually.retry(
         "a receipt",
-        () -> Optional.of(rpc.call("eth_getTransactionReceipt", hash)).filter(JsonNode::isObject));
+        () ->
+            Optional.of(JsonTrees.of(rpc.call("eth_getTransactionReceipt", hash)))
+                .filter(JsonNode::isObject));
   }
 
   private static long head(Anvil node) throws IOException {

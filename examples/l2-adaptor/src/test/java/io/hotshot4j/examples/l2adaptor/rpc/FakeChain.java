@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -49,8 +49,8 @@ final class FakeChain implements AutoCloseable {
     return "0x%040x".formatted(number);
   }
 
-  JsonRpcClient client() {
-    return new JsonRpcClient(
+  JsonRpc client() {
+    return new JsonRpc(
         URI.create("http://127.0.0.1:" + server.getAddress().getPort()), Duration.ofSeconds(30));
   }
 

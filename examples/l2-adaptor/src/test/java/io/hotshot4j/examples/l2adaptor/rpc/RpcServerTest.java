@@ -9,12 +9,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.client.TransactionStatus;
 import io.hotshot4j.examples.common.http.TrustedProxies;
-import io.hotshot4j.examples.ethereum.JsonRpcClient;
 import io.hotshot4j.examples.l2adaptor.Rules;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.outbox.Hotshot;
 import io.hotshot4j.examples.l2adaptor.outbox.Outbox;
 import io.hotshot4j.support.internal.ethereum.SignedTransaction;
+import io.hotshot4j.support.internal.http.JsonRpc;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,7 +36,7 @@ class RpcServerTest {
   private static final Wallet WALLET = new Wallet(1);
 
   private final FakeRollup rollup = new FakeRollup();
-  private final JsonRpcClient node = new JsonRpcClient(rollup.address(), Duration.ofSeconds(10));
+  private final JsonRpc node = new JsonRpc(rollup.address(), Duration.ofSeconds(10));
   private final Outbox outbox =
       Outbox.open(new DeafHotshot(), node, new FakeProgress(), Optional.empty());
   private final RpcServer server =

@@ -8,30 +8,26 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.text.Urls;
-import io.hotshot4j.examples.ethereum.BoundedHttp;
 import io.hotshot4j.examples.sequencer.members.Change;
 import io.hotshot4j.examples.sequencer.members.ChangeFile;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
 import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.support.internal.http.Http;
+import io.hotshot4j.support.internal.http.RpcException;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.ProtocolException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The node that a {@code sequencer members} command talks to. */
 final class MembersNode {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final int MAX_ANSWER = 8 << 20;
-  private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}&&\\S]");
   private static final ObjectMapper JSON =
       JsonMapper.builder()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -48,7 +44,7 @@ final class MembersNode {
   }
 
   private final String base;
-  private final BoundedHttp http = new BoundedHttp(PATIENCE, MAX_ANSWER);
+  private final Http http = new Http("members-client", MAX_ANSWER);
 
   /** Takes the address of a node, with or without the API's version. */
   MembersNode(URI url) {
@@ -89,10 +85,10 @@ final class MembersNode {
   }
 
   private JsonNode send(HttpRequest.Builder request) {
-    BoundedHttp.Answer answer;
+    Http.Response answer;
     try {
-      answer = http.send(request);
-    } catch (IOException e) {
+      answer = http.send(request, PATIENCE);
+    } catch (RpcException e) {
       throw new UnavailableException("cannot reach the node at %s: %s".formatted(this, why(e)));
     }
     JsonNode body;
@@ -121,17 +117,11 @@ final class MembersNode {
     return body;
   }
 
-  /** Says why a request failed, without the bytes that another kind of server has sent. */
-  private static String why(IOException failure) {
-    if (failure instanceof ConnectException) {
-      return "the connection failed";
-    }
-    String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-    // If the connection closes within the first line, the client quotes it in a plain IOException.
-    if (failure instanceof ProtocolException || BINARY.matcher(message).find()) {
+  private static String why(RpcException failure) {
+    if (failure.isNotHttp()) {
       return "the answer is not HTTP; --url needs the --port of a sequencer, not of the CDN server";
     }
-    return message;
+    return failure.isUnreachable() ? "the connection failed" : String.valueOf(failure.getMessage());
   }
 
   private <T> T parse(Supplier<T> parser) {

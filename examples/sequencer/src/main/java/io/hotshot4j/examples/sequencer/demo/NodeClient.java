@@ -2,23 +2,19 @@ package io.hotshot4j.examples.sequencer.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.hotshot4j.support.internal.http.Http;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** A client of one sequencer's API. */
 public final class NodeClient {
-  private static final HttpClient HTTP =
-      HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
+  private static final Http HTTP = new Http("demo-client", 16 << 20);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final String base;
@@ -59,14 +55,9 @@ public final class NodeClient {
 
   private static Optional<Answer> send(HttpRequest.Builder request) {
     try {
-      HttpResponse<byte[]> response =
-          HTTP.send(request.timeout(Duration.ofSeconds(10)).build(), BodyHandlers.ofByteArray());
-      @Nullable JsonNode body = JSON.readTree(response.body());
-      return body == null ? Optional.empty() : Optional.of(new Answer(response.statusCode(), body));
+      Http.Response response = HTTP.send(request, Duration.ofSeconds(10));
+      return Optional.of(new Answer(response.status(), JSON.readTree(response.body())));
     } catch (IOException e) {
-      return Optional.empty();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
       return Optional.empty();
     }
   }

@@ -4,6 +4,7 @@ import io.hotshot4j.support.internal.http.RpcException.Kind;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import java.net.ConnectException;
+import java.net.ProtocolException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 
 /**
  * An HTTP client for slow or hostile servers. It limits a response's size and the time until its
@@ -29,6 +31,8 @@ import java.util.concurrent.TimeoutException;
 public final class Http implements AutoCloseable {
   /** The status of a successful request. */
   public static final int OK = 200;
+
+  private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}&&\\S]");
 
   private final int maxBytes;
   private final ClientThreads own;
@@ -72,16 +76,29 @@ public final class Http implements AutoCloseable {
 
   /** Gets JSON from a node's API; throws with the node's message unless the status is 200. */
   public Json getJson(URI node, String path, Duration timeout) throws RpcException {
-    Response response = send(request(node, path), timeout);
-    String problem = "HTTP status " + response.status();
+    byte[] body = get(request(node, path), timeout);
     try {
-      Json body = Json.parse("the response", response.body());
-      if (response.status() == OK) {
-        return body;
-      }
-      problem = Json.excerpt(body.field("message").text());
+      return Json.parse("the response", body);
     } catch (JsonException e) {
-      problem = response.status() == OK ? String.valueOf(e.getMessage()) : problem;
+      throw new RpcException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Like {@link #getJson}, for the binary form of a route. */
+  public byte[] getBinary(URI node, String path, Duration timeout) throws RpcException {
+    return get(request(node, path).header("Accept", "application/octet-stream"), timeout);
+  }
+
+  private byte[] get(HttpRequest.Builder request, Duration timeout) throws RpcException {
+    Response response = send(request, timeout);
+    if (response.status() == OK) {
+      return response.body();
+    }
+    String problem;
+    try {
+      problem = Json.excerpt(Json.parse("the response", response.body()).field("message").text());
+    } catch (JsonException e) {
+      problem = "HTTP status " + response.status();
     }
     throw new RpcException(problem);
   }
@@ -130,6 +147,10 @@ public final class Http implements AutoCloseable {
       if (cause instanceof RpcException known) {
         return known;
       }
+    }
+    // If the connection closes within the first line, the JDK quotes it in a plain IOException.
+    if (failure instanceof ProtocolException || BINARY.matcher(failure.toString()).find()) {
+      return new RpcException("the response is not HTTP", Kind.NOT_HTTP);
     }
     // The JDK quotes an invalid response header, which may repeat the URL.
     String text = new UrlSecrets(url).hide(failure.toString());

@@ -71,15 +71,20 @@ public final class JsonRpc {
    * @throws RpcErrorException if the server answers with an error
    */
   public Json call(String method, @Nullable Object... parameters) throws RpcException {
+    return call(new Call(method, parameters));
+  }
+
+  /** Like {@link #call(String, Object...)}. */
+  public Json call(Call call) throws RpcException {
     long id = ids.incrementAndGet();
     try {
-      Json response = exchange(request(id, new Call(method, parameters)));
+      Json response = exchange(request(id, call));
       if (response.field("error").isNull() && response.field("id").integer() != id) {
         throw new RpcException("the response belongs to another request");
       }
-      return result(method, response);
+      return result(call.method(), response);
     } catch (JsonException e) {
-      throw describe(method, e);
+      throw describe(call.method(), e);
     }
   }
 

@@ -9,6 +9,7 @@ public class RpcException extends JsonException {
   enum Kind {
     OTHER,
     UNREACHABLE,
+    NOT_HTTP,
     TIMEOUT,
     TOO_LARGE
   }
@@ -32,6 +33,11 @@ public class RpcException extends JsonException {
   /** Returns whether no connection was made, so that the server has not seen the request. */
   public boolean isUnreachable() {
     return kind == Kind.UNREACHABLE;
+  }
+
+  /** Returns whether the server speaks another protocol. */
+  public boolean isNotHttp() {
+    return kind == Kind.NOT_HTTP;
   }
 
   /** Returns whether the server did not answer in time. */

@@ -216,6 +216,11 @@ public final class Json {
     return start.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+", " ").strip();
   }
 
+  /** Returns the value as maps, lists and scalars, for a program that has a mapper. */
+  public @Nullable Object plain() {
+    return value;
+  }
+
   /** Returns whether the value is null or missing. */
   public boolean isNull() {
     return value == null;
@@ -287,6 +292,15 @@ public final class Json {
       return text;
     }
     throw expected("a string");
+  }
+
+  /** Returns this array of strings. */
+  public List<String> texts() throws JsonException {
+    List<String> all = new ArrayList<>();
+    for (Json item : items()) {
+      all.add(item.text());
+    }
+    return List.copyOf(all);
   }
 
   /** Returns this JSON number. */

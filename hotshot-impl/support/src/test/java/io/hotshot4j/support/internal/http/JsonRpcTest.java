@@ -243,6 +243,27 @@ class JsonRpcTest {
   }
 
   @Test
+  void anotherProtocolIsNamedAndNotQuoted() throws IOException {
+    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      new Thread(
+              () -> {
+                try (Socket socket = other.accept()) {
+                  socket.getOutputStream().write(new byte[] {0, 1, 2, '\r', '\n'});
+                  socket.getInputStream().readAllBytes();
+                } catch (IOException e) {
+                  // The client has closed the connection.
+                }
+              })
+          .start();
+      URI url = URI.create("http://127.0.0.1:" + other.getLocalPort());
+      RpcException failure =
+          assertThrows(RpcException.class, () -> http.getBinary(url, "/", Duration.ofSeconds(30)));
+      assertTrue(failure.isNotHttp(), failure::toString);
+      assertEquals("the response is not HTTP", failure.getMessage());
+    }
+  }
+
+  @Test
   void anUnusableUrlIsNotQuoted() {
     JsonRpc rpc = new JsonRpc(http, URI.create("ws://127.0.0.1/hidden"), LONG);
 
