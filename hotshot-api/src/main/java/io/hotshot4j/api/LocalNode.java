@@ -1,7 +1,6 @@
 package io.hotshot4j.api;
 
 import io.hotshot4j.api.crypto.CryptoSuite;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.PeerId;
 import java.util.Optional;
@@ -31,11 +30,6 @@ public interface LocalNode {
   /** Returns the timing that was last {@linkplain #suggestTiming suggested} in this home. */
   default Optional<Timing> storedTiming() {
     return Optional.empty();
-  }
-
-  /** Returns the data to announce to a server that assembles a genesis, or empty bytes. */
-  default Bytes memberData() {
-    return Bytes.EMPTY;
   }
 
   /**

@@ -12,8 +12,10 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -81,13 +83,32 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
 
   /** Returns metrics for a node, already subscribed to its events. */
   public static HotShotMeters of(HotShotNode node) {
-    HotShotMeters meters =
+    return following(() -> node);
+  }
+
+  /**
+   * Returns metrics for a node whose engine may be replaced, such as {@code
+   * following(node::engine)}. They subscribe to a new engine's events when they are next read.
+   */
+  @SuppressWarnings("ReferenceEquality") // A proxy may not equal itself.
+  public static HotShotMeters following(Supplier<HotShotNode> latest) {
+    AtomicReference<@Nullable HotShotNode> subscribed = new AtomicReference<>();
+    AtomicReference<HotShotMeters> meters = new AtomicReference<>();
+    Supplier<HotShotNode> engine =
+        () -> {
+          HotShotNode node = latest.get();
+          if (node != subscribed.getAndSet(node)) {
+            node.events().subscribe(meters.get());
+          }
+          return node;
+        };
+    meters.set(
         new HotShotMeters(
-            () -> Optional.of(node.status()),
-            () -> node.readiness().isReady(),
-            () -> epochOf(node));
-    node.events().subscribe(meters);
-    return meters;
+            () -> Optional.of(engine.get().status()),
+            () -> engine.get().readiness().isReady(),
+            () -> epochOf(engine.get())));
+    engine.get();
+    return Objects.requireNonNull(meters.get());
   }
 
   private static Optional<EpochStatus> epochOf(HotShotNode node) {

@@ -3,6 +3,7 @@ package io.hotshot4j.micrometer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.NodeStatus;
@@ -13,7 +14,12 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +67,32 @@ class HotShotMetersTest {
     assertEquals(7, gauge("hotshot.pool.transactions"));
     assertEquals(5, registry.get("hotshot.views.given.up").functionCounter().count());
     assertEquals(9, registry.get("hotshot.frames.rejected").functionCounter().count());
+  }
+
+  @Test
+  void followANewEngineAndSubscribeToItOnce() {
+    List<Long> subscribed = new ArrayList<>();
+    AtomicReference<HotShotNode> latest = new AtomicReference<>(engine(1, subscribed));
+    HotShotMeters.following(latest::get).bindTo(registry);
+    assertEquals(1, gauge("hotshot.height.decided"));
+    latest.set(engine(2, subscribed));
+    assertEquals(2, gauge("hotshot.height.decided"));
+    assertEquals(4, gauge("hotshot.view"));
+    assertEquals(List.of(1L, 2L), subscribed);
+  }
+
+  private static HotShotNode engine(long height, List<Long> subscribed) {
+    Flow.Publisher<NodeEvent> events = subscriber -> subscribed.add(height);
+    return (HotShotNode)
+        Proxy.newProxyInstance(
+            HotShotNode.class.getClassLoader(),
+            new Class<?>[] {HotShotNode.class},
+            (proxy, method, arguments) ->
+                switch (method.getName()) {
+                  case "status" -> at(height);
+                  case "events" -> events;
+                  default -> throw new UnsupportedOperationException();
+                });
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,12 +41,8 @@ final class DiskWatch implements Runnable, AutoCloseable {
   private final Disk disk;
   private final Watched node;
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread daemon = new Thread(task, "hotshot-disk");
-            daemon.setDaemon(true);
-            return daemon;
-          });
+      Executors.newSingleThreadScheduledExecutor(this::newThread);
+  private volatile @Nullable Thread watcher;
 
   private Space space = Space.ENOUGH;
 
@@ -61,6 +58,13 @@ final class DiskWatch implements Runnable, AutoCloseable {
     this.directory = directory;
     this.disk = disk;
     this.node = node;
+  }
+
+  private Thread newThread(Runnable task) {
+    Thread daemon = new Thread(task, "hotshot-disk");
+    daemon.setDaemon(true);
+    watcher = daemon;
+    return daemon;
   }
 
   void begin() {
@@ -167,7 +171,9 @@ final class DiskWatch implements Runnable, AutoCloseable {
     thread.shutdownNow();
     try {
       // It may be pruning, with the storage open.
-      thread.awaitTermination(10, TimeUnit.SECONDS);
+      if (watcher != null) {
+        watcher.join(10_000);
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

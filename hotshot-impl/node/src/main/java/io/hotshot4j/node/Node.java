@@ -57,6 +57,7 @@ public final class Node implements AutoCloseable {
 
   // Guarded by this.
   private @Nullable Run run;
+  private boolean isAway;
   private boolean closed;
 
   private Node(Run.Plan plan, Optional<Genesis> genesis, Optional<Disk> space, Resources open) {
@@ -84,11 +85,7 @@ public final class Node implements AutoCloseable {
    * @throws IllegalStateException if a start in the background has not started an engine yet
    */
   public HotShotNode engine() {
-    HotShotNode latest = engine;
-    if (latest == null) {
-      throw new IllegalStateException("the engine has not started yet");
-    }
-    return latest;
+    return Run.present(engine, "the engine has not started yet");
   }
 
   /** Returns the engine's readiness, or the reason why no engine runs. */
@@ -118,15 +115,19 @@ public final class Node implements AutoCloseable {
   }
 
   private synchronized Optional<Run> newRun(boolean wasDisplaced) {
-    run = closed || ended.isDone() ? null : new Run(plan, genesis, wasDisplaced, events);
-    return Optional.ofNullable(run);
+    if (closed || ended.isDone()) {
+      return Optional.empty();
+    }
+    run = new Run(plan, genesis, wasDisplaced, events);
+    isAway = false;
+    return Optional.of(run);
   }
 
   private void closeRun(String why) {
     Run last;
     synchronized (this) {
       last = run;
-      run = null;
+      isAway = true;
       absence = Optional.of(why);
     }
     if (last != null) {
@@ -155,7 +156,7 @@ public final class Node implements AutoCloseable {
       synchronized (Node.this) {
         genesis = Optional.of(started.genesis());
         engine = running;
-        absence = started.equals(run) && !ended.isDone() ? Optional.empty() : absence;
+        absence = !isAway && !ended.isDone() ? Optional.empty() : absence;
       }
     }
 
@@ -230,6 +231,7 @@ public final class Node implements AutoCloseable {
   /** Configures and starts one node. Not thread-safe. */
   public static final class Builder {
     private final List<NodeExtension> extensions = new ArrayList<>();
+    private final Resources open = Run.resources();
     private Optional<NodeHome> home = Optional.empty();
     private Optional<Genesis> genesis = Optional.empty();
     private Optional<KeyPair> key = Optional.empty();
@@ -318,6 +320,12 @@ public final class Node implements AutoCloseable {
       return this;
     }
 
+    /** Closes a resource that all runs share, once the node is closed or has failed to start. */
+    public Builder own(AutoCloseable resource) {
+      open.add(resource);
+      return this;
+    }
+
     /** Adds an extension. */
     public Builder with(NodeExtension extension) {
       extensions.add(Objects.requireNonNull(extension, "extension"));
@@ -348,10 +356,9 @@ public final class Node implements AutoCloseable {
     private Node start(boolean inBackground) {
       requireParts(inBackground);
       started = true;
-      Resources open = Run.resources();
       Runnable undo = open::close;
       try {
-        Node node = create(home.map(it -> it.isLocked() ? it : open.add(it.lock())), open);
+        Node node = create(home.map(it -> it.isLocked() ? it : open.add(it.lock())));
         undo = node::close;
         Run first = node.newRun(false).orElseThrow();
         if (inBackground) {
@@ -396,7 +403,7 @@ public final class Node implements AutoCloseable {
       }
     }
 
-    private Node create(Optional<NodeHome> locked, Resources open) {
+    private Node create(Optional<NodeHome> locked) {
       Optional<Genesis> stored = locked.flatMap(NodeHome::genesis);
       if (stored.isPresent() && genesis.isPresent() && !stored.equals(genesis)) {
         throw new NodeException(

@@ -1,7 +1,9 @@
 package io.hotshot4j.node;
 
 import io.hotshot4j.api.LocalNode;
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.KeyPair;
 import java.nio.file.Path;
@@ -15,6 +17,9 @@ public interface NodeRun extends LocalNode {
   /** Returns the node's key, from which others can be derived; empty if it was given a suite. */
   Optional<KeyPair> key();
 
+  /** Returns the extensions' data for a CDN server that assembles a genesis, or empty bytes. */
+  Bytes memberData();
+
   /** Returns the path for a file in the node's locked home; empty if it has no home. */
   default Optional<Path> file(String name) {
     return home().map(directory -> Path.of(directory, name));
@@ -26,6 +31,13 @@ public interface NodeRun extends LocalNode {
    * @throws IllegalStateException if the run is still opening its transport or storage
    */
   ConsensusStorage storage();
+
+  /**
+   * Returns the engine's options.
+   *
+   * @throws IllegalStateException if the engine is not starting yet
+   */
+  NodeOptions options();
 
   /**
    * Closes a resource at the end of this run. Resources are closed in reverse order: those added

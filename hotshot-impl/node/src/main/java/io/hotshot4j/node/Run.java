@@ -65,9 +65,14 @@ final class Run implements NodeRun, AutoCloseable {
   private final boolean wasDisplaced;
   private final Outcome outcome;
   private final Resources open = resources();
+
+  /** A second caller of {@link #close} waits, so that nothing is closed out of order. */
+  private final Object closing = new Object();
+
   private volatile Optional<Genesis> genesis;
   private volatile Optional<Timing> suggested = Optional.empty();
   private volatile @Nullable ConsensusStorage storage;
+  private volatile @Nullable NodeOptions engineOptions;
 
   /** The thread that waits in the transport factory. Guarded by this. */
   private @Nullable Thread connecting;
@@ -144,6 +149,7 @@ final class Run implements NodeRun, AutoCloseable {
       boolean isDefault = options.startMode() == StartMode.JOINING;
       options = isDefault ? options : options.withStartMode(StartMode.EXISTING);
     }
+    engineOptions = options;
     builder.crypto(crypto()).application(application).options(options);
     builder.storage(open.handOver(stored)).transport(open.handOver(frames));
     HotShotNode engine = own(builder.start());
@@ -290,11 +296,19 @@ final class Run implements NodeRun, AutoCloseable {
 
   @Override
   public ConsensusStorage storage() {
-    ConsensusStorage opened = storage;
-    if (opened == null) {
-      throw new IllegalStateException("the storage is not open yet");
+    return present(storage, "the storage is not open yet");
+  }
+
+  @Override
+  public NodeOptions options() {
+    return present(engineOptions, "the engine is not starting yet");
+  }
+
+  static <T> T present(@Nullable T part, String otherwise) {
+    if (part == null) {
+      throw new IllegalStateException(otherwise);
     }
-    return opened;
+    return part;
   }
 
   @Override
@@ -304,6 +318,8 @@ final class Run implements NodeRun, AutoCloseable {
 
   @Override
   public void close() {
-    open.close();
+    synchronized (closing) {
+      open.close();
+    }
   }
 }

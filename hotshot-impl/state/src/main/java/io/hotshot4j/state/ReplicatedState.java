@@ -73,7 +73,10 @@ public interface ReplicatedState<R> extends AutoCloseable {
   /** Returns a summary of the applied state. */
   StateSummary summary();
 
-  /** Returns the consensus node, for its status, events, epochs and metrics. */
+  /**
+   * Returns the consensus node, for its status, events, epochs and metrics. It is replaced after
+   * the node has left the network, for example because its disk was full.
+   */
   HotShotNode engine();
 
   /**

@@ -1,29 +1,26 @@
 package io.hotshot4j.state;
 
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.runtime.HotShot;
+import io.hotshot4j.node.Disk;
+import io.hotshot4j.node.Node;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.runtime.NodeBuilder;
-import io.hotshot4j.state.internal.app.StateApplication;
-import io.hotshot4j.state.internal.front.Setting;
-import io.hotshot4j.state.internal.front.SystemScheduler;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.transport.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -42,31 +39,38 @@ public final class StateBuilder<R> {
 
   private final StateMachine<R> machine;
   private final StateBackend backend;
-  private Optional<Home> home = Optional.empty();
-  private Optional<Genesis> genesis = Optional.empty();
-  private Optional<CryptoSuite> crypto = Optional.empty();
-  private Optional<ConsensusStorage> storage = Optional.empty();
-  private @Nullable Function<LocalNode, ? extends Transport> transport;
-  private NodeOptions options =
-      NodeOptions.defaults().withSnapshotEvery(SNAPSHOT_BLOCKS).withRetainedBlocks(SNAPSHOT_BLOCKS);
-  private Consumer<NodeBuilder> engine = any -> {};
+  private final Node.Builder node = Node.builder();
+  private final StateRuns<R> runs = new StateRuns<>();
+
+  /** The configured storage, until the engine takes it over. */
+  private final AtomicReference<@Nullable ConsensusStorage> storage = new AtomicReference<>();
+
   private Duration lifetime = Duration.ofSeconds(30);
   private long cacheBytes = 32 << 20;
-  private boolean started;
 
   StateBuilder(StateMachine<R> machine, StateBackend backend) {
     this.machine = Objects.requireNonNull(machine, "machine");
     this.backend = Objects.requireNonNull(backend, "backend");
+    node.own(new BackendCloser(backend))
+        .own(() -> takeStorage().ifPresent(ConsensusStorage::close))
+        .options(it -> it.withSnapshotEvery(SNAPSHOT_BLOCKS).withRetainedBlocks(SNAPSHOT_BLOCKS))
+        .application(run -> runs.application())
+        .with(runs);
   }
 
   /** Sets the directory that holds this node's key, genesis and consensus storage. */
   public StateBuilder<R> home(Path directory) {
-    return home(Home.of(directory));
+    return home(NodeHome.of(directory));
   }
 
   /** Sets the home, whose key may have a {@linkplain Home#withPassword password}. */
   public StateBuilder<R> home(Home own) {
-    home = Optional.of(own);
+    return home(own.directory);
+  }
+
+  /** Sets the home, which the node locks unless the caller has. */
+  public StateBuilder<R> home(NodeHome own) {
+    node.home(own);
     return this;
   }
 
@@ -76,30 +80,45 @@ public final class StateBuilder<R> {
    * @throws HotShotException if the file is unreadable or invalid
    */
   public StateBuilder<R> genesis(Path file) {
-    return genesis(GenesisFile.read(file));
+    node.genesis(file);
+    return this;
   }
 
   /** Sets the network. If the home has stored a genesis, this is optional and must be the same. */
   public StateBuilder<R> genesis(Genesis network) {
-    genesis = Optional.of(network);
+    node.genesis(network);
     return this;
   }
 
   /** Sets the suite with this node's key, for example one in an HSM, in place of the home's. */
   public StateBuilder<R> crypto(CryptoSuite suite) {
-    crypto = Optional.of(suite);
+    node.crypto(suite);
     return this;
   }
 
-  /** Sets the consensus storage, which the node closes, in place of the home's. */
+  /**
+   * Sets the consensus storage, which the node closes, in place of the home's. This ends the disk
+   * watch.
+   */
   public StateBuilder<R> storage(ConsensusStorage consensus) {
-    storage = Optional.of(consensus);
+    storage.set(Objects.requireNonNull(consensus, "consensus"));
+    String closed = "The node has left the network and closed its storage; start it again";
+    node.storage(() -> takeStorage().orElseThrow(() -> new HotShotException(closed)));
     return this;
+  }
+
+  private Optional<ConsensusStorage> takeStorage() {
+    return Optional.ofNullable(storage.getAndSet(null));
   }
 
   /** Sets how the transport is created. The node starts and closes it. */
   public StateBuilder<R> transport(Function<LocalNode, ? extends Transport> factory) {
-    transport = factory;
+    node.transport(
+        run -> {
+          // First, so that an unusable backend fails before the node waits or stores its genesis.
+          runs.open(run, machine, backend, cacheBytes, lifetime);
+          return factory.apply(run);
+        });
     return this;
   }
 
@@ -108,13 +127,25 @@ public final class StateBuilder<R> {
    * that the node takes a snapshot every 10,000 blocks and retains as many.
    */
   public StateBuilder<R> options(UnaryOperator<NodeOptions> change) {
-    options = Objects.requireNonNull(change.apply(options), "options");
+    node.options(change);
     return this;
   }
 
   /** Applies the engine's other settings, such as {@link NodeBuilder#checkpoint}. */
   public StateBuilder<R> engine(Consumer<NodeBuilder> settings) {
-    engine = engine.andThen(settings);
+    node.engine(settings);
+    return this;
+  }
+
+  /** Adds an extension, as {@link Node.Builder#with} does. */
+  public StateBuilder<R> with(NodeExtension extension) {
+    node.with(extension);
+    return this;
+  }
+
+  /** Sets how the disk watch measures free space, as {@link Node.Builder#disk} does. */
+  public StateBuilder<R> disk(Disk space) {
+    node.disk(space);
     return this;
   }
 
@@ -153,73 +184,6 @@ public final class StateBuilder<R> {
    *     backend, storage and transport are closed, and no thread remains
    */
   public ReplicatedState<R> start() {
-    if (started) {
-      throw new IllegalStateException(
-          "This builder has been started before; each start needs its own builder and backend");
-    }
-    requireParts();
-    started = true;
-    Resources open = new Resources();
-    try {
-      return start(open);
-    } catch (RuntimeException | Error e) {
-      // Failure policy: the caller gets the failure, and nothing stays open.
-      open.close();
-      throw e;
-    }
-  }
-
-  private void requireParts() {
-    List<String> missing = new ArrayList<>();
-    if (genesis.isEmpty() && home.filter(Home::hasGenesis).isEmpty()) {
-      missing.add(
-          "genesis" + home.map(it -> " (none is stored in " + it.directory() + ")").orElse(""));
-    }
-    if (crypto.isEmpty() && home.isEmpty()) {
-      missing.add("home or crypto");
-    }
-    if (storage.isEmpty() && home.isEmpty()) {
-      missing.add("home or storage");
-    }
-    if (transport == null) {
-      missing.add("transport");
-    }
-    if (!missing.isEmpty()) {
-      throw new IllegalStateException(
-          "Cannot start the node; required parts are missing: " + String.join(", ", missing));
-    }
-  }
-
-  private ReplicatedState<R> start(Resources open) {
-    open.addBounded(backend);
-    storage.ifPresent(open::add);
-    // First, so that a second process with this home never reaches the backend.
-    Optional<ConsensusStorage> locked = home.map(it -> open.add(it.lock()));
-    Genesis network = home.map(it -> it.genesis(genesis)).orElseGet(genesis::orElseThrow);
-    CryptoSuite suite = crypto.orElseGet(() -> Ed25519.suite(home.orElseThrow().key()));
-    StartingNode local = new StartingNode(network, suite, home);
-    StateApplication<R> application =
-        new StateApplication<>(machine, backend, network, suite, cacheBytes, System::nanoTime);
-    open.add(application::close);
-    NodeBuilder builder = HotShot.node(network);
-    engine.accept(builder);
-    Transport frames = Objects.requireNonNull(transport).apply(local);
-    open.add(Objects.requireNonNull(frames, "the transport factory returned null"));
-    // Not earlier: a node that still waits for a CDN's start signal has not run.
-    home.ifPresent(it -> it.remember(network));
-    SystemScheduler scheduler = open.add(new SystemScheduler(local.id().toString()));
-    HotShotNode node =
-        builder
-            .crypto(suite)
-            .application(application)
-            .options(local.withSuggestedTiming(options))
-            .storage(open.handOver(storage.orElseGet(locked::orElseThrow)))
-            .transport(open.handOver(frames))
-            .start();
-    open.add(node);
-    return new StateNode<>(
-        new Setting<>(
-            network, suite.signer(), application, node, scheduler, lifetime, options.pool()),
-        open::close);
+    return new StateNode<>(node.start(), runs);
   }
 }

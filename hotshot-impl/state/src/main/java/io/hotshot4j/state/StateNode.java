@@ -6,8 +6,8 @@ import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.node.Node;
 import io.hotshot4j.state.internal.front.Frontend;
-import io.hotshot4j.state.internal.front.Setting;
 import io.hotshot4j.state.internal.store.Version;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.Applied;
@@ -18,48 +18,49 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
-/** Owns the engine, the frontend and the backend of one node. */
+/** Passes calls to the latest run of a node. */
 final class StateNode<R> implements ReplicatedState<R> {
-  private final Setting<R> parts;
-  private final Frontend<R> frontend;
-  private final Runnable release;
+  private final Node node;
+  private final StateRuns<R> runs;
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
   private record Summary(BlockHeight height, Hash commitment, long bytes) implements StateSummary {}
 
-  /** Starts to serve callers; {@code release} runs once the engine has been closed. */
-  StateNode(Setting<R> parts, Runnable release) {
-    this.parts = parts;
-    this.release = release;
-    this.frontend = Frontend.start(parts);
+  StateNode(Node node, StateRuns<R> runs) {
+    this.node = node;
+    this.runs = runs;
+  }
+
+  private Frontend<R> frontend() {
+    return runs.latest().frontend();
   }
 
   @Override
   public CompletableFuture<Applied<R>> execute(Transaction transaction) {
-    return frontend.execute(Objects.requireNonNull(transaction, "transaction"));
+    return frontend().execute(Objects.requireNonNull(transaction, "transaction"));
   }
 
   @Override
   public CompletableFuture<Applied<R>> execute(Request request) {
-    return frontend.execute(Objects.requireNonNull(request, "request"));
+    return frontend().execute(Objects.requireNonNull(request, "request"));
   }
 
   @Override
   public Request prepare(Transaction transaction) {
-    return frontend.prepare(Objects.requireNonNull(transaction, "transaction"));
+    return frontend().prepare(Objects.requireNonNull(transaction, "transaction"));
   }
 
   @Override
   public <T> CompletableFuture<T> read(Consistency consistency, Function<StateView, T> query) {
     Objects.requireNonNull(query, "query");
     return consistency.needsBarrier
-        ? frontend.readLinearizable(query)
-        : frontend.readAtLeast(consistency.height, query);
+        ? frontend().readLinearizable(query)
+        : frontend().readAtLeast(consistency.height, query);
   }
 
   @Override
   public NodeReadiness readiness() {
-    Optional<Throwable> failure = frontend.failure();
+    Optional<Throwable> failure = frontend().failure();
     if (failure.isPresent()) {
       return NodeReadiness.of(
           failure.get() instanceof DivergenceException
@@ -67,31 +68,32 @@ final class StateNode<R> implements ReplicatedState<R> {
               : NodeReadiness.Reason.NOT_RUNNING,
           String.valueOf(failure.get().getMessage()));
     }
-    return parts
+    return runs.latest()
         .application()
         .doubt()
         .filter(why -> !isClosed.get())
         .map(why -> NodeReadiness.of(NodeReadiness.Reason.STATE_UNCONFIRMED, why))
-        .orElseGet(engine()::readiness);
+        .orElseGet(node::readiness);
   }
 
   @Override
   public StateSummary summary() {
-    Version version = parts.application().decided().version();
+    Version version = runs.latest().application().decided().version();
     return new Summary(version.height(), version.trie().commitment(), version.trie().size());
   }
 
   @Override
   public HotShotNode engine() {
-    return parts.engine();
+    return node.engine();
   }
 
   @Override
   public void close() {
-    engine().close();
-    if (!isClosed.getAndSet(true)) {
-      frontend.stop(Optional.empty());
-      release.run();
+    if (isClosed.getAndSet(true)) {
+      // This may be a callback that the first call waits for.
+      engine().close();
+    } else {
+      node.close();
     }
   }
 }

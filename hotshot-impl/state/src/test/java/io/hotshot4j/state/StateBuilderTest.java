@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.LocalNode;
-import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
@@ -19,6 +19,10 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.node.Disk;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -27,12 +31,17 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,8 +123,7 @@ class StateBuilderTest {
   void aSecondNodeInAHomeDoesNotReachItsBackend() {
     try (ReplicatedState<Long> first =
         builder().genesis(genesis).storage(MemoryStorage.create()).start()) {
-      assertRefused(
-          "Cannot use the home", builder(spy(StateBackend.class, Backend.memory()))::start);
+      assertRefused("is in use", builder(spy(StateBackend.class, Backend.memory()))::start);
       assertEquals(List.of("StateBackend.close"), calls);
       assertEquals(key, Home.of(home).publicKey());
       assertEquals(1, first.execute(TICK).join().result());
@@ -160,13 +168,62 @@ class StateBuilderTest {
 
   @Test
   void aSuggestedTimingYieldsToTheNodesOwn() {
-    StartingNode node =
-        new StartingNode(genesis, Ed25519.suite(Home.of(home).key()), Optional.empty());
-    Timing suggested = Timing.defaults().withMinTransactions(3);
-    node.suggestTiming(suggested);
-    assertEquals(suggested, node.withSuggestedTiming(NodeOptions.defaults()).timing());
-    NodeOptions own = NodeOptions.defaults().withViewTimeout(Duration.ofSeconds(2));
-    assertEquals(own, node.withSuggestedTiming(own));
+    Timing suggested = Timing.defaults().withRoundStartDelay(Duration.ofMillis(1));
+    List<Timing> used = new ArrayList<>();
+    Timing own = Timing.defaults().withViewTimeout(Duration.ofSeconds(2));
+    for (Timing configured : List.of(Timing.defaults(), own)) {
+      builder()
+          .genesis(genesis)
+          .options(options -> options.withTiming(configured))
+          .transport(
+              node -> {
+                node.suggestTiming(suggested);
+                return MemoryNetwork.create().endpoint(node.id());
+              })
+          .with(onStart(run -> used.add(run.options().timing())))
+          .start()
+          .close();
+    }
+    assertEquals(List.of(suggested, own), used);
+  }
+
+  private static NodeExtension onStart(Consumer<NodeRun> action) {
+    return new NodeExtension() {
+      @Override
+      public void attach(NodeRun run, HotShotNode engine) {
+        action.accept(run);
+      }
+    };
+  }
+
+  @Test
+  @Timeout(60)
+  void refusesCallsWhileTheDiskIsFullAndContinuesAfterwards() throws InterruptedException {
+    AtomicLong free = new AtomicLong(1L << 30);
+    Disk disk =
+        new Disk() {
+          @Override
+          public long usableBytes() {
+            return free.get();
+          }
+
+          @Override
+          public long totalBytes() {
+            return 1L << 30;
+          }
+        };
+    Semaphore starts = new Semaphore(0);
+    try (ReplicatedState<Long> node =
+        builder().genesis(genesis).disk(disk).with(onStart(run -> starts.release())).start()) {
+      assertEquals(1, node.execute(TICK).join().result());
+      free.set(0);
+      node.engine().termination().toCompletableFuture().join();
+      assertTrue(node.readiness().detail().contains("is full"), node.readiness()::detail);
+      assertThrows(CompletionException.class, node.execute(TICK)::join);
+      free.set(1L << 30);
+      starts.acquire(2);
+      assertEquals(2, node.execute(TICK).join().result());
+    }
   }
 
   @Test
@@ -181,7 +238,7 @@ class StateBuilderTest {
 
   @Test
   void aLostKeyIsNotReplacedButASuiteNeedsNone() throws IOException {
-    CryptoSuite suite = Ed25519.suite(Home.of(home).key());
+    CryptoSuite suite = Ed25519.suite(NodeHome.of(home).key());
     tick(builder().genesis(genesis));
     Files.delete(home.resolve("key.pem"));
     assertRefused("Restore the key", builder()::start);

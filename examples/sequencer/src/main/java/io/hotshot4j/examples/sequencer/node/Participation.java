@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
-import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
@@ -66,7 +65,6 @@ final class Participation implements NodeExtension {
   private @Nullable ArchiveWriter archive;
   private @Nullable Handovers handovers;
   private Optional<Execution.Run> executing = Optional.empty();
-  private Timing timing = Timing.defaults();
 
   Participation(
       SequencerSettings settings,
@@ -208,7 +206,6 @@ final class Participation implements NodeExtension {
 
   @Override
   public NodeOptions options(NodeRun run, NodeOptions options) {
-    timing = options.timing();
     return hasStarted
         ? options
         : options.withStartMode(identity.startMode(options.startMode(), run.genesis()));
@@ -232,7 +229,7 @@ final class Participation implements NodeExtension {
             this::rootBelow,
             gateway.ethereumKey());
     gateway.collectsWith(handovers);
-    gateway.started(node, timing);
+    gateway.started(node, run.options().timing());
     Members members = gateway.members().orElseThrow();
     run.own(
         new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
