@@ -1,17 +1,17 @@
 package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitCertificate;
-import io.hotshot4j.api.types.Signature;
-import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.MisbehaviourReporter.Kind;
 import io.hotshot4j.core.internal.CommitVote;
+import io.hotshot4j.core.internal.Tally;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.tree.Entry;
 import java.util.Collection;
-import java.util.Map;
-import java.util.SortedMap;
+import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -22,13 +22,16 @@ final class CommitVotes {
   private final ReplicaState state;
   private final MisbehaviourReporter misbehaviour;
   private final boolean casts;
-  private final TreeMap<View, Map<Integer, CommitVote>> votes = new TreeMap<>();
+  private final Tally<CommitVote> votes;
   private final TreeMap<View, CommitCertificate> certificates = new TreeMap<>();
   private View lastCast = View.GENESIS;
 
   CommitVotes(ReplicaState state, MisbehaviourReporter misbehaviour) {
     this.state = state;
     this.misbehaviour = misbehaviour;
+    this.votes =
+        new Tally<>(
+            state.membership, state.config.quorums(), CommitVote::signer, CommitVote::signature);
     // A forced rejoin builds on the QC in the last commit proof, so its committee needs that form.
     this.casts =
         state.membership.domain().hasCommitVotes()
@@ -68,38 +71,23 @@ final class CommitVotes {
         || state.isBeyondWindow(view)) {
       return;
     }
-    Map<Integer, CommitVote> ofView = votes.computeIfAbsent(view, any -> new TreeMap<>());
-    CommitVote first = ofView.putIfAbsent(vote.signer(), vote);
-    if (first != null && !first.leaf().equals(vote.leaf())) {
-      misbehaviour.equivocation(Kind.COMMIT_VOTE, vote.signer(), view, first, vote);
-    } else if (first == null && !certificates.containsKey(view)) {
-      certifyIfQuorum(vote, ofView.values());
+    Optional<CommitVote> first = votes.add(vote);
+    if (first.isPresent() && !first.get().leaf().equals(vote.leaf())) {
+      misbehaviour.equivocation(Kind.COMMIT_VOTE, vote.signer(), view, first.get(), vote);
+    } else if (first.isEmpty() && !certificates.containsKey(view)) {
+      certifyIfQuorum(vote);
     }
   }
 
-  private void certifyIfQuorum(CommitVote last, Collection<CommitVote> ofView) {
-    long weight = 0;
-    for (CommitVote each : ofView) {
-      weight += each.leaf().equals(last.leaf()) ? state.committee.member(each.signer()).stake() : 0;
+  private void certifyIfQuorum(CommitVote last) {
+    List<CommitVote> counted = votes.matching(last.view(), each -> each.leaf().equals(last.leaf()));
+    if (!votes.reaching(state.config.rules().thresholds().quorum(), counted).isEmpty()) {
+      Bytes proof = votes.proof(counted, last.statement(state.membership.domain()));
+      certificates.put(
+          last.view(),
+          new CommitCertificate(
+              last.leaf(), last.view(), last.epoch(), votes.signers(counted), proof));
     }
-    if (weight < state.config.rules().thresholds().quorum()) {
-      return;
-    }
-    SortedMap<Integer, Signature> signatures = new TreeMap<>();
-    ofView.stream()
-        .filter(each -> each.leaf().equals(last.leaf()))
-        .forEach(each -> signatures.put(each.signer(), each.signature()));
-    certificates.put(
-        last.view(),
-        new CommitCertificate(
-            last.leaf(),
-            last.view(),
-            last.epoch(),
-            SignerSet.of(signatures.keySet().stream().mapToInt(Integer::intValue).toArray()),
-            state
-                .config
-                .quorums()
-                .assemble(state.committee, last.statement(state.membership.domain()), signatures)));
   }
 
   /** Returns the certificates of recent views, whose blocks may be decided already. */
@@ -108,13 +96,13 @@ final class CommitVotes {
   }
 
   void forgetUpTo(View view) {
-    if (!votes.isEmpty()) {
-      votes.headMap(view, true).clear();
+    votes.forget(view, true);
+    if (!certificates.isEmpty()) {
       certificates.headMap(view, true).clear();
     }
   }
 
   int size() {
-    return votes.values().stream().mapToInt(Map::size).sum();
+    return votes.size();
   }
 }

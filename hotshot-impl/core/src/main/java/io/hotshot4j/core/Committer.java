@@ -4,22 +4,18 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.CommitProof;
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.tree.Entry;
 import io.hotshot4j.core.tree.Path;
-import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Decides: a leaf is final once a child of it in the very next view is certified, or once it has a
@@ -33,16 +29,16 @@ final class Committer {
   private final Synchronizer synchronizer;
   private final CatchUp catchUp;
   private final CommitVotes commitVotes;
-  private final Consumer<QuorumCertificate> learn;
+  private final Certifier certifier;
 
   Committer(
       ReplicaState state,
       Synchronizer synchronizer,
       CatchUp catchUp,
       CommitVotes commitVotes,
-      Consumer<QuorumCertificate> learn) {
+      Certifier certifier) {
     this.commitVotes = commitVotes;
-    this.learn = learn;
+    this.certifier = certifier;
     this.catchUp = catchUp;
     this.state = state;
     this.synchronizer = synchronizer;
@@ -188,12 +184,6 @@ final class Committer {
                 state.config.rules().commit().decides(parent.block().leaf(), child.block().leaf()));
   }
 
-  /** Processes the verified end of the epoch, which a peer has sent. */
-  void onEnd(EpochEnd end, Committee latest, Set<PeerId> present) {
-    state.ending.learn(end);
-    catchUp.alsoAsk(latest, present);
-  }
-
   /** Processes a verified range, and has the replica learn the certificate of its proof. */
   void onRange(Input.Received input, RangeResponse range) {
     if (state.ending.excludes(range) || catchUp.isEarly(input, range)) {
@@ -201,7 +191,7 @@ final class Committer {
     }
     BlockHeight before = state.tree.decided().height();
     decideRange(range);
-    range.proof().flatMap(CommitProof::quorumCertificate).ifPresent(learn);
+    range.proof().flatMap(CommitProof::quorumCertificate).ifPresent(certifier::learn);
     catchUp.onRange(input.message().from(), range, state.tree.decided().height().isAfter(before));
   }
 

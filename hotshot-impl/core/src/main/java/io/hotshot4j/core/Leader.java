@@ -22,16 +22,16 @@ final class Leader {
 
   private final ReplicaState state;
   private final Synchronizer synchronizer;
-  private final ViewSchedule schedule;
+  private final ProposalTime time;
   private final Pipeline pipeline;
   private Stage stage = Stage.DONE;
   private long delayedUntil;
   private QuorumCertificate justify;
 
-  Leader(ReplicaState state, Synchronizer synchronizer, ViewSchedule schedule) {
+  Leader(ReplicaState state, Synchronizer synchronizer, ProposalTime time) {
     this.state = state;
     this.synchronizer = synchronizer;
-    this.schedule = schedule;
+    this.time = time;
     this.pipeline = new Pipeline(state);
     this.justify = state.record.highQc();
   }
@@ -42,7 +42,7 @@ final class Leader {
     stage = state.hasYetToPropose() ? Stage.WAITING : Stage.DONE;
   }
 
-  /** Who leads the current view takes too long for one who can do no more than wait: the next. */
+  /** An observer has waited too long for the leader, and forwards to the next one instead. */
   void passOver() {
     pipeline.passOver();
   }
@@ -73,7 +73,7 @@ final class Leader {
    * Proposes if the time has come and what to extend is known; called after every change of either.
    */
   void consider() {
-    pipeline.consider(schedule.pending());
+    pipeline.consider(time.pending());
     if (stage == Stage.DONE || stage == Stage.BUILDING || !mayPropose()) {
       return;
     }
@@ -92,13 +92,13 @@ final class Leader {
       return;
     }
     if (stage == Stage.WAITING) {
-      long due = schedule.proposeNanos();
+      long due = time.proposeNanos();
       if (due > state.now) {
         state.setTimer(TimerKind.PROPOSE, due);
         return;
       }
       stage = Stage.DELAYING;
-      delayedUntil = schedule.delayedUntilNanos();
+      delayedUntil = time.delayedUntilNanos();
     }
     if (delayedUntil > state.now) {
       state.setTimer(TimerKind.PROPOSE, delayedUntil);

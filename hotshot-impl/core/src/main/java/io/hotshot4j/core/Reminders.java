@@ -17,6 +17,7 @@ import java.util.OptionalLong;
 final class Reminders {
   private final ReplicaState state;
   private final ViewSchedule schedule;
+  private final ProposalTime proposalTime;
   private final Synchronizer synchronizer;
   private final int self;
   private View view = View.GENESIS;
@@ -24,9 +25,14 @@ final class Reminders {
   private OptionalLong nextHeartbeatNanos = OptionalLong.empty();
   private boolean missedTurn;
 
-  Reminders(ReplicaState state, ViewSchedule schedule, Synchronizer synchronizer) {
+  Reminders(
+      ReplicaState state,
+      ViewSchedule schedule,
+      ProposalTime proposalTime,
+      Synchronizer synchronizer) {
     this.state = state;
     this.schedule = schedule;
+    this.proposalTime = proposalTime;
     this.synchronizer = synchronizer;
     this.self = state.memberIndex.orElse(-1);
   }
@@ -38,7 +44,7 @@ final class Reminders {
       View turn = new View(left);
       if (state.leaders.leader(turn) == self && turn.isAfter(state.record.lastProposedView())) {
         missedTurn = true;
-        schedule.onMissedTurn();
+        proposalTime.onMissedTurn();
       }
     }
     view = state.view();

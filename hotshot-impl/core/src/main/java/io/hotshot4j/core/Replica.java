@@ -1,11 +1,10 @@
 package io.hotshot4j.core;
 
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.TraceEvent.EntryReason;
 import io.hotshot4j.core.internal.CommitVote;
@@ -27,34 +26,41 @@ import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 
 /**
  * The HotShot protocol as a pure state machine: propose ({@link Leader}), vote ({@link Voter}),
- * certify and lock, decide ({@link Committer}), time out. {@code doc/spec/protocol.md} is the
- * specification. A replica runs one epoch, and stops once it has decided the block that ends it.
+ * certify and lock ({@link Certifier}), decide ({@link Committer}), time out ({@link Timeouts}).
+ * {@code doc/spec/protocol.md} is the specification. A replica runs one epoch, and stops once it
+ * has decided the block that ends it.
  *
  * <p>Not thread-safe.
  */
 public final class Replica implements Input.Visitor {
+  // Internal inputs. Input is sealed and released, so it cannot get more subtypes (ADR 25).
+  private record EndReceived(EpochEnd end, Committee latest, Set<PeerId> present) {}
+
+  private record MembersNamed(Set<PeerId> peers) {}
+
+  private record EpochBegun(ViewSchedule previous) {}
+
   private final ReplicaState state;
   private final CatchUp catchUp;
   private final Synchronizer synchronizer;
   private final Committer committer;
   private final Leader leader;
   private final Voter voter;
-  private final Votes votes;
+  private final Certifier certifier;
   private final CommitVotes commitVotes;
   private final Timeouts timeouts;
   private final Presence presence;
   private final ViewSchedule schedule;
+  private final ProposalTime proposalTime;
+  private final VoteRouting routing;
   private final Reminders reminders;
   private final Retransmitter retransmitter;
   private final Proposals proposals;
-  private final MisbehaviourReporter misbehaviour;
   private final DataAvailability availability;
   private final SafetyRecovery safetyRecovery;
-  private boolean certified;
 
   /** Creates a replica for the first epoch that resumes from stored state. */
   public Replica(ReplicaConfig config, Recovered recovered) {
@@ -73,19 +79,24 @@ public final class Replica implements Input.Visitor {
     presence = new Presence(state.committee, state.memberIndex, config.rules());
     Suppliers suppliers = new Suppliers(state, presence);
     catchUp = new CatchUp(state, suppliers);
-    schedule = new ViewSchedule(state, presence);
+    long maximumNanos = config.timing().viewTimeout().toNanos() * Timing.MAX_BACKOFF;
+    TimeoutRule rule = new TimeoutRule(state.committee, state.leaders, maximumNanos);
+    proposalTime = new ProposalTime(state, rule);
+    routing = new VoteRouting(state, presence, rule);
+    schedule = new ViewSchedule(state, presence, rule, proposalTime);
     synchronizer = new Synchronizer(state, suppliers, catchUp, schedule);
-    misbehaviour = new MisbehaviourReporter(state);
+    MisbehaviourReporter misbehaviour = new MisbehaviourReporter(state);
+    certifier = new Certifier(state, synchronizer, schedule, routing, misbehaviour, this::enter);
     commitVotes = new CommitVotes(state, misbehaviour);
-    committer = new Committer(state, synchronizer, catchUp, commitVotes, this::learn);
-    reminders = new Reminders(state, schedule, synchronizer);
-    leader = new Leader(state, synchronizer, schedule);
-    votes = new Votes(state, misbehaviour);
+    committer = new Committer(state, synchronizer, catchUp, commitVotes, certifier);
+    reminders = new Reminders(state, schedule, proposalTime, synchronizer);
+    leader = new Leader(state, synchronizer, proposalTime);
     proposals = new Proposals(state, misbehaviour);
     availability = new DataAvailability(state, synchronizer, misbehaviour);
     voter = new Voter(state, synchronizer, schedule, availability, misbehaviour);
-    retransmitter = new Retransmitter(state, availability, schedule, recovered.record());
-    timeouts = new Timeouts(state, schedule, retransmitter, misbehaviour);
+    retransmitter = new Retransmitter(state, availability, schedule, routing, recovered.record());
+    timeouts =
+        new Timeouts(state, schedule, routing, certifier, retransmitter, misbehaviour, this::enter);
     safetyRecovery = new SafetyRecovery(state, recovered.wayBack());
     for (Recovered.Undecided stored : recovered.undecided()) {
       state.restore(stored);
@@ -99,7 +110,7 @@ public final class Replica implements Input.Visitor {
    * @param nowNanos the time on a monotonic clock; only differences matter
    */
   public List<Effect> step(long nowNanos, Input input) {
-    return run(nowNanos, input, Input::accept);
+    return step(nowNanos, (Object) input);
   }
 
   /**
@@ -109,17 +120,17 @@ public final class Replica implements Input.Visitor {
    * @param present the peers that are reachable now
    */
   public List<Effect> onEnd(long nowNanos, EpochEnd end, Committee latest, Set<PeerId> present) {
-    return run(nowNanos, end, (it, self) -> committer.onEnd(it, latest, present));
+    return step(nowNanos, new EndReceived(end, latest, present));
   }
 
   /** Processes the members of the committee that is due, or none, like {@link #step}. */
   public List<Effect> onNamed(long nowNanos, Set<PeerId> named) {
-    return run(nowNanos, named, (it, self) -> safetyRecovery.onNamed(it));
+    return step(nowNanos, new MembersNamed(named));
   }
 
   /** Takes over the previous epoch's measurements of the members, like {@link #step}. */
   public List<Effect> inherit(long nowNanos, Replica previous) {
-    return run(nowNanos, previous, (it, self) -> schedule.inherit(it.schedule));
+    return step(nowNanos, new EpochBegun(previous.schedule));
   }
 
   /** Returns the epoch's end once it is known. The caller must pass it to {@link #onEnd} too. */
@@ -127,23 +138,29 @@ public final class Replica implements Input.Visitor {
     return state.ending.end();
   }
 
-  private <T> List<Effect> run(long nowNanos, T input, BiConsumer<T, Replica> handler) {
+  /** The one way in: handles an input, and then takes every protocol step that it allows. */
+  private List<Effect> step(long nowNanos, Object input) {
     if (state.ending.isComplete()) {
       return state.takeEffects();
     }
     state.now = nowNanos;
-    certified = false;
-    handler.accept(input, this);
+    if (input instanceof Input released) {
+      released.accept(this);
+    } else if (input instanceof EndReceived received) {
+      state.ending.learn(received.end());
+      catchUp.alsoAsk(received.latest(), received.present());
+    } else if (input instanceof MembersNamed named) {
+      safetyRecovery.onNamed(named.peers());
+    } else {
+      schedule.inherit(((EpochBegun) input).previous());
+    }
     commitVotes.consider();
     committer.decideWhatCanBe();
     proposals.of(state.view()).ifPresent(availability::vouch);
     voter.consider();
     leader.consider();
     // After a missed turn, the others have a second collector and would take this for a heartbeat.
-    if (certified
-        && !state.votesGoToEveryone()
-        && !leader.isProposing()
-        && !reminders.hasMissedTurn()) {
+    if (certifier.takeCollected() && !leader.isProposing() && !reminders.hasMissedTurn()) {
       state.send(Recipients.EVERYONE, state.certificates());
     }
     schedule.setValidating(voter.isValidating() || leader.isValidating());
@@ -174,7 +191,7 @@ public final class Replica implements Input.Visitor {
         state.tree.size(),
         state.tree.payloads(),
         proposals.size(),
-        votes.size() + commitVotes.size(),
+        certifier.size() + commitVotes.size(),
         timeouts.size(),
         availability.votes(),
         availability.certificates(),
@@ -183,11 +200,10 @@ public final class Replica implements Input.Visitor {
         catchUp.earlyBytes());
   }
 
-  // ---------------------------------------------------------------- Leader proposes, Voter votes
+  // ---------------------------------------------------------------- a view
 
   private void onProposal(Proposal proposal) {
-    learn(proposal.justify());
-    proposal.timeoutCertificate().ifPresent(this::learn);
+    certifier.learn(proposal.justify(), proposal.timeoutCertificate());
     if (proposal.view().isAfter(state.view())) {
       return;
     }
@@ -200,52 +216,6 @@ public final class Replica implements Input.Visitor {
       }
     }
   }
-
-  // ---------------------------------------------------------------- certify
-
-  private void onVote(Vote vote) {
-    votes
-        .add(vote)
-        .ifPresent(
-            qc -> {
-              certified = schedule.collects(qc.view());
-              learn(qc);
-            });
-  }
-
-  /**
-   * A verified quorum certificate always advances what this replica knows, whatever its view. The
-   * highest one is the lock, which {@link io.hotshot4j.core.rules.VoteRule V4} makes good.
-   */
-  private void learn(QuorumCertificate qc) {
-    if (qc.view().equals(state.membership.root().view())) {
-      return;
-    }
-    state.witness(qc);
-    state.record = state.record.learning(qc);
-    state.tree.certify(qc);
-    synchronizer.expect(qc);
-    schedule.onBlock(qc.leaf());
-    if (!state.view().isAfter(qc.view())) {
-      schedule.onCertified(qc.view());
-      enter(qc.view().next(), EntryReason.QC);
-    }
-  }
-
-  /** The same for a timeout certificate. */
-  private void learn(TimeoutCertificate tc) {
-    learn(tc.highQc());
-    state.witness(tc);
-    state.record = state.record.learning(tc);
-    schedule.onSkipped(tc.highQc().view(), tc.view().next());
-    if (!state.view().isAfter(tc.view())) {
-      state.pacemaker.failed();
-      schedule.onTimedOut(tc.view());
-      enter(tc.view().next(), EntryReason.TC);
-    }
-  }
-
-  // ---------------------------------------------------------------- views and timeouts
 
   private void enter(View view, EntryReason reason) {
     state.pacemaker.enter(view, state.now);
@@ -260,62 +230,16 @@ public final class Replica implements Input.Visitor {
     safetyRecovery.giveUpToFloor();
   }
 
-  /** However long nothing is decided or certified, a failed view leaves nothing behind for ever. */
+  /** Evicts what old views have left, so that memory is bounded even if nothing is decided. */
   private void forgetBefore(View view) {
     View oldest = new View(Math.max(0, view.value() - Limits.VIEW_MEMORY));
-    votes.forgetUpTo(View.max(state.record.highQc().view(), oldest));
+    certifier.forgetUpTo(View.max(state.record.highQc().view(), oldest));
     commitVotes.forgetUpTo(View.max(state.tree.decided().view(), oldest));
     timeouts.forgetBelow(view);
     availability.forgetBelow(view);
     proposals.forgetUpTo(View.max(state.tree.decided().view(), oldest));
     state.tree.forgetPayloads(view, Limits.PAYLOAD_MEMORY);
     state.tree.forgetUncertifiedBefore(oldest);
-  }
-
-  private void onTimeout(PeerId from, Timeout timeout) {
-    state.own.check(timeout);
-    learn(timeout.highQc());
-    timeout.timeoutCertificate().ifPresent(this::learn);
-    timeout.vote().ifPresent(this::onVote);
-    if (state.view().isAfter(timeout.view())) {
-      retransmitter.answerLaggard(from);
-      return;
-    }
-    if (timeout.view().isAfter(state.view()) && state.committee.isInEveryQuorum(timeout.signer())) {
-      join(timeout.view()); // No earlier view can end without that member (L7c).
-    }
-    if (state.isBeyondWindow(timeout.view())) {
-      return;
-    }
-    Optional<TimeoutCertificate> tc = timeouts.add(timeout);
-    if (tc.isPresent()) {
-      boolean told = schedule.timeoutsGoToCollector(); // And to nobody else.
-      state.trace(new TraceEvent.TcFormed(tc.get()));
-      learn(tc.get());
-      PeerId next = state.peer(state.leader());
-      if (told) {
-        state.send(Recipients.EVERYONE, state.certificates());
-      } else if (!state.isSelf(next)) {
-        state.send(Recipients.only(next), state.certificates());
-      }
-    } else {
-      schedule.onDemand();
-      join(timeouts.joinable());
-    }
-  }
-
-  /**
-   * Times out together with members of whom one is honest, in their view. A replica that is
-   * validating votes first: the others may have timed out only because they were faster.
-   */
-  private void join(View view) {
-    if (view.isAfter(state.view())) {
-      state.pacemaker.failed();
-      enter(view, EntryReason.JOIN);
-    }
-    if (view.equals(state.view()) && !schedule.isValidating()) {
-      timeouts.giveUp();
-    }
   }
 
   // ---------------------------------------------------------------- inputs
@@ -348,46 +272,35 @@ public final class Replica implements Input.Visitor {
       onProposal(proposal);
       retransmitter.answerIfOld(from, proposal.view());
     } else if (message instanceof Vote vote) {
-      onVote(vote);
+      certifier.onVote(vote);
       retransmitter.answerIfOld(from, vote.view());
     } else if (message instanceof CommitVote vote) {
       commitVotes.add(vote);
     } else if (message instanceof Timeout timeout) {
-      onTimeout(from, timeout);
+      timeouts.onTimeout(from, timeout);
     } else if (message instanceof DaVote vote) {
       availability.onVote(vote);
     } else if (message instanceof DaCertified news) {
       availability.learn(news.certificate(), proposals.of(news.certificate().view()).orElse(null));
     } else if (message instanceof Certificates pair) {
-      onCertificates(from, pair);
+      certifier.onCertificates(from, pair);
     } else if (message instanceof BlockResponse response) {
       if (synchronizer.onBlock(from, response)) {
-        learn(response.justify());
+        certifier.learn(response.justify());
         schedule.onBlock(response.block().commitment());
       }
     } else if (message instanceof ReportRequest request) {
       safetyRecovery.answer(from, request.nonce());
     } else if (message instanceof Report report) {
-      learn(report.highQc());
-      report.highTc().ifPresent(this::learn);
+      certifier.learn(report.highQc(), report.highTc());
       safetyRecovery.onReport(report);
-    }
-  }
-
-  /** Certificates with which a leader opens its own view do not show that it can propose. */
-  private void onCertificates(PeerId from, Certificates pair) {
-    View before = state.view();
-    learn(pair.highQc());
-    pair.highTc().ifPresent(this::learn);
-    if (state.view().equals(before) || !from.equals(state.peer(state.leader()))) {
-      state.member(from).ifPresent(schedule::onCertificates);
     }
   }
 
   @Override
   public void onSnapshotRestored(Input.SnapshotRestored input) {
     committer.goOnFrom(input.block(), input.proof());
-    input.proof().quorumCertificate().ifPresent(this::learn);
+    input.proof().quorumCertificate().ifPresent(certifier::learn);
     catchUp.begin();
   }
 
@@ -404,7 +317,7 @@ public final class Replica implements Input.Visitor {
   public void onAttested(Input.Attested input) {
     retransmitter.remember(input.message());
     if (input.message() instanceof Vote vote) {
-      schedule.onVoted(vote);
+      routing.onVoted(vote);
     }
     hear(state.config.self().toPeerId(), input.message());
   }
@@ -431,7 +344,7 @@ public final class Replica implements Input.Visitor {
     switch (input.timer()) {
       case VIEW -> {
         timeouts.giveUp();
-        if (state.self.isEmpty() && schedule.pending() > 0) {
+        if (state.self.isEmpty() && proposalTime.pending() > 0) {
           leader.passOver();
           schedule.onPassedOver();
         }

@@ -34,6 +34,7 @@ final class Retransmitter {
   private final SafetyRecord stored;
   private final DataAvailability availability;
   private final ViewSchedule schedule;
+  private final VoteRouting routing;
   private final TreeMap<PeerId, Long> answered = new TreeMap<>();
   private Optional<Proposal> proposal = Optional.empty();
   private Optional<Vote> vote = Optional.empty();
@@ -42,7 +43,7 @@ final class Retransmitter {
   private long repeatNanos = LONGEST_REPEAT_NANOS;
 
   /**
-   * In a replica.
+   * Creates the retransmitter of a replica.
    *
    * @param stored the record it resumes with: a timeout can only be repeated with the certificate
    *     that was signed in it, even if the decided blocks prove a higher one
@@ -51,14 +52,16 @@ final class Retransmitter {
       ReplicaState state,
       DataAvailability availability,
       ViewSchedule schedule,
+      VoteRouting routing,
       SafetyRecord stored) {
     this.schedule = schedule;
+    this.routing = routing;
     this.state = state;
     this.availability = availability;
     this.stored = stored;
   }
 
-  /** Nothing has been said in this view. */
+  /** Forgets the statements of the previous view. */
   void onViewEntered() {
     proposal = Optional.empty();
     vote = Optional.empty();
@@ -67,7 +70,7 @@ final class Retransmitter {
     repeatAfter(schedule.retransmitNanos());
   }
 
-  /** What is to be said now is said again after so long, later each time. */
+  /** Sets the wait before the first retransmission. Each further wait is twice as long. */
   private void repeatAfter(long nanos) {
     repeatNanos = Math.min(Math.max(nanos, SHORTEST_REPEAT_NANOS), LONGEST_REPEAT_NANOS);
     state.setTimer(TimerKind.RESEND, state.now + repeatNanos);
@@ -94,14 +97,14 @@ final class Retransmitter {
     }
   }
 
-  /** Time to say it again. */
+  /** Retransmits the statements of this view to everyone. */
   void repeat() {
     sayAgain(Recipients.EVERYONE);
     repeatNanos = Math.min(2 * repeatNanos, LONGEST_REPEAT_NANOS);
     state.setTimer(TimerKind.RESEND, state.now + repeatNanos);
   }
 
-  /** A peer appeared: whatever it missed. */
+  /** Sends a peer that has connected what it may have missed. */
   void greet(PeerId peer) {
     sayAgain(Recipients.only(peer));
     if (state.record.highQc().view().isAfter(View.GENESIS) || state.record.highTc().isPresent()) {
@@ -163,7 +166,7 @@ final class Retransmitter {
     }
     if (view.equals(state.record.highQc().view())
         && !state.votesGoTo(view).equals(Recipients.EVERYONE)
-        && !schedule.collects(view)) {
+        && !routing.collects(view)) {
       answer(from, state.member(from).isPresent() ? SHORTEST_REPEAT_NANOS : ANSWER_PATIENCE_NANOS);
     } else if (state.now - state.pacemaker.enteredNanos() >= ANSWER_PATIENCE_NANOS) {
       answerLaggard(from);
@@ -190,7 +193,7 @@ final class Retransmitter {
     sendCertificates(peer);
   }
 
-  /** How many peers it is remembered about. */
+  /** Returns the number of peers whose last answer is remembered. */
   int laggards() {
     return answered.size();
   }

@@ -3,29 +3,41 @@ package io.hotshot4j.core;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.MisbehaviourReporter.Kind;
+import io.hotshot4j.core.TraceEvent.EntryReason;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
 import io.hotshot4j.core.votes.TimeoutCollector;
+import io.hotshot4j.transport.PeerId;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** Signs this member's timeouts, and collects those of all members into certificates. */
 final class Timeouts {
   private final ReplicaState state;
   private final ViewSchedule schedule;
+  private final VoteRouting routing;
+  private final Certifier certifier;
   private final Retransmitter retransmitter;
   private final MisbehaviourReporter misbehaviour;
+  private final BiConsumer<View, EntryReason> enter;
   private final TimeoutCollector collector;
 
   Timeouts(
       ReplicaState state,
       ViewSchedule schedule,
+      VoteRouting routing,
+      Certifier certifier,
       Retransmitter retransmitter,
-      MisbehaviourReporter misbehaviour) {
+      MisbehaviourReporter misbehaviour,
+      BiConsumer<View, EntryReason> enter) {
     ReplicaConfig config = state.config;
     this.state = state;
     this.schedule = schedule;
+    this.routing = routing;
+    this.certifier = certifier;
     this.retransmitter = retransmitter;
     this.misbehaviour = misbehaviour;
+    this.enter = enter;
     collector =
         new TimeoutCollector(state.membership, config.quorums(), config.rules().thresholds());
   }
@@ -46,25 +58,62 @@ final class Timeouts {
             state.record.highQc(),
             state.openingTc(),
             retransmitter.vote()),
-        schedule.timeoutsGoToCollector()
-            ? Recipients.only(state.peer(schedule.collector(state.view())))
-            : Recipients.EVERYONE);
+        routing.timeoutsGoTo());
   }
 
-  /** Counts a timeout, and returns the certificate of its view if there is one. */
-  Optional<TimeoutCertificate> add(Timeout timeout) {
+  /** Counts a member's timeout, and changes the view or joins it if there are enough. */
+  void onTimeout(PeerId from, Timeout timeout) {
+    state.own.check(timeout);
+    certifier.learn(timeout.highQc(), timeout.timeoutCertificate());
+    timeout.vote().ifPresent(certifier::onVote);
+    View view = timeout.view();
+    if (state.view().isAfter(view)) {
+      retransmitter.answerLaggard(from);
+      return;
+    }
+    if (view.isAfter(state.view()) && state.committee.isInEveryQuorum(timeout.signer())) {
+      join(view); // No earlier view can end without that member (L7c).
+    }
+    if (state.isBeyondWindow(view)) {
+      return;
+    }
     collector
         .add(timeout)
         .ifPresent(
             first ->
-                misbehaviour.equivocation(
-                    Kind.TIMEOUT, timeout.signer(), timeout.view(), first, timeout));
-    return collector.certificate(timeout.view());
+                misbehaviour.equivocation(Kind.TIMEOUT, timeout.signer(), view, first, timeout));
+    Optional<TimeoutCertificate> formed = collector.certificate(view);
+    if (formed.isPresent()) {
+      changeView(formed.get());
+    } else {
+      schedule.onDemand();
+      join(collector.joinable());
+    }
   }
 
-  /** Returns the highest view that an honest member has provably timed out in or passed. */
-  View joinable() {
-    return collector.joinable();
+  /** Enters the next view, and sends the certificate to those who cannot form it or must use it. */
+  private void changeView(TimeoutCertificate formed) {
+    boolean onlyHere = !routing.timeoutsGoTo().equals(Recipients.EVERYONE);
+    state.trace(new TraceEvent.TcFormed(formed));
+    certifier.learn(formed);
+    PeerId next = state.peer(state.leader());
+    if (onlyHere || !state.isSelf(next)) {
+      state.send(onlyHere ? Recipients.EVERYONE : Recipients.only(next), state.certificates());
+    }
+  }
+
+  /**
+   * Times out together with members of whom one is honest, in their view. A replica that is
+   * validating votes first: the others may have timed out only because they were faster.
+   */
+  private void join(View view) {
+    if (view.isAfter(state.view())) {
+      state.pacemaker.failed();
+      enter.accept(view, EntryReason.JOIN);
+    }
+    if (view.equals(state.view()) && !schedule.isValidating()) {
+      giveUp();
+    }
   }
 
   void forgetBelow(View view) {

@@ -3,42 +3,26 @@ package io.hotshot4j.core;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.pacemaker.Presence;
-import io.hotshot4j.core.pacemaker.ProposeTiming;
 import io.hotshot4j.core.tree.Entry;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * When the leader of the current view proposes, and when the others time out. An idle leader may
- * use the configured view timeout. Once its proposal is due, {@link ViewClock} runs and {@link
- * TimeoutRule} applies.
+ * When the current view times out. An idle leader may use the configured view timeout. Once its
+ * {@linkplain ProposalTime proposal is due}, {@link ViewClock} runs and {@link TimeoutRule}
+ * applies.
  */
 final class ViewSchedule {
-  /**
-   * An idle view lasts this long even if a member asks for a block, which limits empty blocks. It
-   * does not apply after a failed view, when the timeout may be shorter.
-   */
-  private static final long SHORTEST_IDLE_NANOS = 250_000_000L;
-
   /** The most that validation adds to the maximum view duration: one each for block and parent. */
   private static final int VIEW_TIMEOUTS_FOR_VALIDATION = 2;
 
   private final ReplicaState state;
   private final Presence presence;
-  private final ProposeTiming timing;
+  private final ProposalTime proposal;
   private final TimeoutRule rule;
   private final ViewClock clock = new ViewClock();
-
-  /** Transactions that wait here, as far as they count towards the minimum. */
-  private int pending;
-
-  private long pendingSinceNanos;
-
-  /** When the proposal is due because another member has shown that it expects one. */
-  private OptionalLong demandedNanos = OptionalLong.empty();
 
   /** The time for the block of the previous view, which the leader may still have to validate. */
   private long parentValidationNanos;
@@ -54,9 +38,6 @@ final class ViewSchedule {
   /** Until when an observer waits for the later leader that it has turned to in this view. */
   private OptionalLong passedOverUntilNanos = OptionalLong.empty();
 
-  /** Whether the others may consider this member silent although it has seen no view fail. */
-  private boolean mayLookSilent;
-
   /**
    * Whether the timer counts on undecided transactions, which a late payload or block may decide.
    */
@@ -64,17 +45,11 @@ final class ViewSchedule {
 
   private boolean changed;
 
-  ViewSchedule(ReplicaState state, Presence presence) {
-    Timing configured = state.config.timing();
+  ViewSchedule(ReplicaState state, Presence presence, TimeoutRule rule, ProposalTime proposal) {
     this.state = state;
     this.presence = presence;
-    this.timing = new ProposeTiming(configured);
-    this.rule =
-        new TimeoutRule(
-            state.committee,
-            state.leaders,
-            configured.viewTimeout().toNanos() * Timing.MAX_BACKOFF);
-    this.mayLookSilent = state.record.highQc().view().isAfter(View.GENESIS);
+    this.rule = rule;
+    this.proposal = proposal;
   }
 
   // ---------------------------------------------------------------- what happened
@@ -85,7 +60,7 @@ final class ViewSchedule {
     leaderIsActive = false;
     heartbeats = 0;
     passedOverUntilNanos = OptionalLong.empty();
-    demandedNanos = OptionalLong.empty();
+    proposal.onViewEntered();
     changed = true;
     if (rejected.isPresent() && rejected.get().equals(state.record.highQc().leaf())) {
       // A quorum disagrees with this member. If its clock is wrong, it learns the time from further
@@ -96,24 +71,13 @@ final class ViewSchedule {
   }
 
   void onPoolChanged(int transactions) {
-    if (!hasEnough()) {
-      pendingSinceNanos = state.now;
-    }
-    pending = transactions;
+    proposal.onPoolChanged(transactions);
     changed = true;
   }
 
   /** A member has timed out in the current view, or has reminded this leader. */
   void onDemand() {
-    demand(state.now);
-  }
-
-  private void demand(long nanos) {
-    if (demandedNanos.isEmpty()) {
-      long idle = state.pacemaker.failedViews() > 0 ? 0 : SHORTEST_IDLE_NANOS;
-      demandedNanos = OptionalLong.of(Math.max(nanos, state.pacemaker.enteredNanos() + idle));
-      changed = true;
-    }
+    changed |= proposal.demand(state.now);
   }
 
   /**
@@ -131,7 +95,7 @@ final class ViewSchedule {
       setLeaderActive(true);
       // A single message may be an answer to a trailing one, and must not wake an idle network.
       if (late && (++heartbeats > 1 || state.pacemaker.failedViews() > 0)) {
-        demand(state.now - ViewClock.HEARTBEAT_NANOS);
+        changed |= proposal.demand(state.now - ViewClock.HEARTBEAT_NANOS);
       }
     }
   }
@@ -175,17 +139,7 @@ final class ViewSchedule {
     presence.waitedInVain(state.leader(), state.view());
   }
 
-  /** A view of this member has ended without its proposal. */
-  void onMissedTurn() {
-    mayLookSilent |= !isAlone();
-  }
-
-  /** Nobody waits for an only member, and each of its failed views doubles its timeout anyway. */
-  private boolean isAlone() {
-    return state.committee.size() == 1;
-  }
-
-  /** An observer cannot give a view up. It has turned to the next leader, who gets as long. */
+  /** An observer cannot time out. It has turned to the next leader, who gets the same timeout. */
   void onPassedOver() {
     long until = state.now + timeoutNanos();
     passedOverUntilNanos = OptionalLong.of(until);
@@ -194,7 +148,7 @@ final class ViewSchedule {
 
   /** A view was certified, the current one or a later one. */
   void onCertified(View view) {
-    mayLookSilent &= !state.leads(view);
+    proposal.onCertified(view);
     onEnded(view, false);
     if (view.equals(state.view())) {
       // A faulty leader can make another member validate the parent in this view.
@@ -236,12 +190,13 @@ final class ViewSchedule {
 
   /** A certificate proves that every view between these two has a timeout certificate. */
   void onSkipped(View before, View after) {
-    if (!after.follows(before) && !isAlone()) {
+    // Each failed view of an only member doubles its timeout anyway.
+    if (!after.follows(before) && state.committee.size() > 1) {
       changed |= rule.failedBetween(before, after, state.pacemaker.failedViews());
     }
   }
 
-  /** The transport reports a member as there or gone. One that has come back leads anew. */
+  /** The transport reports a member as online or offline. A reconnection clears its failure. */
   void onPresence(int member, boolean present) {
     presence.report(member, present, state.now);
     if (present) {
@@ -262,46 +217,15 @@ final class ViewSchedule {
     changed = true;
   }
 
-  /** The own vote of a view is out: it goes to whoever can be relied on to collect, too. */
-  void onVoted(Vote vote) {
-    int collector = collector(vote.view());
-    if (!state.votesGoTo(vote.view()).equals(Recipients.EVERYONE)
-        && collector != state.leaders.leader(vote.view().next())) {
-      state.send(Recipients.only(state.peer(collector)), vote);
-    }
-  }
-
   // ---------------------------------------------------------------- when
-
-  int pending() {
-    return pending;
-  }
-
-  /** When the leader of the current view, this member, proposes; may be past. */
-  long proposeNanos() {
-    long entered = state.pacemaker.enteredNanos();
-    if (mayLookSilent || rule.hasFailed(state.leader())) {
-      return entered; // The others may not wait long.
-    }
-    if (hasEnough() && !state.view().follows(state.record.highQc().view())) {
-      return entered; // The view before has failed: transactions have waited long enough.
-    }
-    long due = timing.dueNanos(entered, pending, hasUndecidedTransactions());
-    return Math.min(due, demandedNanos.orElse(due));
-  }
-
-  /** When the delay before the proposal is over, which becomes due now. */
-  long delayedUntilNanos() {
-    return timing.delayedUntilNanos(state.pacemaker.enteredNanos(), state.now);
-  }
 
   /** Sets the timers that end the view. Called once a step has done all else. */
   void arm() {
-    if (!changed && (!hadUndecided || hasUndecidedTransactions())) {
+    if (!changed && (!hadUndecided || proposal.hasUndecidedTransactions())) {
       return;
     }
     changed = false;
-    hadUndecided = hasUndecidedTransactions();
+    hadUndecided = proposal.hasUndecidedTransactions();
     OptionalLong gone = presence.giveUpNanos(state.leader());
     if (gone.isPresent()) {
       state.setTimer(TimerKind.LEADER_GONE, gone.getAsLong());
@@ -333,7 +257,7 @@ final class ViewSchedule {
   private void setClock() {
     long forParent = rule.isSilent(state.leader()) ? 0 : TimeoutRule.FACTOR * parentValidationNanos;
     long forHeartbeats = heartbeats > 0 ? ViewClock.HEARTBEAT_NANOS * 7 / 2 : 0;
-    clock.set(state.now, dueNanos(), Math.max(timeoutNanos(), forHeartbeats) + forParent);
+    clock.set(state.now, proposal.dueNanos(), Math.max(timeoutNanos(), forHeartbeats) + forParent);
   }
 
   /** Whether the current view is to be given up because its leader cannot be reached. */
@@ -372,73 +296,5 @@ final class ViewSchedule {
   /** When the proposal became or becomes due, or empty if it has arrived or is not expected. */
   OptionalLong awaitsProposalSince() {
     return clock.hasProposal() ? OptionalLong.empty() : clock.startNanos();
-  }
-
-  /**
-   * When the proposal of the current view is due, if its leader has failed, transactions wait here,
-   * or another member expects it. The last counts only if nothing else does, or a member that times
-   * out at once could shorten the wait that the timing settings give a leader.
-   */
-  private OptionalLong dueNanos() {
-    long entered = state.pacemaker.enteredNanos();
-    long due;
-    if (rule.hasFailed(state.leader()) || state.ending.isClosing()) {
-      due = entered;
-    } else if (hasUndecidedTransactions()) {
-      due = timing.dueNanos(entered, pending, true);
-    } else if (hasEnough()) {
-      due = Math.max(timing.dueNanos(entered, pending, false), pendingSinceNanos);
-    } else if (demandedNanos.isPresent()) {
-      due = demandedNanos.getAsLong();
-    } else {
-      return OptionalLong.empty();
-    }
-    return OptionalLong.of(Math.max(due, timing.delayedUntilNanos(entered, due)));
-  }
-
-  private boolean hasEnough() {
-    return pending >= state.config.timing().minTransactions();
-  }
-
-  private boolean hasUndecidedTransactions() {
-    return state.tree.hasUndecidedTransactions(state.record.highQc().leaf());
-  }
-
-  // ---------------------------------------------------------------- who collects
-
-  /** Whether a member is there and its last view did not fail. */
-  private boolean isReliable(int member) {
-    return presence.isPresent(member) && !rule.hasFailed(member);
-  }
-
-  /**
-   * Who collects what is said in a view if not everybody does: the next leader that can be relied
-   * on. The next one of all would keep a whole network waiting if it is dead.
-   */
-  int collector(View view) {
-    View next = view.next();
-    for (int i = 0; i < state.committee.size(); i++) {
-      int leader = state.leaders.leader(next);
-      if (isReliable(leader)) {
-        return leader;
-      }
-      next = next.next();
-    }
-    return state.leaders.leader(view.next());
-  }
-
-  /** Whether the votes of a view come here first. */
-  boolean collects(View view) {
-    return state.votesGoToEveryone()
-        || state.leads(view.next())
-        || state.self.isPresent() && state.self.getAsInt() == collector(view);
-  }
-
-  /**
-   * Whether timeouts of the current view go to its collector alone. With a silent leader everybody
-   * gives up at the same time, so nobody has to be told.
-   */
-  boolean timeoutsGoToCollector() {
-    return !state.votesGoToEveryone() && rule.isSilent(state.leader());
   }
 }

@@ -4,11 +4,10 @@ import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.api.types.Signature;
-import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.Tally;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.rules.Thresholds;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -26,9 +24,8 @@ import java.util.TreeMap;
 public final class TimeoutCollector {
   private final Committee committee;
   private final SigningDomain domain;
-  private final QuorumScheme quorums;
   private final Thresholds thresholds;
-  private final TreeMap<View, TreeMap<Integer, Timeout>> timeouts = new TreeMap<>();
+  private final Tally<Timeout> timeouts;
   private final View[] highest;
 
   /** Creates a collector for the first epoch. */
@@ -40,7 +37,7 @@ public final class TimeoutCollector {
   public TimeoutCollector(Membership membership, QuorumScheme quorums, Thresholds thresholds) {
     this.committee = membership.committee();
     this.domain = membership.domain();
-    this.quorums = quorums;
+    this.timeouts = new Tally<>(membership, quorums, Timeout::signer, Timeout::signature);
     this.thresholds = thresholds;
     this.highest = new View[committee.size()];
     Arrays.fill(highest, View.GENESIS);
@@ -53,10 +50,8 @@ public final class TimeoutCollector {
    */
   public Optional<Timeout> add(Timeout timeout) {
     highest[timeout.signer()] = View.max(highest[timeout.signer()], timeout.view());
-    Map<Integer, Timeout> ofView =
-        timeouts.computeIfAbsent(timeout.view(), view -> new TreeMap<>());
-    Timeout first = ofView.putIfAbsent(timeout.signer(), timeout);
-    return Optional.ofNullable(first)
+    return timeouts
+        .add(timeout)
         .filter(earlier -> !earlier.highQc().view().equals(timeout.highQc().view()));
   }
 
@@ -81,16 +76,9 @@ public final class TimeoutCollector {
 
   /** Returns the timeout certificate for a view, if its timeouts have enough stake. */
   public Optional<TimeoutCertificate> certificate(View view) {
-    List<Timeout> quorum = new ArrayList<>();
-    long weight = 0;
-    for (Timeout timeout : timeouts.getOrDefault(view, new TreeMap<>()).values()) {
-      quorum.add(timeout);
-      weight += committee.member(timeout.signer()).stake();
-      if (weight >= thresholds.quorum()) {
-        return Optional.of(assemble(quorum));
-      }
-    }
-    return Optional.empty();
+    List<Timeout> quorum =
+        timeouts.reaching(thresholds.quorum(), timeouts.matching(view, any -> true));
+    return quorum.isEmpty() ? Optional.empty() : Optional.of(assemble(quorum));
   }
 
   private TimeoutCertificate assemble(List<Timeout> quorum) {
@@ -106,22 +94,18 @@ public final class TimeoutCollector {
   }
 
   private TimeoutCertificate.Group group(List<Timeout> same) {
-    SortedMap<Integer, Signature> signatures = new TreeMap<>();
-    same.forEach(timeout -> signatures.put(timeout.signer(), timeout.signature()));
     Timeout any = same.get(0);
     return new TimeoutCertificate.Group(
-        any.highQc().view(),
-        SignerSet.of(signatures.keySet().stream().mapToInt(Integer::intValue).toArray()),
-        quorums.assemble(committee, any.statement(domain), signatures));
+        any.highQc().view(), timeouts.signers(same), timeouts.proof(same, any.statement(domain)));
   }
 
   /** Evicts the timeouts below a view. */
   public void forgetBelow(View view) {
-    timeouts.headMap(view, false).clear();
+    timeouts.forget(view, false);
   }
 
   /** Returns the number of timeouts held. */
   public int size() {
-    return timeouts.values().stream().mapToInt(Map::size).sum();
+    return timeouts.size();
   }
 }

@@ -1,31 +1,26 @@
 package io.hotshot4j.core.votes;
 
 import io.hotshot4j.api.crypto.QuorumScheme;
-import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.api.types.Signature;
-import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.Tally;
 import io.hotshot4j.core.message.Vote;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Collects verified votes by view. Only a member's first vote in a view counts; one for another
  * leaf is evidence of equivocation. It holds at most one vote per member and view in the window.
  */
 public final class VoteCollector {
-  private final Committee committee;
   private final SigningDomain domain;
-  private final QuorumScheme quorums;
   private final long quorum;
-  private final TreeMap<View, TreeMap<Integer, Vote>> votes = new TreeMap<>();
+  private final Tally<Vote> votes;
 
   /** Creates a collector for the first epoch, with the stake that a certificate requires. */
   public VoteCollector(Genesis genesis, QuorumScheme quorums, long quorum) {
@@ -34,9 +29,8 @@ public final class VoteCollector {
 
   /** Creates a collector for an epoch, with the stake that a certificate requires. */
   public VoteCollector(Membership membership, QuorumScheme quorums, long quorum) {
-    this.committee = membership.committee();
     this.domain = membership.domain();
-    this.quorums = quorums;
+    this.votes = new Tally<>(membership, quorums, Vote::signer, Vote::signature);
     this.quorum = quorum;
   }
 
@@ -46,43 +40,29 @@ public final class VoteCollector {
    * @return the same member's earlier vote that conflicts with this one, if any
    */
   public Optional<Vote> add(Vote vote) {
-    Map<Integer, Vote> ofView = votes.computeIfAbsent(vote.view(), view -> new TreeMap<>());
-    Vote first = ofView.putIfAbsent(vote.signer(), vote);
-    return Optional.ofNullable(first).filter(earlier -> !earlier.leaf().equals(vote.leaf()));
+    return votes.add(vote).filter(earlier -> !earlier.leaf().equals(vote.leaf()));
   }
 
   /** Returns the certificate for a leaf, if its votes have enough stake. */
   public Optional<QuorumCertificate> certificate(View view, Hash leaf) {
-    SortedMap<Integer, Signature> signatures = new TreeMap<>();
-    long weight = 0;
-    for (Vote vote : votes.getOrDefault(view, new TreeMap<>()).values()) {
-      if (vote.leaf().equals(leaf)) {
-        signatures.put(vote.signer(), vote.signature());
-        weight += committee.member(vote.signer()).stake();
-        if (weight >= quorum) {
-          return Optional.of(assemble(vote, signatures));
-        }
-      }
+    List<Vote> counted =
+        votes.reaching(quorum, votes.matching(view, vote -> vote.leaf().equals(leaf)));
+    if (counted.isEmpty()) {
+      return Optional.empty();
     }
-    return Optional.empty();
-  }
-
-  private QuorumCertificate assemble(Vote any, SortedMap<Integer, Signature> signatures) {
-    return new QuorumCertificate(
-        any.leaf(),
-        any.view(),
-        any.epoch(),
-        SignerSet.of(signatures.keySet().stream().mapToInt(Integer::intValue).toArray()),
-        quorums.assemble(committee, any.statement(domain), signatures));
+    Vote any = counted.get(0);
+    Bytes proof = votes.proof(counted, any.statement(domain));
+    return Optional.of(
+        new QuorumCertificate(leaf, view, any.epoch(), votes.signers(counted), proof));
   }
 
   /** Evicts the votes up to and including a view. */
   public void forgetUpTo(View view) {
-    votes.headMap(view, true).clear();
+    votes.forget(view, true);
   }
 
   /** Returns the number of votes held. */
   public int size() {
-    return votes.values().stream().mapToInt(Map::size).sum();
+    return votes.size();
   }
 }

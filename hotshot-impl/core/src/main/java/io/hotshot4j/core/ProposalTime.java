@@ -1,0 +1,118 @@
+package io.hotshot4j.core;
+
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.pacemaker.ProposeTiming;
+import java.util.OptionalLong;
+
+/** When the leader of the current view proposes, and when the other members expect that. */
+final class ProposalTime {
+  /**
+   * An idle view lasts this long even if a member asks for a block, which limits empty blocks. It
+   * does not apply after a failed view, when the timeout may be shorter.
+   */
+  private static final long SHORTEST_IDLE_NANOS = 250_000_000L;
+
+  private final ReplicaState state;
+  private final TimeoutRule rule;
+  private final ProposeTiming timing;
+
+  /** The transactions that wait here, as far as they count towards the minimum. */
+  private int pending;
+
+  private long pendingSinceNanos;
+
+  /** When the proposal is due because another member has shown that it expects one. */
+  private OptionalLong demandedNanos = OptionalLong.empty();
+
+  /** Whether the others may consider this member silent although it has seen no view fail. */
+  private boolean mayLookSilent;
+
+  ProposalTime(ReplicaState state, TimeoutRule rule) {
+    this.state = state;
+    this.rule = rule;
+    this.timing = new ProposeTiming(state.config.timing());
+    this.mayLookSilent = state.record.highQc().view().isAfter(View.GENESIS);
+  }
+
+  void onViewEntered() {
+    demandedNanos = OptionalLong.empty();
+  }
+
+  void onPoolChanged(int transactions) {
+    if (!hasEnough()) {
+      pendingSinceNanos = state.now;
+    }
+    pending = transactions;
+  }
+
+  /** Records that a member has expected a proposal since then, and returns whether that is new. */
+  boolean demand(long nanos) {
+    if (demandedNanos.isPresent()) {
+      return false;
+    }
+    long idle = state.pacemaker.failedViews() > 0 ? 0 : SHORTEST_IDLE_NANOS;
+    demandedNanos = OptionalLong.of(Math.max(nanos, state.pacemaker.enteredNanos() + idle));
+    return true;
+  }
+
+  /** A view of this member has ended without its proposal. Nobody waits for an only member. */
+  void onMissedTurn() {
+    mayLookSilent |= state.committee.size() > 1;
+  }
+
+  void onCertified(View view) {
+    mayLookSilent &= !state.leads(view);
+  }
+
+  int pending() {
+    return pending;
+  }
+
+  /** Returns when this member, which leads the current view, proposes. That may be in the past. */
+  long proposeNanos() {
+    long entered = state.pacemaker.enteredNanos();
+    if (mayLookSilent || rule.hasFailed(state.leader())) {
+      return entered; // The others may not wait long.
+    }
+    if (hasEnough() && !state.view().follows(state.record.highQc().view())) {
+      return entered; // The view before has failed: transactions have waited long enough.
+    }
+    long due = timing.dueNanos(entered, pending, hasUndecidedTransactions());
+    return Math.min(due, demandedNanos.orElse(due));
+  }
+
+  /** Returns when the round start delay ends for a proposal that becomes due now. */
+  long delayedUntilNanos() {
+    return timing.delayedUntilNanos(state.pacemaker.enteredNanos(), state.now);
+  }
+
+  /**
+   * Returns when the proposal is due, if its leader has failed, transactions wait here, or another
+   * member expects it. The last counts only if nothing else does, or a member that times out at
+   * once could shorten the wait that the timing settings give a leader.
+   */
+  OptionalLong dueNanos() {
+    long entered = state.pacemaker.enteredNanos();
+    long due;
+    if (rule.hasFailed(state.leader()) || state.ending.isClosing()) {
+      due = entered;
+    } else if (hasUndecidedTransactions()) {
+      due = timing.dueNanos(entered, pending, true);
+    } else if (hasEnough()) {
+      due = Math.max(timing.dueNanos(entered, pending, false), pendingSinceNanos);
+    } else if (demandedNanos.isPresent()) {
+      due = demandedNanos.getAsLong();
+    } else {
+      return OptionalLong.empty();
+    }
+    return OptionalLong.of(Math.max(due, timing.delayedUntilNanos(entered, due)));
+  }
+
+  private boolean hasEnough() {
+    return pending >= state.config.timing().minTransactions();
+  }
+
+  boolean hasUndecidedTransactions() {
+    return state.tree.hasUndecidedTransactions(state.record.highQc().leaf());
+  }
+}
