@@ -48,6 +48,11 @@
 
     <dependency>
       <groupId>io.hotshot4j</groupId>
+      <artifactId>hotshot-process</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot-testkit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -12,5 +12,6 @@ module io.hotshot4j.node {
   requires org.slf4j;
 
   exports io.hotshot4j.node;
+  exports io.hotshot4j.node.members;
   exports io.hotshot4j.node.chain;
 }

@@ -37,6 +37,7 @@ public class SequencerApplication implements DispersedApplication {
   private final BlockArchive archive;
 
   private BlockTree decided = BlockTree.EMPTY;
+  private boolean ignoresHeaderData;
 
   /** With the archive that keeps decided blocks. */
   public SequencerApplication(BlockArchive archive) {
@@ -48,9 +49,13 @@ public class SequencerApplication implements DispersedApplication {
     return decided;
   }
 
-  /** Returns the root of that tree. */
-  public final Hash treeRoot() {
-    return decided.root();
+  /**
+   * Leaves the application's part of headers to an application that wraps this one; otherwise it
+   * must be empty. Call it before the node starts, on all nodes of a network or on none.
+   */
+  public final SequencerApplication ignoreHeaderData() {
+    ignoresHeaderData = true;
+    return this;
   }
 
   /** Goes on from a state that was not grown here. */
@@ -159,14 +164,10 @@ public class SequencerApplication implements DispersedApplication {
 
   /** What can be said without the payload. */
   private Verdict headerVerdict(Block block, StateRef parentState) {
-    return block.header().application().isEmpty()
-        ? treeVerdict(block, parentState)
-        : Verdict.reject("the header's application data must be empty");
-  }
-
-  /** Validates a header's state commitment, and ignores its application data. */
-  public final Verdict treeVerdict(Block block, StateRef parentState) {
     BlockHeader header = block.header();
+    if (!ignoresHeaderData && !header.application().isEmpty()) {
+      return Verdict.reject("the header's application data must be empty");
+    }
     BlockTree below =
         treeBelow(block.height().value() - 1, parentState).append(block.leaf().parent());
     Hash said = header.stateCommitment();

@@ -103,6 +103,8 @@ final class HostRules {
         || name.startsWith(root + ".testkit.")
         // A request to a state machine counts nowhere in consensus.
         || name.equals(root + ".state.internal.wire.Envelope")
+        // An operator's approval of a change of members is not a vote.
+        || name.equals(root + ".node.members.Change")
         || name.equals(root + ".transport.nats.internal.Identity")
         || name.equals(root + ".transport.tcp.internal.mesh.Identity")
         || name.equals(root + ".transport.cdn.internal.client.ClientHandshake");

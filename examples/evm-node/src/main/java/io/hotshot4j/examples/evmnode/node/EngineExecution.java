@@ -10,11 +10,9 @@ import io.hotshot4j.engine.EngineStatus;
 import io.hotshot4j.examples.evmnode.http.BlockRoute;
 import io.hotshot4j.examples.evmnode.settlement.SettlementSettings;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
-import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.node.Execution;
+import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.query.ChainReader;
-import io.hotshot4j.support.internal.ethereum.EthereumAddress;
-import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.javalin.config.RoutesConfig;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
@@ -65,12 +63,8 @@ public final class EngineExecution implements Execution {
         .apply(epoch)
         .orElseThrow(
             () -> new IllegalStateException("the members of epoch " + epoch + " are not known yet"))
-        .seats()
-        .get(proposer.index())
-        .address()
-        .map(MemberAddress::address)
-        .orElse(EthereumAddress.ZERO)
-        .bytes();
+        .addresses()
+        .get(proposer.index());
   }
 
   @Override

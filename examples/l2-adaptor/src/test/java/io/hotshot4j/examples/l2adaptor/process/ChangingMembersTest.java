@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.crypto.Ed25519;
@@ -19,12 +18,12 @@ import io.hotshot4j.examples.l2adaptor.Envelope;
 import io.hotshot4j.examples.l2adaptor.Wallet;
 import io.hotshot4j.examples.l2adaptor.cli.L2AdaptorProgram;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
-import io.hotshot4j.examples.sequencer.members.Change;
-import io.hotshot4j.examples.sequencer.members.Roster;
-import io.hotshot4j.examples.sequencer.members.Seat;
 import io.hotshot4j.examples.sequencer.node.Sequencer;
 import io.hotshot4j.examples.sequencer.node.SequencerGateway;
 import io.hotshot4j.harness.Eventually;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.internal.l1.WriterSettings;
 import io.hotshot4j.settlement.internal.signing.StateCertificate;
 import io.hotshot4j.settlement.types.FinalizedState;
@@ -32,7 +31,6 @@ import io.hotshot4j.support.internal.ethereum.AbiWriter;
 import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
-import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import io.hotshot4j.support.internal.ethereum.Mnemonic;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.RpcErrorException;
@@ -125,16 +123,7 @@ class ChangingMembersTest {
     to.stream().filter(index -> !from.contains(index)).forEach(index -> hotshot.add());
     SequencerGateway member = hotshot.node(from.get(0)).gateway();
     Membership current = member.epochStatus().orElseThrow().membership();
-    Roster next =
-        new Roster(
-            to.stream()
-                .map(hotshot::key)
-                .map(
-                    key ->
-                        new Seat(
-                            new Member(key.publicKey(), 1),
-                            Optional.of(MemberAddress.of(key.publicKey(), key::deriveSecret))))
-                .toList());
+    Roster next = new Roster(to.stream().map(hotshot::key).map(Seat::of).toList());
     Change change =
         new Change(
             current.domain(),
@@ -142,8 +131,7 @@ class ChangingMembersTest {
             current.committee(),
             current.epoch().value(),
             Instant.ofEpochSecond(Instant.now().getEpochSecond() + 3600),
-            next,
-            List.of());
+            next);
     for (int index : from) {
       change = change.approvedBy(Ed25519.signer(hotshot.key(index)));
     }

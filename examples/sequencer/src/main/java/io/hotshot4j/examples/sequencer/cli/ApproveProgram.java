@@ -9,20 +9,15 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Passwords;
 import io.hotshot4j.examples.common.cli.Version;
-import io.hotshot4j.examples.sequencer.members.Change;
-import io.hotshot4j.examples.sequencer.members.ChangeFile;
 import io.hotshot4j.examples.sequencer.members.ChangeText;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.ChangeFile;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -78,9 +73,9 @@ final class ApproveProgram extends StateProgram {
       tell(
           "warning: the change has expired by this machine's clock, so the network will refuse it");
     }
-    boolean isNew = approved.approvals().size() > change.approvals().size();
+    boolean isNew = !approved.equals(change);
     if (isNew) {
-      replace(target, ChangeFile.format(approved));
+      ChangeFile.write(target, approved);
     }
     say((isNew ? "approved by " : "already approved by ") + signer.publicKey());
     long missing = approved.current().quorum() - approved.approvedStake();
@@ -102,28 +97,6 @@ final class ApproveProgram extends StateProgram {
       throw new ProgramException(String.valueOf(e.getMessage()), e);
     } finally {
       password.ifPresent(characters -> Arrays.fill(characters, '\0'));
-    }
-  }
-
-  /** Replaces a file atomically and keeps its permissions, so that no approval can be lost. */
-  private static void replace(Path file, String content) {
-    try {
-      if (!Files.isRegularFile(file)) {
-        throw new ProgramException(
-            file + " is not a regular file, so the approval cannot be added");
-      }
-      Path real = file.toRealPath();
-      Path next = real.resolveSibling(real.getFileName() + "." + UUID.randomUUID() + ".new");
-      try {
-        Files.copy(real, next, StandardCopyOption.COPY_ATTRIBUTES);
-        Files.writeString(
-            next, content, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
-        Files.move(next, real, StandardCopyOption.ATOMIC_MOVE);
-      } finally {
-        Files.deleteIfExists(next);
-      }
-    } catch (IOException e) {
-      throw new ProgramException("cannot write " + file + ": " + e, e);
     }
   }
 }

@@ -4,10 +4,10 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.examples.common.ProgramException;
-import io.hotshot4j.examples.sequencer.members.Change;
-import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
-import io.hotshot4j.examples.sequencer.members.Roster;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.support.internal.text.UserText;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,7 @@ final class ChangeProgress {
     if (!held.understood()) {
       return waiting(
           "asking whether a quorum runs a release with epochs; no answer yet from "
-              + ChangeText.some(notUpgraded)
+              + UserText.some(notUpgraded)
               + ". If this lasts, upgrade or start them");
     }
     return waiting(
@@ -89,7 +89,7 @@ final class ChangeProgress {
             + (notUpgraded.isEmpty()
                 ? ""
                 : "; these members have not announced a release with epochs, and cannot follow without one: "
-                    + ChangeText.some(notUpgraded)));
+                    + UserText.some(notUpgraded)));
   }
 
   private String due(MembersStatus.@Nullable Due due) {
@@ -97,7 +97,7 @@ final class ChangeProgress {
     return awaited.isEmpty()
         ? "the change is due; waiting for the last block of the epoch"
         : "the change is due; waiting for these members to be ready: "
-            + ChangeText.some(awaited)
+            + UserText.some(awaited)
             + ". If this lasts, check that a node runs with each key, and its /readyz";
   }
 
@@ -124,7 +124,7 @@ final class ChangeProgress {
                 next,
                 height,
                 roster.committee(),
-                left.isEmpty() ? "" : advice + ChangeText.some(left)));
+                left.isEmpty() ? "" : advice + UserText.some(left)));
   }
 
   private static Step waiting(String text) {

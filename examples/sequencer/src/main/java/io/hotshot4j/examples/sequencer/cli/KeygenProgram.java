@@ -9,7 +9,8 @@ import io.hotshot4j.examples.common.cli.Passwords;
 import io.hotshot4j.examples.common.cli.Programs;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.common.file.Directories;
-import io.hotshot4j.support.internal.ethereum.MemberAddress;
+import io.hotshot4j.node.members.ChangeFile;
+import io.hotshot4j.node.members.Seat;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -93,7 +94,7 @@ public final class KeygenProgram implements Callable<Integer> {
               ? KeyFiles.read(target, password)
               : make(target, password);
       PrintWriter out = java.util.Objects.requireNonNull(spec).commandLine().getOut();
-      out.println(asMember ? entry(pair) : pair.publicKey());
+      out.println(asMember ? ChangeFile.format(Seat.of(pair)) : pair.publicKey());
       out.flush();
       return 0;
     } catch (KeyFileException e) {
@@ -101,13 +102,6 @@ public final class KeygenProgram implements Callable<Integer> {
     } finally {
       password.ifPresent(characters -> Arrays.fill(characters, '\0'));
     }
-  }
-
-  private static String entry(KeyPair pair) {
-    return "{\"key\": \"%s\", \"stake\": 1, \"ethereum\": \"0x%s\"}"
-        .formatted(
-            pair.publicKey(),
-            MemberAddress.of(pair.publicKey(), pair::deriveSecret).encoded().toHex());
   }
 
   private KeyPair make(Path target, Optional<char[]> password) throws KeyFileException {

@@ -8,11 +8,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.text.Urls;
-import io.hotshot4j.examples.sequencer.members.Change;
-import io.hotshot4j.examples.sequencer.members.ChangeFile;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
-import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.node.GenesisFile;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.ChangeException;
+import io.hotshot4j.node.members.ChangeFile;
+import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.support.internal.http.Http;
 import io.hotshot4j.support.internal.http.RpcException;
 import java.io.IOException;
@@ -66,11 +67,12 @@ final class MembersNode {
 
   Roster roster(long epoch) {
     JsonNode body = send(request("members/epoch/" + epoch));
-    return parse(() -> ChangeFile.roster(body, "members"));
+    return parse(() -> ChangeFile.parseMembers(body.toString()));
   }
 
   Roster roster(List<MembersStatus.Entry> entries) {
-    return parse(() -> ChangeFile.roster(JSON.valueToTree(Map.of("members", entries)), "members"));
+    return parse(
+        () -> ChangeFile.parseMembers(JSON.valueToTree(Map.of("members", entries)).toString()));
   }
 
   void submit(Change change) {
@@ -127,7 +129,10 @@ final class MembersNode {
   private <T> T parse(Supplier<T> parser) {
     try {
       return parser.get();
-    } catch (IllegalArgumentException | ArithmeticException | ProgramException e) {
+    } catch (IllegalArgumentException
+        | ArithmeticException
+        | ProgramException
+        | ChangeException e) {
       throw new ProgramException("cannot read the answer of " + this + ": " + e.getMessage(), e);
     }
   }

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.examples.common.cli.Converters;
 import io.hotshot4j.examples.common.cli.Durations;
-import io.hotshot4j.examples.sequencer.text.JsonFields;
+import io.hotshot4j.node.members.ChangeFile;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.NodeBuilder;
 import java.time.Duration;
@@ -39,7 +39,7 @@ final class NodeConverters {
     @Override
     public PublicKey convert(String value) {
       try {
-        return JsonFields.key(value.strip());
+        return ChangeFile.parseKey(value.strip());
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException(String.valueOf(e.getMessage()));
       }

@@ -7,13 +7,13 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Version;
-import io.hotshot4j.examples.sequencer.members.Change;
-import io.hotshot4j.examples.sequencer.members.ChangeFile;
 import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
-import io.hotshot4j.examples.sequencer.members.Proposal;
-import io.hotshot4j.examples.sequencer.members.Roster;
-import io.hotshot4j.examples.sequencer.members.Seat;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.ChangeFile;
+import io.hotshot4j.node.members.Proposal;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.node.members.Seat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -96,8 +96,7 @@ final class ProposeProgram extends StateProgram {
             Instant.ofEpochMilli(status.timeMillis())
                 .plus(lifetime)
                 .truncatedTo(ChronoUnit.SECONDS),
-            next,
-            List.of());
+            next);
     ChangeText.describe(change).forEach(this::tell);
     proposal.warnings(next).forEach(warning -> tell("warning: " + warning));
     if (!change.isWithdrawal()) {

@@ -3,10 +3,12 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.LogLevel;
 import io.hotshot4j.examples.common.cli.Programs;
+import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.examples.sequencer.state.SequencerChain;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.node.chain.ChainTools;
+import io.hotshot4j.node.members.ChangeException;
 import io.hotshot4j.query.QueryException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -30,7 +32,11 @@ abstract class StateProgram implements Callable<Integer> {
     LogLevel.ERROR.apply();
     Programs.expecting(
         () -> {
-          run();
+          try {
+            run();
+          } catch (ChangeException e) {
+            throw new ProgramException(ChangeText.refusal(e), e);
+          }
           return this;
         },
         QueryException.class,

@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.examples.common.cli.Version;
 import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
-import io.hotshot4j.examples.sequencer.members.Roster;
+import io.hotshot4j.node.members.Roster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +43,7 @@ final class StatusProgram extends StateProgram {
                 committee.size(),
                 committee.totalStake(),
                 committee.quorum(),
-                ChangeText.toleratedFaults(committee)));
+                roster.toleratedFaults()));
     roster.seats().forEach(seat -> say("  " + ChangeText.seat(seat)));
     MembersStatus.Held held = status.held();
     if (held != null) {

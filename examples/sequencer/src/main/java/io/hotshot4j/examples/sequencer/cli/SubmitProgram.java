@@ -3,8 +3,8 @@ package io.hotshot4j.examples.sequencer.cli;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.cli.Durations;
 import io.hotshot4j.examples.common.cli.Version;
-import io.hotshot4j.examples.sequencer.members.Change;
-import io.hotshot4j.examples.sequencer.members.ChangeFile;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.ChangeFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ final class SubmitProgram extends StateProgram {
             "%s and %s are different changes: all members must approve copies of one proposal"
                 .formatted(files.get(0), file));
       }
-      change = change.with(copy.approvals());
+      change = change.merge(copy);
     }
     return change;
   }

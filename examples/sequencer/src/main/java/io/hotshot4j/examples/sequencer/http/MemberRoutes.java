@@ -7,10 +7,11 @@ import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.BoundedBody;
 import io.hotshot4j.examples.common.http.Json;
 import io.hotshot4j.examples.common.http.Throttle;
-import io.hotshot4j.examples.sequencer.members.Change;
-import io.hotshot4j.examples.sequencer.members.ChangeException;
+import io.hotshot4j.examples.sequencer.members.ChangeText;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
-import io.hotshot4j.examples.sequencer.members.Roster;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.ChangeException;
+import io.hotshot4j.node.members.Roster;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -74,7 +75,7 @@ final class MemberRoutes {
     } catch (DecodeException e) {
       throw ApiError.badRequest("malformed_change", "cannot decode the change: " + e.getMessage());
     } catch (ChangeException e) {
-      throw ApiError.of(409, e.code(), String.valueOf(e.getMessage()));
+      throw ApiError.of(409, e.code(), ChangeText.refusal(e));
     }
   }
 }

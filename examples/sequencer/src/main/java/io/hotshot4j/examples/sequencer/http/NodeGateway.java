@@ -15,9 +15,9 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
-import io.hotshot4j.examples.sequencer.members.Change;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
-import io.hotshot4j.examples.sequencer.members.Roster;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import java.util.List;
@@ -89,7 +89,7 @@ public interface NodeGateway {
   /**
    * Takes a change of members, or returns false if the node has not started.
    *
-   * @throws io.hotshot4j.examples.sequencer.members.ChangeException if the change is refused
+   * @throws io.hotshot4j.node.members.ChangeException if the change is refused
    */
   boolean submitChange(Change change);
 

@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.common.http.ApiError;
 import io.hotshot4j.examples.common.http.Json;
-import io.hotshot4j.examples.sequencer.members.Roster;
+import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
@@ -91,7 +91,7 @@ final class StateSignatures {
         FinalizedState.at(
             block,
             chain.reader().treeBelow(height).root(),
-            roster(genesis, FinalizedState.epochAfter(block)).ethereum().hash());
+            forContracts(roster(genesis, FinalizedState.epochAfter(block))).hash());
     Json.write(
         context,
         new Signed(
@@ -125,7 +125,11 @@ final class StateSignatures {
           "the members of epoch %s have no valid Ethereum addresses, so contracts cannot verify their signatures"
               .formatted(epoch));
     }
-    return roster.ethereum();
+    return forContracts(roster);
+  }
+
+  static EthereumCommittee forContracts(Roster roster) {
+    return EthereumCommittee.ofAddresses(roster.committee(), roster.addresses());
   }
 
   /** The first members are known even while the node waits for its CDN server. */

@@ -2,14 +2,28 @@ package io.hotshot4j.examples.sequencer.members;
 
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.ChangeException;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.node.members.Seat;
+import io.hotshot4j.support.internal.ethereum.EthereumAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 
 /** Describes changes and committees for operators. */
 public final class ChangeText {
-  private static final int MOST_KEYS = 10;
+  /** The library's advice, and the same in terms of this program's commands. */
+  private static final Map<String, String> ADVICE =
+      Map.of(
+          "Get approvals from more", "Run 'sequencer members approve' with more",
+          "is not a change file", "is not a change from 'sequencer members propose'",
+          "check the current members", "see 'sequencer members status'",
+          "the status lists", "'sequencer members status' lists",
+          "set its stake instead", "use --stake to change its stake",
+          "add it first", "add it with --add",
+          "or add one", "or add one with --add");
 
   private ChangeText() {}
 
@@ -59,25 +73,17 @@ public final class ChangeText {
         .formatted(
             seat.key(),
             seat.member().stake(),
-            seat.address().map(found -> found.address().toString()).orElse("no Ethereum address"));
+            seat.address()
+                .map(found -> new EthereumAddress(found).toString())
+                .orElse("no Ethereum address"));
   }
 
-  /** Returns the first few of some keys. */
-  public static String some(List<?> keys) {
-    String first =
-        keys.stream().limit(MOST_KEYS).map(Object::toString).collect(Collectors.joining(", "));
-    return keys.size() > MOST_KEYS ? first + " and " + (keys.size() - MOST_KEYS) + " more" : first;
-  }
-
-  /** Returns how many members may fail, whichever they are, while the others remain a quorum. */
-  public static int toleratedFaults(Committee committee) {
-    long spare = committee.totalStake() - committee.quorum();
-    long[] stakes = committee.members().stream().mapToLong(Member::stake).sorted().toArray();
-    int faults = 0;
-    for (int i = stakes.length - 1; i >= 0 && stakes[i] <= spare; i--) {
-      spare -= stakes[i];
-      faults++;
+  /** Returns why a change is refused, and which command or option helps. */
+  public static String refusal(ChangeException refused) {
+    String message = String.valueOf(refused.getMessage());
+    for (Map.Entry<String, String> advice : ADVICE.entrySet()) {
+      message = message.replace(advice.getKey(), advice.getValue());
     }
-    return faults;
+    return message;
   }
 }

@@ -3,15 +3,18 @@ package io.hotshot4j.examples.sequencer.members;
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.light.Checkpoint;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.ChangeStatus;
+import io.hotshot4j.node.members.Roster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -44,24 +47,19 @@ public record MembersStatus(
                   new Entry(
                       seat.key().toString(),
                       seat.member().stake(),
-                      seat.address().map(found -> "0x" + found.encoded().toHex()).orElse(null)))
+                      seat.ethereum().map(found -> "0x" + found.toHex()).orElse(null)))
           .toList();
     }
   }
 
   /** A change that the node has taken and that no decided block has completed. */
   public record Held(long number, String hash, boolean understood, List<String> notUpgraded) {
-    static Held of(
-        Change change, boolean understood, MembersState state, Predicate<PublicKey> isUpgraded) {
+    private static Held of(Change change, ChangeStatus state) {
       return new Held(
           change.number(),
           change.hash().toString(),
-          understood,
-          texts(
-              change.current().members().stream()
-                  .map(Member::key)
-                  .filter(key -> state.isAsReleased() && !isUpgraded.test(key))
-                  .toList()));
+          state.isUnderstood(),
+          texts(state.notUpgraded()));
     }
   }
 
@@ -93,13 +91,13 @@ public record MembersStatus(
   /** The node that answers. */
   public record Node(String key, boolean member, boolean mayLeave, List<String> neededFor) {}
 
-  static MembersStatus of(
-      PublicKey self,
-      MembersState state,
-      long timeMillis,
-      EpochStatus engine,
-      Optional<Held> held,
-      List<String> obstacles) {
+  /**
+   * Returns the status of a running node.
+   *
+   * @param obstacles why the node must not be stopped, apart from the engine's reasons
+   */
+  public static MembersStatus of(
+      PublicKey self, ChangeStatus state, EpochStatus engine, List<String> obstacles) {
     Membership membership = state.membership();
     Block root = membership.root();
     return new MembersStatus(
@@ -112,17 +110,17 @@ public record MembersStatus(
             .end()
             .map(end -> new Checkpoint(root.height(), root.commitment()).toString())
             .orElse(null),
-        timeMillis,
+        state.time().toEpochMilli(),
         Entry.of(state.roster()),
-        state.number(),
-        state.latest().map(change -> change.terms().hash(membership).toString()).orElse(null),
-        held.orElse(null),
+        state.lastNumber(),
+        state.lastChange().map(Hash::toString).orElse(null),
+        state.held().map(change -> Held.of(change, state)).orElse(null),
         due(state, engine).orElse(null),
         node(self, state, engine, obstacles));
   }
 
-  private static Optional<Due> due(MembersState state, EpochStatus engine) {
-    Roster next = state.due().map(MembersState.Complete::roster).orElseGet(state::roster);
+  private static Optional<Due> due(ChangeStatus state, EpochStatus engine) {
+    Roster next = state.due().orElseGet(state::roster);
     // The engine learns of a change a moment after the application.
     Optional<EpochStatus.Change> change =
         engine
@@ -134,7 +132,7 @@ public record MembersStatus(
     }
     return Optional.of(
         new Due(
-            state.due().map(found -> found.terms().number()).orElse(null),
+            state.dueNumber().orElse(null),
             Entry.of(next),
             change
                 .map(EpochStatus.Change::protocolVersion)
@@ -144,15 +142,12 @@ public record MembersStatus(
   }
 
   private static Node node(
-      PublicKey self, MembersState state, EpochStatus engine, List<String> obstacles) {
+      PublicKey self, ChangeStatus state, EpochStatus engine, List<String> obstacles) {
     boolean isMember = state.membership().committee().indexOf(self).isPresent();
     List<String> reasons = new ArrayList<>();
     if (isMember) {
       reasons.add("it is a member");
-    } else if (state
-        .due()
-        .filter(due -> due.roster().committee().indexOf(self).isPresent())
-        .isPresent()) {
+    } else if (state.due().filter(due -> due.committee().indexOf(self).isPresent()).isPresent()) {
       reasons.add("the change that is due names it");
     } else {
       engine.neededFor().ifPresent(reasons::add);

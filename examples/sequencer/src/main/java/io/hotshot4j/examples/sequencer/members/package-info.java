@@ -1,8 +1,4 @@
-/**
- * Changes of members, as {@code doc/spec/members.md} specifies them: the signed change, its way
- * through block headers, and the state that results. The applications are called on the engine's
- * application thread, {@link Members} is thread-safe, and everything else is immutable.
- */
+/** The sequencer's presentation of changes of members: its status route and its texts. */
 @NullMarked
 package io.hotshot4j.examples.sequencer.members;
 

@@ -6,7 +6,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.examples.sequencer.http.ExecutionApi;
-import io.hotshot4j.examples.sequencer.members.Roster;
+import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.query.ChainReader;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package io.hotshot4j.examples.sequencer.node;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.examples.sequencer.text.JsonFields;
 import io.hotshot4j.node.EthereumFields;
+import io.hotshot4j.node.members.ChangeFile;
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -43,7 +43,7 @@ public final class GenesisFile {
   private static final class Ethereum extends EthereumFields {
     @Override
     public PublicKey key(String hex) {
-      return JsonFields.key(hex);
+      return ChangeFile.parseKey(hex);
     }
   }
 }

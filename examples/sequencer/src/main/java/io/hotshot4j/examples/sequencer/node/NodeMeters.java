@@ -6,7 +6,6 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.live.MemberActivity;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
-import io.hotshot4j.examples.sequencer.members.Change;
 import io.hotshot4j.examples.sequencer.metrics.Meters;
 import io.hotshot4j.micrometer.HotShotMeters;
 import io.hotshot4j.transport.tcp.MeshStatus;

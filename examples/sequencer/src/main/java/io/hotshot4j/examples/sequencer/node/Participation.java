@@ -11,22 +11,20 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.examples.sequencer.handover.Handovers;
 import io.hotshot4j.examples.sequencer.live.WatchedTransport;
-import io.hotshot4j.examples.sequencer.members.ExecutingMembersApplication;
-import io.hotshot4j.examples.sequencer.members.Members;
-import io.hotshot4j.examples.sequencer.members.MembersApplication;
-import io.hotshot4j.examples.sequencer.members.Roster;
-import io.hotshot4j.examples.sequencer.members.SnapshotMembersApplication;
-import io.hotshot4j.examples.sequencer.members.StoredMembers;
+import io.hotshot4j.examples.sequencer.members.ExecutingApplication;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.members.ChainFormat;
+import io.hotshot4j.node.members.Members;
 import io.hotshot4j.query.ArchiveWriter;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.ForgettingSequencer;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.query.store.SequencerApplication;
 import io.hotshot4j.storage.MemoryStorage;
+import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.nats.NatsOptions;
 import java.io.IOException;
@@ -89,6 +87,9 @@ final class Participation implements NodeExtension {
     Node.Builder node =
         state.map(Node::builder).orElseGet(() -> Node.builder().storage(MemoryStorage::create));
     identity.genesis().ifPresent(node::genesis);
+    ChainFormat format = execution.isPresent() ? ChainFormat.EXECUTED : ChainFormat.BLOCK_TREE;
+    Members members = Members.create(format, this::copyOfBlock);
+    gateway.changesWith(members);
     return node.key(identity.key())
         .transport(this::connect)
         .application(this::application)
@@ -96,7 +97,8 @@ final class Participation implements NodeExtension {
         .engine(settings.epochs()::applyTo)
         .engine(it -> it.spinWait(settings.spinWait()).forceRejoin(settings.forceRejoin()))
         .engine(it -> it.voteBroadcastLimit(settings.voteBroadcastLimit()))
-        .with(this);
+        .with(this)
+        .with(members);
   }
 
   private NodeOptions configured(NodeOptions defaults) {
@@ -181,8 +183,8 @@ final class Participation implements NodeExtension {
       return executing.get().application();
     }
     return Retainer.needsSnapshots(settings, state)
-        ? new ForgettingSequencer(decideLog())
-        : new SequencerApplication(decideLog());
+        ? new ForgettingSequencer(decideLog()).ignoreHeaderData()
+        : new SequencerApplication(decideLog()).ignoreHeaderData();
   }
 
   private DecideLog decideLog() {
@@ -192,16 +194,9 @@ final class Participation implements NodeExtension {
 
   @Override
   public Application wrapApplication(NodeRun run, Application application) {
-    StoredMembers stored = new StoredMembers(run.storage(), this::copyOfBlock);
-    Members members = gateway.members().orElseThrow();
-    if (executing.isPresent()) {
-      return new ExecutingMembersApplication(
-          run.genesis(), application, new SequencerApplication(decideLog()), stored, members);
-    }
-    return application instanceof ForgettingSequencer forgetting
-        ? new SnapshotMembersApplication(run.genesis(), forgetting, stored, members)
-        : new MembersApplication(
-            run.genesis(), (SequencerApplication) application, stored, members);
+    return executing.isPresent()
+        ? new ExecutingApplication(application, new SequencerApplication(decideLog()))
+        : application;
   }
 
   @Override
@@ -225,17 +220,19 @@ final class Participation implements NodeExtension {
     requireNonNull(handovers)
         .begin(
             node.epochs(),
-            epoch -> gateway.roster(epoch).map(Roster::ethereum),
+            epoch ->
+                gateway
+                    .roster(epoch)
+                    .map(it -> EthereumCommittee.ofAddresses(it.committee(), it.addresses())),
             this::rootBelow,
             gateway.ethereumKey());
     gateway.collectsWith(handovers);
     gateway.started(node, run.options().timing());
-    Members members = gateway.members().orElseThrow();
     run.own(
         new Watch(gateway.state(), gateway.submissions(), System::nanoTime)
             .sampling(writer::flush)
             .sampling(this::observeQueries)
-            .begin(members::advance));
+            .begin());
   }
 
   @Override

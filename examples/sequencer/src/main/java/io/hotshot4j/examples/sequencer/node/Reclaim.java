@@ -11,11 +11,11 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.examples.sequencer.members.StoredMembers;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.members.TreeSnapshots;
 import io.hotshot4j.query.Pruner;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.runtime.StoredRecords;
@@ -92,8 +92,8 @@ final class Reclaim implements NodeExtension {
       if (tree.root().equals(block.header().stateCommitment())
           && StoredRecords.proof(found.get().proof()).isAbout(block.commitment())) {
         Bytes snapshot =
-            new StoredMembers(storage, database.chain()::headerAt)
-                .snapshot(block, tree.encoded(), epochs(storage));
+            TreeSnapshots.create(
+                block, tree.encoded(), epochs(storage), storage, database.chain()::headerAt);
         storage.keepSnapshot(StoredRecords.encodeSnapshot(found.get(), snapshot));
         return true;
       }

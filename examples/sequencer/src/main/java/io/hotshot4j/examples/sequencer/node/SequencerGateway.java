@@ -20,11 +20,11 @@ import io.hotshot4j.examples.sequencer.http.NodeGateway;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import io.hotshot4j.examples.sequencer.live.Activity;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
-import io.hotshot4j.examples.sequencer.members.Change;
-import io.hotshot4j.examples.sequencer.members.Members;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
-import io.hotshot4j.examples.sequencer.members.Roster;
 import io.hotshot4j.examples.sequencer.metrics.Meters;
+import io.hotshot4j.node.members.Change;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.support.internal.ethereum.EthereumKey;
 import io.hotshot4j.transport.tcp.MeshStatus;
@@ -46,14 +46,11 @@ public final class SequencerGateway implements NodeGateway {
   private final EthereumKey ethereumKey;
   private volatile Optional<Handovers> handovers = Optional.empty();
   private volatile Optional<Links> links = Optional.empty();
+  private volatile Optional<Members> members = Optional.empty();
   private volatile Optional<Place> place = Optional.empty();
 
   /** The network that a node belongs to, and its part in it. */
-  private record Place(Genesis genesis, PublicKey key, Members members) {
-    Committee committee() {
-      return members.committee().orElseGet(genesis::committee);
-    }
-  }
+  private record Place(Genesis genesis, PublicKey key) {}
 
   /**
    * Creates the gateway of a node that has not started yet.
@@ -83,11 +80,7 @@ public final class SequencerGateway implements NodeGateway {
   /** Records the genesis, which came from the network or from a file, and this node's key. */
   void learned(Genesis network, PublicKey key) {
     synchronized (state) {
-      if (place.filter(known -> known.key().equals(key)).isEmpty()) {
-        place =
-            Optional.of(
-                new Place(network, key, new Members(key, state::running, Clock.systemUTC())));
-      }
+      place = Optional.of(new Place(network, key));
       activity.learn(network.committee());
       submissions.learn(network);
     }
@@ -95,9 +88,9 @@ public final class SequencerGateway implements NodeGateway {
 
   /** Connects a started engine. Early transactions reach it before any later one. */
   void started(HotShotNode running, Timing timing) {
-    IntSupplier members = () -> place.map(known -> known.committee().size()).orElse(1);
+    IntSupplier size = () -> place.map(known -> committee(known).size()).orElse(1);
     synchronized (state) {
-      if (state.start(running, new Health(timing, members))) {
+      if (state.start(running, new Health(timing, size))) {
         running.events().subscribe(new EventBursts(List.of(activity::onNext, meters::onEvent)));
         submissions.handOver(running);
       }
@@ -177,22 +170,32 @@ public final class SequencerGateway implements NodeGateway {
 
   @Override
   public OptionalInt member() {
-    return place.map(known -> known.committee().indexOf(known.key())).orElseGet(OptionalInt::empty);
+    return place.map(known -> committee(known).indexOf(known.key())).orElseGet(OptionalInt::empty);
   }
 
-  /** Returns the node's part in changes of members, once the genesis is known. */
-  Optional<Members> members() {
-    return place.map(Place::members);
+  private Committee committee(Place known) {
+    return members.flatMap(Members::committee).orElseGet(known.genesis()::committee);
+  }
+
+  /** Connects the node's part in changes of members. */
+  void changesWith(Members extension) {
+    members = Optional.of(extension);
   }
 
   @Override
   public boolean submitChange(Change change) {
-    return members().filter(members -> members.submit(change)).isPresent();
+    return state.running().isPresent() && members.orElseThrow().submit(change);
   }
 
   @Override
   public Optional<MembersStatus> membersStatus() {
-    return members().flatMap(members -> members.status(obstaclesToLeaving()));
+    Optional<HotShotNode> engine = state.running();
+    return engine
+        .flatMap(any -> members.flatMap(Members::status))
+        .map(
+            now ->
+                MembersStatus.of(
+                    key().orElseThrow(), now, engine.get().epochStatus(), obstaclesToLeaving()));
   }
 
   @Override
@@ -240,7 +243,7 @@ public final class SequencerGateway implements NodeGateway {
 
   @Override
   public Optional<Roster> roster(Epoch epoch) {
-    return members().flatMap(members -> members.roster(epoch));
+    return members.flatMap(known -> known.roster(epoch));
   }
 
   @Override

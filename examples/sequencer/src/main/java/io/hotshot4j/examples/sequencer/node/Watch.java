@@ -33,9 +33,8 @@ final class Watch implements Runnable, AutoCloseable {
     this.nanoClock = nanoClock;
   }
 
-  /** Starts the checks, after a delay in which a healthy node becomes ready, and another task. */
-  Watch begin(Runnable everySecond) {
-    thread.scheduleWithFixedDelay(everySecond, 1, 1, TimeUnit.SECONDS);
+  /** Starts the checks, after a delay in which a healthy node becomes ready. */
+  Watch begin() {
     thread.scheduleWithFixedDelay(this, 2, 1, TimeUnit.SECONDS);
     return this;
   }

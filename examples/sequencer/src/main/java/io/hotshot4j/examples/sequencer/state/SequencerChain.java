@@ -6,12 +6,12 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.examples.sequencer.members.MembersSnapshot;
 import io.hotshot4j.examples.sequencer.node.ExecutedChain;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
+import io.hotshot4j.node.members.TreeSnapshots;
 import io.hotshot4j.runtime.StoredRecords;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -40,9 +40,8 @@ public final class SequencerChain {
     }
     if (snapshot.isPresent()) {
       StoredRecords.Snapshot stored = StoredRecords.snapshot(snapshot.get());
-      MembersSnapshot.verify(stored.block(), stored.state(), epochs);
       snapshotHeight = stored.block().height();
-      snapshotTree = BlockTree.decode(MembersSnapshot.tree(stored.state()));
+      snapshotTree = BlockTree.decode(TreeSnapshots.verify(stored.block(), stored.state(), epochs));
     }
   }
 

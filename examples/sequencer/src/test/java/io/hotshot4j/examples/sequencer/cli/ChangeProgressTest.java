@@ -1,6 +1,5 @@
 package io.hotshot4j.examples.sequencer.cli;
 
-import static io.hotshot4j.examples.sequencer.members.SampleMembers.approved;
 import static io.hotshot4j.examples.sequencer.members.SampleMembers.genesis;
 import static io.hotshot4j.examples.sequencer.members.SampleMembers.roster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,11 +12,12 @@ import com.sun.net.httpserver.HttpServer;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.examples.common.ProgramException;
 import io.hotshot4j.examples.common.http.Json;
-import io.hotshot4j.examples.sequencer.members.Change;
 import io.hotshot4j.examples.sequencer.members.MembersStatus;
+import io.hotshot4j.node.members.Change;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Test;
 
 /** What {@code submit} does when the node loses the change, or another one takes effect. */
 class ChangeProgressTest {
-  private final Change change = approved(Membership.of(genesis(0, 4)), 1, roster(1, 5));
+  private final Membership first = Membership.of(genesis(0, 4));
+  private final Change change =
+      new Change(first.domain(), first.epoch(), first.committee(), 1, Instant.EPOCH, roster(1, 5));
   private final AtomicInteger submissions = new AtomicInteger();
   private volatile Optional<MembersStatus> status = Optional.empty();
 

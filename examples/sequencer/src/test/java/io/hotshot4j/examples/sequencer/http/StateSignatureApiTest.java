@@ -10,19 +10,16 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.examples.sequencer.members.Roster;
-import io.hotshot4j.examples.sequencer.members.Seat;
+import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.settlement.internal.signing.StateCertificate;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.ethereum.EthereumCommittee;
 import io.hotshot4j.support.internal.ethereum.EthereumSignature;
-import io.hotshot4j.support.internal.ethereum.MemberAddress;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
@@ -68,15 +65,7 @@ class StateSignatureApiTest {
   @Test
   void eachHeightIsSignedByItsOwnEpochAndAnEndNamesTheNext() throws Exception {
     List<KeyPair> keys = SampleChain.keys(4, 8);
-    Roster next =
-        new Roster(
-            keys.stream()
-                .map(
-                    key ->
-                        new Seat(
-                            new Member(key.publicKey(), 1),
-                            Optional.of(MemberAddress.of(key.publicKey(), key::deriveSecret))))
-                .toList());
+    Roster next = new Roster(keys.stream().map(Seat::of).toList());
     try (ApiFixture api = new ApiFixture(ApiFixture.WITH_ADDRESSES)) {
       assertTrue(api.get(EPOCH + 1).path("end").isNull());
       api.error(404, "unknown_epoch", api.send(api.request(EPOCH + 2)));
@@ -87,14 +76,14 @@ class StateSignatureApiTest {
       JsonNode signed = api.get(ROUTE + 1);
       FinalizedState end = state(signed.path("state"));
       assertEquals(List.of(1L, 2L), List.of(end.epoch(), end.nextEpoch()));
-      assertEquals(next.ethereum().hash(), end.nextCommittee());
+      assertEquals(StateSignatures.forContracts(next).hash(), end.nextCommittee());
       api.error(404, "no_signature", api.send(api.request(ROUTE + 2)));
 
       api.node.member = OptionalInt.of(4);
       api.error(404, "no_signature", api.send(api.request(ROUTE + 1)));
       FinalizedState later = state(api.get(ROUTE + 2).path("state"));
       assertEquals(List.of(2L, 2L), List.of(later.epoch(), later.nextEpoch()));
-      assertEquals(next.ethereum().hash(), later.nextCommittee());
+      assertEquals(StateSignatures.forContracts(next).hash(), later.nextCommittee());
 
       Bytes signature = Bytes.ofHex(signed.path("signature").textValue());
       api.node.ends.put(Epoch.FIRST, new EndSignatures(end, List.of(signature), false));
@@ -102,7 +91,7 @@ class StateSignatureApiTest {
       assertEquals(signed.path("state"), stored.path("state"));
       assertEquals(signed.path("signature"), stored.at("/signatures/0"));
       assertEquals(
-          next.ethereum().stakes().firstKey().toString(),
+          StateSignatures.forContracts(next).stakes().firstKey().toString(),
           api.get(EPOCH + 2).at("/committee/0/address").textValue());
     }
   }

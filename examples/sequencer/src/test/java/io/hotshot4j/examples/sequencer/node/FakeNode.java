@@ -18,7 +18,6 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.examples.sequencer.members.Change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -57,6 +57,15 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
     return of(genesis).isEmpty() ? List.of() : read(genesis).orElseThrow();
   }
 
+  /** Returns a committee with one distinct address for each member, or zero if it has none. */
+  public static EthereumCommittee ofAddresses(Committee committee, List<Bytes> addresses) {
+    SortedMap<EthereumAddress, Long> stakes = new TreeMap<>();
+    for (int i = 0; i < committee.size(); i++) {
+      stakes.merge(new EthereumAddress(addresses.get(i)), committee.member(i).stake(), Long::sum);
+    }
+    return new EthereumCommittee(stakes);
+  }
+
   private static Optional<List<Optional<MemberAddress>>> read(Genesis genesis)
       throws DecodeException {
     Bytes tag = CanonicalWriter.tagged(TAG, 0).toBytes();

@@ -41,6 +41,11 @@ public final class JsonObject {
     return fields.containsKey(field);
   }
 
+  /** Returns a field as it was parsed, or null if it is missing. */
+  public @Nullable Object get(String field) {
+    return fields.get(field);
+  }
+
   /** Returns the elements of an array, or none if the field is anything else. */
   public List<?> list(String field) {
     return fields.get(field) instanceof List<?> list ? list : List.of();

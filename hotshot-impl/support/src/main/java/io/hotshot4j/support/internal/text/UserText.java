@@ -7,6 +7,7 @@ import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Decodes files written in a text editor: UTF-8, or the encoding that a byte order mark indicates.
@@ -15,6 +16,8 @@ import java.nio.file.Path;
 public final class UserText {
   /** The decoded byte order mark. */
   public static final char MARK = '\uFEFF';
+
+  private static final int MAX_LISTED = 10;
 
   private UserText() {}
 
@@ -45,5 +48,14 @@ public final class UserText {
   /** Returns a reader that decodes like {@link #decode}, and throws on reaching invalid bytes. */
   public static Reader reader(InputStream bytes) {
     return new UserReader(bytes);
+  }
+
+  /** Lists the first few of some items, for a message. */
+  public static String some(List<?> items) {
+    String first =
+        String.join(", ", items.stream().limit(MAX_LISTED).map(Object::toString).toList());
+    return items.size() > MAX_LISTED
+        ? first + " and " + (items.size() - MAX_LISTED) + " more"
+        : first;
   }
 }

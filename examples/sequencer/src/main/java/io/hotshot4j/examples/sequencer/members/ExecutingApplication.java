@@ -1,0 +1,111 @@
+package io.hotshot4j.examples.sequencer.members;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BlockStamp;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.ProposerSchedule;
+import io.hotshot4j.api.types.Transaction;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The application of a node that executes blocks. The executor validates payloads and state
+ * commitments, and the sequencer's application only archives the decided blocks.
+ */
+public final class ExecutingApplication implements Application {
+  private final Application executor;
+  private final Application archive;
+
+  /**
+   * Where the executor has resumed. Blocks up to there are replayed for the archive only, during
+   * the engine's start, when the executor cannot answer yet.
+   */
+  private BlockHeight resumed = BlockHeight.GENESIS;
+
+  /** Creates the application. */
+  public ExecutingApplication(Application executor, Application archive) {
+    this.archive = archive;
+    this.executor = executor;
+  }
+
+  @Override
+  public void setProposerSchedule(ProposerSchedule proposers) {
+    executor.setProposerSchedule(proposers);
+  }
+
+  @Override
+  public void setEpochHistory(EpochHistory epochs) {
+    archive.setEpochHistory(epochs);
+  }
+
+  @Override
+  public Hash commit(Payload payload) {
+    return archive.commit(payload);
+  }
+
+  @Override
+  public BlockHeight onStart(BlockHeight lastDecided) {
+    BlockHeight archived = archive.onStart(lastDecided);
+    resumed = executor.onStart(lastDecided);
+    if (!resumed.equals(lastDecided)) {
+      throw new IllegalStateException("the executor must resume at the last decided block");
+    }
+    return archived;
+  }
+
+  @Override
+  public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
+    return executor.build(context, stamp);
+  }
+
+  @Override
+  public CompletionStage<Verdict> validate(ProposedBlock proposed) {
+    Block block = proposed.block();
+    return block.height().isAfter(resumed)
+        ? executor.validate(proposed)
+        : CompletableFuture.completedStage(
+            Verdict.accept(StateRef.of(block.header().stateCommitment())));
+  }
+
+  @Override
+  public CompletionStage<Void> onDecide(DecidedBlock block) {
+    CompletionStage<Void> archived = archive.onDecide(block);
+    if (!block.height().isAfter(resumed)) {
+      return archived;
+    }
+    CompletionStage<Void> executed = executor.onDecide(block);
+    // A failure of the archive must not wait for the executor, which may take for ever.
+    return archived.thenCompose(done -> executed);
+  }
+
+  @Override
+  public Optional<String> unreadyReason() {
+    return executor.unreadyReason().or(archive::unreadyReason);
+  }
+
+  @Override
+  public long quotaKey(Transaction transaction) {
+    return executor.quotaKey(transaction);
+  }
+
+  @Override
+  public Optional<String> objectionTo(Transaction transaction) {
+    return executor.objectionTo(transaction);
+  }
+
+  @Override
+  public Optional<String> objectionToPending(Transaction transaction) {
+    return executor.objectionToPending(transaction);
+  }
+}

@@ -1,0 +1,252 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.crypto.Signer;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.SignerSet;
+import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.support.internal.text.UserText;
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** A proposed change of members and its approvals. An approval covers everything else in it. */
+public final class Change {
+  /** More than the {@linkplain #encoded encoding} of any change takes. */
+  public static final int MAX_BYTES = 1 << 20;
+
+  private final SigningDomain domain;
+  private final Epoch epoch;
+  private final Committee current;
+  private final Terms terms;
+  private final Roster next;
+
+  /** From distinct members, in ascending order. */
+  private final List<Approval> approvals;
+
+  /**
+   * Creates a change without approvals. {@link Members#propose} finds the values for a node.
+   *
+   * @throws IllegalArgumentException if a header cannot hold the expiry
+   */
+  public Change(
+      SigningDomain domain,
+      Epoch epoch,
+      Committee current,
+      long number,
+      Instant expires,
+      Roster next) {
+    if (expires.isBefore(Instant.EPOCH) || expires.isAfter(Instant.ofEpochMilli(View.MAX_VALUE))) {
+      throw new IllegalArgumentException(
+          "the expiry is %s, not from 1970 to %s"
+              .formatted(expires, Instant.ofEpochMilli(View.MAX_VALUE)));
+    }
+    this.domain = domain;
+    this.epoch = epoch;
+    this.current = current;
+    this.terms = new Terms(number, expires.toEpochMilli(), next.seats().size(), next.hash());
+    this.next = next;
+    this.approvals = List.of();
+  }
+
+  private Change(Change same, List<Approval> approvals) {
+    this.domain = same.domain;
+    this.epoch = same.epoch;
+    this.current = same.current;
+    this.terms = same.terms;
+    this.next = same.next;
+    this.approvals = approvals;
+  }
+
+  /** Returns the network, with its protocol version in the epoch that the change ends. */
+  public SigningDomain domain() {
+    return domain;
+  }
+
+  /** Returns the epoch that the change ends. */
+  public Epoch epoch() {
+    return epoch;
+  }
+
+  /** Returns the committee of that epoch. */
+  public Committee current() {
+    return current;
+  }
+
+  /** Returns the sequence number, which must be higher than that of every earlier change. */
+  public long number() {
+    return terms.number();
+  }
+
+  /** Returns the latest timestamp of a block that may carry the change. */
+  public Instant expires() {
+    return Instant.ofEpochMilli(terms.expiresMillis());
+  }
+
+  /** Returns the members of the next epoch. */
+  public Roster next() {
+    return next;
+  }
+
+  List<Approval> approvals() {
+    return approvals;
+  }
+
+  Terms terms() {
+    return terms;
+  }
+
+  /** Returns the hash that identifies the change within its network. */
+  public Hash hash() {
+    return terms().hash(epoch, current);
+  }
+
+  private Statement statement() {
+    return Statement.approval(domain, epoch, hash());
+  }
+
+  /** Returns whether the change names the current committee, which withdraws one that is due. */
+  public boolean isWithdrawal() {
+    return next.committee().equals(current);
+  }
+
+  /** Returns the stake of the members that have approved. */
+  public long approvedStake() {
+    return current.weightOf(Approval.signers(approvals));
+  }
+
+  /** Returns the current members that have not approved. */
+  private List<PublicKey> notApproving() {
+    SignerSet signers = Approval.signers(approvals);
+    return IntStream.range(0, current.size())
+        .filter(index -> !signers.contains(index))
+        .mapToObj(index -> current.member(index).key())
+        .toList();
+  }
+
+  /**
+   * Returns the change with the approval of a current member. Waits for the signer.
+   *
+   * @throws ChangeException if the signer is not a current member
+   */
+  public Change approvedBy(Signer signer) {
+    int member = indexOf(signer.publicKey());
+    Signature signature = signer.sign(statement()).toCompletableFuture().join();
+    return with(List.of(new Approval(member, signature)));
+  }
+
+  int indexOf(PublicKey approver) {
+    return current
+        .indexOf(approver)
+        .orElseThrow(
+            () ->
+                new ChangeException(
+                    "invalid_approval",
+                    "%s is not a member in epoch %s; only the current members approve a change"
+                        .formatted(approver, epoch)));
+  }
+
+  /** Returns whether both are the same change, whatever their approvals. */
+  public boolean isCopyOf(Change other) {
+    return statement().equals(other.statement());
+  }
+
+  /**
+   * Returns the change with the approvals of a copy as well.
+   *
+   * @throws ChangeException if that is another change
+   */
+  public Change merge(Change copy) {
+    if (!isCopyOf(copy)) {
+      throw ChangeException.invalid(
+          "the changes differ: all members must approve copies of one proposal");
+    }
+    return with(copy.approvals);
+  }
+
+  /** Returns the change with more approvals. Each member counts once. */
+  Change with(List<Approval> more) {
+    SortedMap<Integer, Approval> all = new TreeMap<>();
+    approvals.forEach(approval -> all.put(approval.member(), approval));
+    more.forEach(approval -> all.putIfAbsent(approval.member(), approval));
+    return new Change(this, List.copyOf(all.values()));
+  }
+
+  /** Verifies the signatures of the approvals, however few. */
+  void verifyApprovals() {
+    Approval.verify(approvals, current, statement());
+  }
+
+  /** Throws unless the approvals are from more than two thirds of the stake. */
+  void requireQuorum() {
+    if (approvedStake() < current.quorum()) {
+      throw new ChangeException(
+          "too_few_approvals",
+          ("too few approvals: they have stake %d of %d, and a change needs %d. Get approvals"
+                  + " from more of these keys: %s")
+              .formatted(
+                  approvedStake(),
+                  current.totalStake(),
+                  current.quorum(),
+                  UserText.some(notApproving())));
+    }
+  }
+
+  /** Returns the form in which a node takes the change. */
+  public Bytes encoded() {
+    CanonicalWriter writer =
+        new CanonicalWriter(1024)
+            .hash(domain.genesis())
+            .i64(domain.chainId())
+            .i32(domain.protocolVersion())
+            .i64(epoch.value())
+            .i64(terms.number())
+            .i64(terms.expiresMillis());
+    Seat.writeAll(writer, current.members().stream().map(Seat::of).toList());
+    return Approval.writeAll(Seat.writeAll(writer, next.seats()), approvals).toBytes();
+  }
+
+  /** Decodes the result of {@link #encoded}, without verifying keys or signatures. */
+  public static Change decode(Bytes encoded) throws DecodeException {
+    CanonicalReader reader = new CanonicalReader(encoded);
+    try {
+      Hash genesis = reader.hash();
+      long chainId = reader.i64();
+      SigningDomain domain = new SigningDomain(reader.i32(), chainId, genesis);
+      Epoch epoch = new Epoch(reader.counter("epoch"));
+      long number = reader.counter("sequence number");
+      Instant expires = Instant.ofEpochMilli(reader.counter("expiry"));
+      Roster current = new Roster(Seat.readAll(reader));
+      if (current.hasAddresses()) {
+        throw new DecodeException("the current members must be listed without addresses");
+      }
+      Roster next = new Roster(Seat.readAll(reader));
+      List<Approval> approvals = Approval.readAll(reader, current.seats().size());
+      reader.end();
+      return new Change(domain, epoch, current.committee(), number, expires, next).with(approvals);
+    } catch (ChangeException | IllegalArgumentException e) {
+      throw new DecodeException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Change that && isCopyOf(that) && approvals.equals(that.approvals);
+  }
+
+  @Override
+  public int hashCode() {
+    return terms.hashCode();
+  }
+}

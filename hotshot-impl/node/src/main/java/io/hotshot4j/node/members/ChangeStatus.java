@@ -1,0 +1,44 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The members and the state of their change, after a node's latest applied block. {@link
+ * io.hotshot4j.api.HotShotNode#epochStatus} tells who is not ready, and whether the node may leave.
+ */
+public interface ChangeStatus {
+  /** Returns the current epoch and its committee. */
+  Membership membership();
+
+  /** Returns the current members with their addresses. */
+  Roster roster();
+
+  /** Returns the timestamp that a block would get now. */
+  Instant time();
+
+  /** Returns the sequence number of the latest approved change in a block, or 0. */
+  long lastNumber();
+
+  /** Returns the hash of the epoch's latest change that blocks have carried in full. */
+  Optional<Hash> lastChange();
+
+  /** Returns the change that this node has taken and that no decided block has completed. */
+  Optional<Change> held();
+
+  /** Returns the members that may run a release that rejects headers with a change. */
+  List<PublicKey> notUpgraded();
+
+  /** Returns whether a quorum would vote for a header with a change. */
+  boolean isUnderstood();
+
+  /** Returns the members that take over once they are ready, if a change is due. */
+  Optional<Roster> due();
+
+  /** Returns the sequence number of the change that is due. */
+  Optional<Long> dueNumber();
+}

@@ -1,0 +1,121 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import java.util.Optional;
+
+/** The application's part of a header, unless that is empty. */
+sealed interface HeaderPart {
+  int SUMMARY = 1;
+  int ENDING = 2;
+
+  /** Returns the sequence number of the latest approved change. */
+  long number();
+
+  /**
+   * Returns the height of the latest lower block that has an installment or ends an epoch, or 0. A
+   * node that starts follows these links instead of reading every block.
+   */
+  long link();
+
+  Bytes encoded();
+
+  /**
+   * Repeats the state, from the first installment of an epoch to the end of the epoch.
+   *
+   * @param change the hash of the epoch's latest complete change, or zero
+   * @param transfer the hash of the incomplete changes, or zero
+   */
+  record Summary(
+      long number, long link, Hash change, Hash transfer, Optional<Installment> installment)
+      implements HeaderPart {
+    @Override
+    public Bytes encoded() {
+      CanonicalWriter writer = new CanonicalWriter(96).u8(SUMMARY).i64(number).i64(link);
+      writer.hash(change).hash(transfer);
+      installment.ifPresent(found -> found.write(writer));
+      return writer.toBytes();
+    }
+  }
+
+  /**
+   * Names the addresses of the next epoch's members.
+   *
+   * @param ethereum the hash by which contracts know the committee
+   * @param hash the hash of the roster
+   * @param roster empty if the addresses do not fit in a header
+   */
+  record Ending(Hash ethereum, long number, long link, Hash hash, Optional<Roster> roster)
+      implements HeaderPart {
+    /** The largest committee whose addresses are in the header. */
+    static final int MAX_LISTED = 180;
+
+    static Ending of(long number, long link, Roster next) {
+      return new Ending(
+          next.ethereum().hash(),
+          number,
+          link,
+          next.hash(),
+          Optional.of(next).filter(all -> all.seats().size() <= MAX_LISTED));
+    }
+
+    /** Returns the part of a block that ends its epoch. */
+    static Ending of(Block block) throws DecodeException {
+      CanonicalReader reader = new CanonicalReader(block.header().application());
+      if (reader.u8() != ENDING) {
+        throw new DecodeException("a block that ends an epoch must name the next addresses");
+      }
+      Committee next = block.header().end().orElseThrow().committee();
+      Ending ending =
+          new Ending(
+              reader.hash(),
+              reader.counter("sequence number"),
+              reader.counter("link"),
+              reader.hash(),
+              next.size() <= MAX_LISTED
+                  ? Optional.of(Roster.readAddresses(reader, next))
+                  : Optional.empty());
+      reader.end();
+      return ending;
+    }
+
+    @Override
+    public Bytes encoded() {
+      CanonicalWriter writer = new CanonicalWriter(1024).u8(ENDING).hash(ethereum);
+      writer.i64(number).i64(link).hash(hash);
+      roster.ifPresent(listed -> listed.writeAddresses(writer));
+      return writer.toBytes();
+    }
+  }
+
+  /**
+   * Returns the part of a block that does not end its epoch.
+   *
+   * @param members the size of the block's committee
+   */
+  static Optional<Summary> summary(Block block, int members) throws DecodeException {
+    if (block.header().application().isEmpty()) {
+      return Optional.empty();
+    }
+    CanonicalReader reader = new CanonicalReader(block.header().application());
+    if (reader.u8() != SUMMARY) {
+      throw new DecodeException("the header's application data is of an unknown kind");
+    }
+    Summary summary =
+        new Summary(
+            reader.counter("sequence number"),
+            reader.counter("link"),
+            reader.hash(),
+            reader.hash(),
+            reader.remaining() == 0
+                ? Optional.empty()
+                : Optional.of(Installment.read(reader, members)));
+    reader.end();
+    return Optional.of(summary);
+  }
+}

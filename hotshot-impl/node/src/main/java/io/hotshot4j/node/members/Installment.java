@@ -1,0 +1,50 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import java.util.List;
+
+/**
+ * The part of a change that one header carries. The approvals come first, and then the members.
+ *
+ * @param terms which change it belongs to
+ * @param approvals none once a quorum has been reached
+ * @param seats the next of the named members; none before a quorum has been reached
+ * @param rest the hash of the members that follow; zero if there are none
+ */
+record Installment(Terms terms, List<Approval> approvals, List<Seat> seats, Hash rest) {
+  /** The approvals that fill a header. One that has fewer must complete a quorum. */
+  static final int FULL = 230;
+
+  /** The space for approvals and seats in a header, after everything of fixed length. */
+  private static final int SPACE = BlockHeader.MAX_APPLICATION_BYTES - 256;
+
+  /** Returns an installment with as many of the seats from an index on as fit. */
+  static Installment of(Change change, List<Approval> approvals, int from) {
+    List<Seat> all = change.next().seats();
+    int room = SPACE - approvals.size() * (Integer.BYTES + Approval.SIGNATURE_BYTES);
+    int to = Math.min(all.size(), from + room / Seat.MAX_BYTES);
+    return new Installment(
+        change.terms(),
+        approvals,
+        all.subList(from, to),
+        Roster.chain(all.subList(to, all.size()), Hash.ZERO));
+  }
+
+  /** Returns an installment whose approvals do not complete a quorum. */
+  static Installment ofApprovals(Terms terms, List<Approval> approvals) {
+    return new Installment(terms, approvals, List.of(), terms.roster());
+  }
+
+  CanonicalWriter write(CanonicalWriter writer) {
+    return Seat.writeAll(Approval.writeAll(terms.write(writer), approvals), seats).hash(rest);
+  }
+
+  static Installment read(CanonicalReader reader, int members) throws DecodeException {
+    return new Installment(
+        Terms.read(reader), Approval.readAll(reader, members), Seat.readAll(reader), reader.hash());
+  }
+}

@@ -1,0 +1,423 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.BlockStamp;
+import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.members.MembersApplication.Applied;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the members of a network decide on their successors. One operator {@linkplain #propose
+ * proposes} a change, members with more than two thirds of the stake {@linkplain Change#approvedBy
+ * approve} it, and one {@linkplain #submit submits} it to a member, which puts it into the headers
+ * that it builds. A node holds one submitted change at most, and only in memory.
+ *
+ * <p>Add one instance to each node of the network, including observers. The application must leave
+ * its part of headers empty and ignore it. Its own {@link Application#committee} is not asked.
+ * Thread-safe.
+ */
+public final class Members implements NodeExtension {
+  private static final Logger LOG = LoggerFactory.getLogger(Members.class);
+  private static final long POLL_MILLIS = 250;
+  private static final int MAX_CACHED = 16;
+
+  private final ChainFormat format;
+  private final LongFunction<Optional<Block>> copies;
+  private final InstantSource clock;
+  private final Map<Epoch, Roster> rosters = new ConcurrentHashMap<>();
+
+  /** Held while a change is verified, so that a flood of them occupies one thread. */
+  private final Object verifying = new Object();
+
+  private final AtomicReference<@Nullable Change> held = new AtomicReference<>();
+  private final AtomicLong polledAt = new AtomicLong();
+  private volatile Set<PublicKey> upgraded = Set.of();
+  private volatile @Nullable Applied applied;
+  private volatile @Nullable PublicKey self;
+  private volatile @Nullable HotShotNode engine;
+
+  Members(ChainFormat format, LongFunction<Optional<Block>> copies, InstantSource clock) {
+    this.format = format;
+    this.copies = copies;
+    this.clock = clock;
+  }
+
+  /** Returns the extension for one node of any application. */
+  public static Members create() {
+    return create(ChainFormat.GENERAL, height -> Optional.empty());
+  }
+
+  /**
+   * Returns the extension for one node of a chain with this format.
+   *
+   * @param copies finds a decided block by its height, if the node's storage cannot read it
+   */
+  public static Members create(ChainFormat format, LongFunction<Optional<Block>> copies) {
+    return new Members(format, copies, InstantSource.system());
+  }
+
+  @Override
+  public Application wrapApplication(NodeRun run, Application application) {
+    return wrap(application, run.genesis(), run.crypto().signer().publicKey(), run.storage());
+  }
+
+  Application wrap(Application inner, Genesis genesis, PublicKey key, ConsensusStorage storage) {
+    self = key;
+    if (genesis.availability().isDispersed() && !(inner instanceof DispersedApplication)) {
+      return inner; // The engine refuses it, and explains why.
+    }
+    StoredMembers stored = new StoredMembers(format, storage, copies);
+    var host =
+        new MembersApplication.Host(genesis, format, stored, this::onApplied, this::partAfter);
+    if (inner instanceof StreamingSnapshotApplication streaming) {
+      return new StreamingMembersApplication(streaming, host);
+    }
+    return inner instanceof SnapshotApplication whole
+        ? new SnapshotMembersApplication(whole, host)
+        : new MembersApplication(inner, host);
+  }
+
+  @Override
+  public NodeOptions options(NodeRun run, NodeOptions options) {
+    if (options.retainedBlocks() != NodeOptions.RETAIN_ALL && options.snapshotEvery() == 0) {
+      throw new NodeException(
+          "a node that changes members needs the blocks since its last snapshot: set"
+              + " NodeOptions.withSnapshotEvery, or retain all blocks");
+    }
+    return options;
+  }
+
+  @Override
+  public void attach(NodeRun run, HotShotNode started) {
+    ScheduledExecutorService timer =
+        Executors.newSingleThreadScheduledExecutor(
+            task -> {
+              Thread daemon = new Thread(task, "hotshot-members");
+              daemon.setDaemon(true);
+              return daemon;
+            });
+    use(started);
+    var unused = timer.scheduleWithFixedDelay(this::advance, 1, 1, TimeUnit.SECONDS);
+    run.own(
+        () -> {
+          use(null);
+          timer.shutdownNow();
+          timer.awaitTermination(10, TimeUnit.SECONDS);
+        });
+  }
+
+  void use(@Nullable HotShotNode running) {
+    engine = running;
+  }
+
+  private void onApplied(Applied next) {
+    Applied before = applied;
+    applied = next;
+    Membership now = next.state().membership();
+    if (!now.epoch().equals(before == null ? Epoch.FIRST : before.state().membership().epoch())) {
+      OptionalInt index = indexIn(now);
+      LOG.info(
+          "this node is {} in {}",
+          index.isPresent() ? "member " + index.getAsInt() : "an observer",
+          now);
+    }
+    advance();
+  }
+
+  private OptionalInt indexIn(Membership membership) {
+    return membership.committee().indexOf(Objects.requireNonNull(self));
+  }
+
+  /** Returns the committee after the latest applied block, or empty if the node has not started. */
+  public Optional<Committee> committee() {
+    return Optional.ofNullable(applied).map(now -> now.state().membership().committee());
+  }
+
+  /** Returns the members of an epoch with their addresses, if this node knows them. */
+  public Optional<Roster> roster(Epoch epoch) {
+    Applied now = applied;
+    Roster known = rosters.get(epoch);
+    if (now == null || known != null) {
+      return Optional.ofNullable(known);
+    }
+    Optional<Roster> found = now.epochs().membership(epoch).flatMap(it -> rosterOf(it, now));
+    if (rosters.size() >= MAX_CACHED) {
+      rosters.clear();
+    }
+    found.ifPresent(roster -> rosters.put(epoch, roster));
+    return found;
+  }
+
+  private static Optional<Roster> rosterOf(Membership membership, Applied now) {
+    if (membership.equals(now.state().membership())) {
+      return Optional.of(now.state().roster());
+    }
+    if (membership.epoch().equals(Epoch.FIRST)) {
+      return Optional.of(now.state().base().first().get());
+    }
+    try {
+      HeaderPart.Ending ending = HeaderPart.Ending.of(membership.root());
+      return Stream.concat(ending.roster().stream(), now.state().base().unlisted().stream())
+          .filter(roster -> roster.hash().equals(ending.hash()))
+          .findFirst();
+    } catch (DecodeException e) {
+      return Optional.empty(); // The epoch belongs to a later protocol version.
+    }
+  }
+
+  /**
+   * Returns a change of the current members, without approvals. It replaces any change that is due;
+   * if it changes nothing, it only withdraws that change.
+   *
+   * @param lifetime the time for approving and submitting it
+   * @throws ChangeException if the network would refuse the members
+   * @throws IllegalStateException if the node has not started
+   */
+  public Change propose(Duration lifetime, Consumer<Proposal> edit) {
+    ChangeStatus now =
+        status().orElseThrow(() -> new IllegalStateException("the node has not started"));
+    Membership in = now.membership();
+    Proposal proposal = new Proposal(in.genesis(), now.roster());
+    edit.accept(proposal);
+    long number = Math.max(now.lastNumber(), now.held().map(Change::number).orElse(0L)) + 1;
+    return new Change(
+        in.domain(),
+        in.epoch(),
+        in.committee(),
+        number,
+        now.time().plus(lifetime),
+        proposal.roster());
+  }
+
+  /**
+   * Takes an approved change on a current member. One that this node holds, or that is due, is
+   * accepted again; submit it again if the process restarts before it is due. The cheap checks come
+   * first, so that a caller without approvals costs one signature verification.
+   *
+   * @return false if the node has not started
+   * @throws ChangeException if the change is refused
+   */
+  public boolean submit(Change change) {
+    Applied now = applied;
+    if (now == null) {
+      return false;
+    }
+    MembersState state = now.state();
+    requireEpoch(change, state);
+    change.requireQuorum();
+    if (state.due().filter(due -> due.terms().equals(change.terms())).isPresent()) {
+      return true;
+    }
+    requireOpen(change, now);
+    if (indexIn(state.membership()).isEmpty()) {
+      throw new ChangeException(
+          "not_a_member",
+          "this node is an observer, which builds no blocks: submit the change to a member");
+    }
+    synchronized (verifying) {
+      Change before = held.get();
+      if (before == null || !before.isCopyOf(change)) {
+        if (before != null && before.number() >= change.number() && isOpen(before, now)) {
+          throw new ChangeException(
+              "replayed",
+              "this node already holds another change, number %d: propose and approve a new one"
+                  .formatted(before.number()));
+        }
+        change.verifyApprovals();
+        MembersState.requirePossible(state.membership(), state.roster(), change.next());
+        state.roster().verifyNew(change.next().seats());
+        held.set(change);
+        LOG.info("took change {}, which names {}", change.number(), change.next().committee());
+      }
+    }
+    advance();
+    return true;
+  }
+
+  private static void requireEpoch(Change change, MembersState state) {
+    Membership membership = state.membership();
+    Hash genesis = membership.domain().genesis();
+    if (!change.domain().genesis().equals(genesis)) {
+      throw new ChangeException(
+          "another_network",
+          "the change is for another network: its genesis is %s, and this node's is %s"
+              .formatted(change.domain().genesis(), genesis));
+    }
+    int order = change.epoch().compareTo(membership.epoch());
+    if (order < 0) {
+      throw new ChangeException(
+          "replayed",
+          ("the change is for epoch %s, which has already ended, and cannot be replayed in epoch"
+                  + " %s: %s")
+              .formatted(
+                  change.epoch(),
+                  membership.epoch(),
+                  change.next().equals(state.roster())
+                      ? "the network already has the members that it names, so there is nothing to do"
+                      : "check the current members, and propose it again if you still want it"));
+    }
+    if (order > 0) {
+      throw new ChangeException(
+          "behind",
+          "the change is for epoch %s, but this node is still in epoch %s: wait until it catches up"
+              .formatted(change.epoch(), membership.epoch()));
+    }
+    if (!change.domain().equals(membership.domain())
+        || !change.current().equals(membership.committee())) {
+      throw ChangeException.invalid(
+          "the change does not list the members, chain ID and version of epoch %s: propose again"
+              .formatted(change.epoch()));
+    }
+  }
+
+  /** Throws unless headers can still carry the change. */
+  private void requireOpen(Change change, Applied now) {
+    requireEpoch(change, now.state());
+    if (now.state().transfer().arriving(change.terms()).isEmpty()) {
+      now.state().requireNext(change.terms());
+    }
+    change.terms().requireUnexpired(time(now));
+  }
+
+  private boolean isOpen(Change change, Applied now) {
+    try {
+      requireOpen(change, now);
+      return true;
+    } catch (ChangeException e) {
+      return false;
+    }
+  }
+
+  /** Returns the timestamp that a block would get now. */
+  private long time(Applied now) {
+    return Math.max(clock.millis(), now.timeMillis());
+  }
+
+  /** Works towards a block with the change that this node holds, if any. Does not block. */
+  void advance() {
+    Change change = held.get();
+    Applied now = applied;
+    if (change == null || now == null) {
+      return;
+    }
+    if (!isOpen(change, now)) {
+      held.compareAndSet(change, null);
+      return;
+    }
+    Optional<HotShotNode> running = Optional.ofNullable(engine);
+    long time = clock.millis();
+    long last = polledAt.get();
+    if (running.isPresent()
+        && !isUnderstood(now.state())
+        && Math.abs(time - last) >= POLL_MILLIS
+        && polledAt.compareAndSet(last, time)) {
+      upgraded = Set.copyOf(running.get().pollEpochSupport());
+    }
+    if (isUnderstood(now.state())) {
+      running.ifPresent(HotShotNode::requestBlock);
+    }
+  }
+
+  /** Returns whether a quorum would vote for a header with a change. */
+  private boolean isUnderstood(MembersState state) {
+    Committee committee = state.membership().committee();
+    Set<PublicKey> known = upgraded;
+    return !state.isAsReleased()
+        || committee.members().stream()
+                .filter(member -> known.contains(member.key()))
+                .mapToLong(Member::stake)
+                .sum()
+            >= committee.quorum();
+  }
+
+  /** Returns the application's part of a header that does not end the epoch. */
+  private Bytes partAfter(MembersState parent, BlockStamp stamp) {
+    Change change = held.get();
+    if (change != null
+        && change.epoch().equals(parent.membership().epoch())
+        && isUnderstood(parent)) {
+      try {
+        return parent.carrying(change, stamp.proposer().index(), stamp.timestampMillis());
+      } catch (ChangeException e) {
+        // An undecided block has this change or a later one, or it has just expired.
+        LOG.debug("change {} is left out of a block: {}", change.number(), e.getMessage());
+      }
+    }
+    return parent.repeated();
+  }
+
+  /** Returns the members and the state of their change, or empty if the node has not started. */
+  public Optional<ChangeStatus> status() {
+    advance();
+    return Optional.ofNullable(applied).map(this::statusOf);
+  }
+
+  private ChangeStatus statusOf(Applied now) {
+    record Status(
+        Membership membership,
+        Roster roster,
+        Instant time,
+        long lastNumber,
+        Optional<Hash> lastChange,
+        Optional<Change> held,
+        List<PublicKey> notUpgraded,
+        boolean isUnderstood,
+        Optional<Roster> due,
+        Optional<Long> dueNumber)
+        implements ChangeStatus {}
+    MembersState state = now.state();
+    Set<PublicKey> known = upgraded;
+    return new Status(
+        state.membership(),
+        state.roster(),
+        Instant.ofEpochMilli(time(now)),
+        state.number(),
+        state.latest().map(change -> change.terms().hash(state.membership())),
+        Optional.ofNullable(held.get()),
+        state.membership().committee().members().stream()
+            .map(Member::key)
+            .filter(key -> state.isAsReleased() && !known.contains(key))
+            .toList(),
+        isUnderstood(state),
+        state.due().map(MembersState.Complete::roster),
+        state.due().map(change -> change.terms().number()));
+  }
+}

@@ -1,0 +1,297 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BlockStamp;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.ProposerSchedule;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.node.NodeException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds changes of members to an application. That one validates payloads and state commitments, and
+ * this one the application's part of headers. The engine uses the methods for dispersed payloads
+ * only in a network that has them.
+ */
+class MembersApplication implements DispersedApplication {
+  private static final Logger LOG = LoggerFactory.getLogger(MembersApplication.class);
+
+  /** The state after the latest applied block, and its timestamp if known. */
+  record Applied(EpochHistory epochs, MembersState state, long timeMillis) {}
+
+  /**
+   * What the application needs from its node.
+   *
+   * @param nextPart gives the application's part of a header that does not end the epoch
+   */
+  record Host(
+      Genesis genesis,
+      ChainFormat format,
+      StoredMembers stored,
+      Consumer<Applied> onApplied,
+      BiFunction<MembersState, BlockStamp, Bytes> nextPart) {}
+
+  /** The state after an undecided block. */
+  private record State(@Nullable Object inner, MembersState members) {}
+
+  private final Application inner;
+  private final Host host;
+  private EpochHistory epochs;
+
+  /** It is ahead of the applied blocks while those below a snapshot are replayed. */
+  private volatile StoredMembers.At decided;
+
+  private volatile boolean isRestored;
+
+  MembersApplication(Application inner, Host host) {
+    this.inner = inner;
+    this.host = host;
+    this.epochs = new Epochs(host.genesis(), Ed25519.quorumScheme());
+    this.decided = new StoredMembers.At(0, MembersState.of(host.genesis(), host.format()));
+  }
+
+  @Override
+  public final void setEpochHistory(EpochHistory history) {
+    epochs = history;
+    inner.setEpochHistory(history);
+  }
+
+  @Override
+  public final BlockHeight onStart(BlockHeight lastDecided) {
+    BlockHeight height = inner.onStart(lastDecided);
+    if (height.value() == 0) {
+      resume(new StoredMembers.At(0, MembersState.of(host.genesis(), host.format())), 0);
+    } else if (!isRestored || decided.height() != height.value()) {
+      try {
+        resume(host.stored().atOrAfter(height.value(), epochs), 0);
+      } catch (DecodeException e) {
+        throw new NodeException(
+            ("cannot tell which change of members is due, because %s: restore the state directory"
+                    + " from a backup, or start with an empty one and the same key")
+                .formatted(e.getMessage()),
+            e);
+      }
+    }
+    return height;
+  }
+
+  private void resume(StoredMembers.At at, long timeMillis) {
+    decided = at;
+    host.onApplied().accept(new Applied(epochs, at.state(), timeMillis));
+  }
+
+  /** Returns the state after an applied block that is not a fallback block. */
+  final MembersState stateAt(Block at) throws DecodeException {
+    StoredMembers.At last = decided;
+    return at.height().value() == last.height() ? last.state() : host.stored().stateAt(at, epochs);
+  }
+
+  final MembersState verified(Block at, Bytes snapshot) throws DecodeException {
+    return MembersSnapshot.read(host.format(), at, snapshot, epochs);
+  }
+
+  final void restored(Block at, MembersState state) {
+    isRestored = true;
+    resume(new StoredMembers.At(at.height().value(), state), at.header().timestampMillis());
+  }
+
+  @Override
+  public final Optional<Committee> committee(StateRef after) {
+    return membersOf(after).due().map(change -> change.roster().committee());
+  }
+
+  private MembersState membersOf(StateRef state) {
+    return state.reference() instanceof State known ? known.members() : decided.state();
+  }
+
+  private static StateRef innerOf(StateRef state) {
+    return new StateRef(
+        state.commitment(), state.reference() instanceof State known ? known.inner() : null);
+  }
+
+  static DecidedBlock innerOf(DecidedBlock block) {
+    return new DecidedBlock(
+        block.block(), block.payload(), block.proof(), block.state().map(state -> innerOf(state)));
+  }
+
+  @Override
+  public final CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
+    MembersState parent = membersOf(context.parentState());
+    Bytes part =
+        stamp.end().map(parent::ending).orElseGet(() -> host.nextPart().apply(parent, stamp));
+    return inner
+        .build(
+            new BuildContext(
+                context.view(),
+                context.parent(),
+                innerOf(context.parentState()),
+                context.pending(),
+                context.maxTransactions(),
+                context.maxPayloadBytes(),
+                context.timeLeft()),
+            stamp)
+        .thenApply(draft -> withPart(draft, part));
+  }
+
+  private static BlockDraft withPart(BlockDraft draft, Bytes part) {
+    if (!draft.header().isEmpty()) {
+      throw new IllegalStateException(
+          "the application must leave its part of headers empty, because changes of members use it");
+    }
+    return new BlockDraft(draft.payload(), draft.stateCommitment(), part);
+  }
+
+  @Override
+  public final CompletionStage<Verdict> validate(ProposedBlock proposed) {
+    return validate(
+        proposed.block(),
+        proposed.parentState(),
+        parent -> inner.validate(new ProposedBlock(proposed.block(), proposed.payload(), parent)));
+  }
+
+  @Override
+  public final CompletionStage<Verdict> validateHeader(Block block, StateRef parentState) {
+    return validate(block, parentState, parent -> dispersed().validateHeader(block, parent));
+  }
+
+  /** The members come first, because the application's stage may end on another thread. */
+  private CompletionStage<Verdict> validate(
+      Block block, StateRef parentState, Function<StateRef, CompletionStage<Verdict>> application) {
+    MembersState parent = membersOf(parentState);
+    MembersState after;
+    try {
+      // A snapshot may have the state after the block already.
+      after =
+          block.height().value() <= decided.height() && parent == decided.state()
+              ? parent
+              : parent.validate(block, host.format().isFallback(block, parentState.commitment()));
+    } catch (ChangeException e) {
+      return CompletableFuture.completedStage(Verdict.reject(String.valueOf(e.getMessage())));
+    }
+    return application
+        .apply(innerOf(parentState))
+        .thenApply(
+            verdict ->
+                verdict instanceof Verdict.Accepted accepted
+                    ? Verdict.accept(combined(accepted.state(), after))
+                    : verdict);
+  }
+
+  private static StateRef combined(StateRef inner, MembersState members) {
+    return new StateRef(inner.commitment(), new State(inner.reference(), members));
+  }
+
+  @Override
+  public final CompletionStage<Void> onDecide(DecidedBlock block) {
+    apply(block.block());
+    return inner.onDecide(innerOf(block));
+  }
+
+  @Override
+  public final CompletionStage<Void> onDecideHeader(Block block, CommitProof proof) {
+    apply(block);
+    return dispersed().onDecideHeader(block, proof);
+  }
+
+  private void apply(Block block) {
+    if (block.height().value() > decided.height()) {
+      MembersState before = decided.state();
+      MembersState after = before.apply(block);
+      if (after != before && !after.latest().equals(before.latest())) {
+        after.latest().ifPresent(change -> log(block, change, after.due().isPresent()));
+      }
+      resume(new StoredMembers.At(block.height().value(), after), block.header().timestampMillis());
+    }
+  }
+
+  private static void log(Block block, MembersState.Complete change, boolean isDue) {
+    LOG.info(
+        "block {} has change {}, which names {}",
+        block.height(),
+        change.terms().number(),
+        isDue ? change.roster().committee() : "the current members");
+  }
+
+  // ---------------------------------------------------------------- left to the application
+
+  private DispersedApplication dispersed() {
+    return (DispersedApplication) inner;
+  }
+
+  @Override
+  public final CompletionStage<Void> onPayload(BlockHeight height, Payload payload) {
+    return dispersed().onPayload(height, payload);
+  }
+
+  @Override
+  public final List<BlockHeight> missingPayloads(int most) {
+    return inner instanceof DispersedApplication ? dispersed().missingPayloads(most) : List.of();
+  }
+
+  @Override
+  public final Payload effective(Payload payload) {
+    return inner instanceof DispersedApplication ? dispersed().effective(payload) : payload;
+  }
+
+  @Override
+  public final void setProposerSchedule(ProposerSchedule proposers) {
+    inner.setProposerSchedule(proposers);
+  }
+
+  @Override
+  public final Optional<Hash> stateCommitmentAtStart() {
+    return inner.stateCommitmentAtStart();
+  }
+
+  @Override
+  public final Hash commit(Payload payload) {
+    return inner.commit(payload);
+  }
+
+  @Override
+  public final Optional<String> unreadyReason() {
+    return inner.unreadyReason();
+  }
+
+  @Override
+  public final long quotaKey(Transaction transaction) {
+    return inner.quotaKey(transaction);
+  }
+
+  @Override
+  public final Optional<String> objectionTo(Transaction transaction) {
+    return inner.objectionTo(transaction);
+  }
+
+  @Override
+  public final Optional<String> objectionToPending(Transaction transaction) {
+    return inner.objectionToPending(transaction);
+  }
+}

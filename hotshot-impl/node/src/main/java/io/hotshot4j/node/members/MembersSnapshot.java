@@ -1,0 +1,131 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Hash;
+import java.util.Optional;
+
+/**
+ * The members' state at a snapshot. It follows from the snapshot's header and the ends of epochs,
+ * apart from what they name only by a hash, which is usually nothing. That rest follows the tree in
+ * a snapshot of {@link ChainFormat#BLOCK_TREE}. Other snapshots are the application's own bytes, so
+ * they are possible only at blocks where there is no rest.
+ */
+final class MembersSnapshot {
+  private MembersSnapshot() {}
+
+  static Bytes tree(Bytes snapshot) throws DecodeException {
+    long size = new CanonicalReader(snapshot).counter("the block count");
+    return new CanonicalReader(snapshot).raw(Long.BYTES + Hash.LENGTH * Long.bitCount(size));
+  }
+
+  static Bytes of(Bytes tree, MembersState state) {
+    CanonicalWriter writer = new CanonicalWriter(tree.length()).raw(tree);
+    state.base().unlisted().forEach(roster -> roster.writeAddresses(writer));
+    if (state.latest().isPresent() || !state.transfer().equals(Transfer.NONE)) {
+      writer.u8(state.latest().isPresent() ? 1 : 0);
+      state
+          .latest()
+          .ifPresent(found -> Seat.writeAll(found.terms().write(writer), found.roster().seats()));
+      state.transfer().write(writer);
+    }
+    return writer.toBytes();
+  }
+
+  /** Reads and verifies the state. The application checks its own part of the snapshot. */
+  static MembersState read(ChainFormat format, Block at, Bytes snapshot, EpochHistory epochs)
+      throws DecodeException {
+    if (format == ChainFormat.BLOCK_TREE) {
+      return read(format, at, tree(snapshot), snapshot, epochs);
+    }
+    if (ChainFormat.isEmpty(at.header())) {
+      throw new DecodeException("block " + at.height() + " does not show whether a change is due");
+    }
+    try {
+      return read(format, at, Bytes.EMPTY, Bytes.EMPTY, epochs);
+    } catch (DecodeException e) {
+      throw new DecodeException(
+          ("no snapshot is possible during a change of members, or once a change has named more"
+                  + " than %d members (%s)")
+              .formatted(HeaderPart.Ending.MAX_LISTED, e.getMessage()));
+    }
+  }
+
+  private static MembersState read(
+      ChainFormat format, Block at, Bytes tree, Bytes snapshot, EpochHistory epochs)
+      throws DecodeException {
+    CanonicalReader reader = new CanonicalReader(snapshot);
+    reader.raw(tree.length());
+    try {
+      MembersState state = readEpochs(format, at, reader, epochs);
+      if (at.header().end().isEmpty()) {
+        state = readChanges(at, reader, state);
+      }
+      if (!of(tree, state).equals(snapshot)) {
+        throw new DecodeException("the snapshot has bytes that its block does not commit to");
+      }
+      return state;
+    } catch (ChangeException e) {
+      throw new DecodeException("the members in the snapshot are not valid: " + e.getMessage());
+    }
+  }
+
+  private static MembersState readEpochs(
+      ChainFormat format, Block at, CanonicalReader reader, EpochHistory epochs)
+      throws DecodeException {
+    MembersState state = MembersState.of(epochs.latest().genesis(), format);
+    while (state.membership().epoch().compareTo(at.leaf().epoch()) < 0) {
+      Epoch epoch = state.membership().epoch();
+      Optional<EpochEnd> end = epochs.end(epoch);
+      if (end.isEmpty()) {
+        throw new DecodeException("the end of epoch " + epoch + " is not known");
+      }
+      state = afterEnd(end.get().block(), reader, state);
+    }
+    return at.header().end().isPresent() ? afterEnd(at, reader, state) : state;
+  }
+
+  private static MembersState afterEnd(Block block, CanonicalReader reader, MembersState state)
+      throws DecodeException {
+    HeaderPart.Ending ending = HeaderPart.Ending.of(block);
+    Roster next =
+        ending.roster().isPresent()
+            ? ending.roster().get()
+            : Roster.readAddresses(reader, block.header().end().orElseThrow().committee());
+    if (!next.hash().equals(ending.hash())) {
+      throw new DecodeException(
+          "the addresses in the snapshot are not those that block " + block.height() + " names");
+    }
+    return state.begin(block, ending.number(), next);
+  }
+
+  private static MembersState readChanges(Block at, CanonicalReader reader, MembersState first)
+      throws DecodeException {
+    int members = first.membership().committee().size();
+    Optional<HeaderPart.Summary> found = HeaderPart.summary(at, members);
+    if (found.isEmpty()) {
+      return first;
+    }
+    HeaderPart.Summary summary = found.get();
+    boolean isSettled = summary.change().equals(Hash.ZERO) && summary.transfer().equals(Hash.ZERO);
+    Optional<MembersState.Complete> latest =
+        isSettled || reader.u8() == 0
+            ? Optional.empty()
+            : Optional.of(
+                new MembersState.Complete(Terms.read(reader), new Roster(Seat.readAll(reader))));
+    long link = summary.installment().isPresent() ? at.height().value() : summary.link();
+    Transfer transfer = isSettled ? Transfer.NONE : Transfer.read(reader, members);
+    MembersState state = new MembersState(first.base(), summary.number(), link, latest, transfer);
+    if (!state.summary(summary.link(), summary.installment()).equals(summary)
+        || latest.filter(it -> !it.roster().hash().equals(it.terms().roster())).isPresent()) {
+      throw new DecodeException("the change in the snapshot is not the one that its block names");
+    }
+    return state;
+  }
+}

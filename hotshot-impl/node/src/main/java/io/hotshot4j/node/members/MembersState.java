@@ -1,0 +1,349 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.SignerSet;
+import io.hotshot4j.api.types.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of changes after a block: a function of the headers up to it. Most blocks leave it
+ * unchanged. Methods throw a {@link ChangeException} for anything that voters must reject.
+ */
+final class MembersState {
+  /** How far a sequence number may jump, so that a mistake cannot use up the numbers. */
+  private static final long MAX_JUMP = 1_000_000;
+
+  /** A change that headers have carried in full. */
+  record Complete(Terms terms, Roster roster) {}
+
+  /**
+   * What is fixed during an epoch.
+   *
+   * @param first the roster of the genesis, computed on demand because its proofs take long to
+   *     verify
+   * @param unlisted the rosters that ending headers name only by their hash, oldest first
+   */
+  record Base(
+      ChainFormat format,
+      Membership membership,
+      Supplier<Roster> roster,
+      Supplier<Roster> first,
+      List<Roster> unlisted) {}
+
+  private final Base base;
+  private final long number;
+  private final long link;
+  private final Optional<Complete> latest;
+  private final Transfer transfer;
+  private final Hash changeHash;
+  private final Hash transferHash;
+
+  MembersState(Base base, long number, long link, Optional<Complete> latest, Transfer transfer) {
+    this.base = base;
+    this.number = number;
+    this.link = link;
+    this.latest = latest;
+    this.transfer = transfer;
+    this.changeHash = latest.map(found -> found.terms().hash(base.membership())).orElse(Hash.ZERO);
+    this.transferHash = transfer.hash();
+  }
+
+  static MembersState of(Genesis genesis, ChainFormat format) {
+    AtomicReference<@Nullable Roster> cache = new AtomicReference<>();
+    Supplier<Roster> first =
+        () ->
+            Objects.requireNonNull(cache.updateAndGet(it -> it == null ? Roster.of(genesis) : it));
+    Base base = new Base(format, Membership.of(genesis), first, first, List.of());
+    return new MembersState(base, 0, 0, Optional.empty(), Transfer.NONE);
+  }
+
+  Base base() {
+    return base;
+  }
+
+  Membership membership() {
+    return base.membership();
+  }
+
+  Roster roster() {
+    return base.roster().get();
+  }
+
+  /** Returns the sequence number of the latest approved change, or 0. */
+  long number() {
+    return number;
+  }
+
+  /** Returns the epoch's latest complete change, which may name the current members. */
+  Optional<Complete> latest() {
+    return latest;
+  }
+
+  /** Returns the change that is due. */
+  Optional<Complete> due() {
+    return latest.filter(found -> !found.roster().committee().equals(membership().committee()));
+  }
+
+  Transfer transfer() {
+    return transfer;
+  }
+
+  /** Returns whether no header of this epoch has carried an installment. */
+  boolean isUntouched() {
+    return link == membership().root().height().value();
+  }
+
+  /** Returns whether every header so far is one that releases without epochs accept. */
+  boolean isAsReleased() {
+    return link == 0 && base.format() != ChainFormat.GENERAL;
+  }
+
+  // ---------------------------------------------------------------- building
+
+  /** Returns the application's part of a header that changes nothing. */
+  Bytes repeated() {
+    return isUntouched() && base.format() != ChainFormat.GENERAL
+        ? Bytes.EMPTY
+        : summary(link, Optional.empty()).encoded();
+  }
+
+  HeaderPart.Summary summary(long previous, Optional<Installment> installment) {
+    return new HeaderPart.Summary(number, previous, changeHash, transferHash, installment);
+  }
+
+  /** Returns the application's part of a header that ends the epoch. */
+  Bytes ending(NextEpoch next) {
+    return HeaderPart.Ending.of(number, link, rosterOf(next)).encoded();
+  }
+
+  private Roster rosterOf(NextEpoch next) {
+    return latest.map(Complete::roster).stream()
+        .filter(named -> named.committee().equals(next.committee()))
+        .findAny()
+        .or(() -> Optional.of(roster()).filter(same -> same.committee().equals(next.committee())))
+        .orElseThrow(() -> ChangeException.invalid("no approved change names the next committee"));
+  }
+
+  /** Returns the application's part of a header with the next installment of a verified change. */
+  Bytes carrying(Change change, int proposer, long timeMillis) {
+    Installment installment = nextInstallment(change, proposer);
+    return with(installment, proposer, link, timeMillis, false)
+        .summary(link, Optional.of(installment))
+        .encoded();
+  }
+
+  private Installment nextInstallment(Change change, int proposer) {
+    Terms terms = change.terms();
+    Optional<Transfer.Arriving> arriving = transfer.arriving(terms);
+    if (arriving.isPresent()) {
+      return Installment.of(change, List.of(), arriving.get().seats().size());
+    }
+    Committee committee = membership().committee();
+    SignerSet counted = transfer.signers(proposer, terms);
+    long stake = committee.weightOf(counted);
+    List<Approval> more = new ArrayList<>();
+    for (Approval approval : change.approvals()) {
+      if (stake < committee.quorum()
+          && more.size() < Installment.FULL
+          && !counted.contains(approval.member())) {
+        more.add(approval);
+        stake += committee.member(approval.member()).stake();
+      }
+    }
+    return stake < committee.quorum()
+        ? Installment.ofApprovals(terms, more)
+        : Installment.of(change, more, 0);
+  }
+
+  // ---------------------------------------------------------------- applying
+
+  /**
+   * Returns the state after a block that a voter is asked to accept.
+   *
+   * @param isFallback whether the block {@linkplain ChainFormat#isFallback may be the engine's}.
+   *     Only such a block may omit the summary, and no snapshot is taken at it
+   */
+  MembersState validate(Block block, boolean isFallback) {
+    boolean isBare = ChainFormat.isBare(block.header());
+    if (isFallback && !isBare) {
+      throw ChangeException.invalid("a block that repeats its parent's state must change nothing");
+    }
+    if (!isFallback && isBare && !isUntouched()) {
+      throw ChangeException.invalid("the header must repeat the number and hash of the change");
+    }
+    return after(block, true);
+  }
+
+  /** Returns the state after a decided block, whose signatures a quorum has verified. */
+  MembersState apply(Block block) {
+    return after(block, false);
+  }
+
+  private MembersState after(Block block, boolean verifies) {
+    BlockHeader header = block.header();
+    if (header.end().isPresent()) {
+      requirePart(block, ending(header.end().get()));
+      return begin(block, number, rosterOf(header.end().get()));
+    }
+    if (header.application().isEmpty()) {
+      return this;
+    }
+    Optional<Installment> installment;
+    try {
+      installment =
+          HeaderPart.summary(block, membership().committee().size())
+              .flatMap(HeaderPart.Summary::installment);
+    } catch (DecodeException e) {
+      throw ChangeException.invalid(String.valueOf(e.getMessage()));
+    }
+    if (installment.isEmpty()) {
+      requirePart(block, repeated());
+      return this;
+    }
+    int proposer = membership().leader(block.view()).index();
+    MembersState next =
+        with(
+            installment.get(),
+            proposer,
+            block.height().value(),
+            header.timestampMillis(),
+            verifies);
+    requirePart(block, next.summary(link, installment).encoded());
+    return next;
+  }
+
+  private static void requirePart(Block block, Bytes expected) {
+    if (!block.header().application().equals(expected)) {
+      throw ChangeException.invalid("the header's application data does not match the members");
+    }
+  }
+
+  /** Returns the first state of the epoch that follows an ending block. */
+  MembersState begin(Block ending, long lastNumber, Roster next) {
+    List<Roster> unlisted = new ArrayList<>(base.unlisted());
+    if (next.seats().size() > HeaderPart.Ending.MAX_LISTED) {
+      unlisted.add(next);
+    }
+    return new MembersState(
+        new Base(
+            base.format(),
+            membership().next(ending),
+            () -> next,
+            base.first(),
+            List.copyOf(unlisted)),
+        lastNumber,
+        ending.height().value(),
+        Optional.empty(),
+        Transfer.NONE);
+  }
+
+  private MembersState with(
+      Installment installment, int proposer, long height, long timeMillis, boolean verifies) {
+    Terms terms = installment.terms();
+    terms.requireUnexpired(timeMillis);
+    Optional<Transfer.Arriving> begun = transfer.arriving(terms);
+    if (begun.isPresent()) {
+      if (!installment.approvals().isEmpty() || installment.seats().isEmpty()) {
+        throw ChangeException.invalid("an approved change must continue with members only");
+      }
+      return withSeats(installment, transfer, begun.get(), height, verifies);
+    }
+    requireNext(terms);
+    Committee committee = membership().committee();
+    SignerSet counted = transfer.signers(proposer, terms);
+    SignerSet added = Approval.signers(installment.approvals());
+    SignerSet all = counted.union(added);
+    boolean isQuorum = committee.weightOf(all) >= committee.quorum();
+    boolean isFull =
+        added.size() == Installment.FULL
+            && installment.equals(Installment.ofApprovals(terms, installment.approvals()));
+    if (counted.intersects(added) || !(isQuorum || isFull)) {
+      throw new ChangeException("too_few_approvals", "the change has too few distinct approvals");
+    }
+    if (verifies) {
+      Hash hash = terms.hash(membership());
+      Approval.verify(
+          installment.approvals(),
+          committee,
+          Statement.approval(membership().domain(), membership().epoch(), hash));
+    }
+    if (!isQuorum) {
+      Transfer tallied = transfer.with(proposer, new Transfer.Tally(terms, all));
+      return new MembersState(base, number, height, latest, tallied);
+    }
+    Transfer.Arriving approved = new Transfer.Arriving(terms, List.of(), terms.roster());
+    return withSeats(installment, Transfer.NONE, approved, height, verifies);
+  }
+
+  private MembersState withSeats(
+      Installment installment,
+      Transfer others,
+      Transfer.Arriving before,
+      long height,
+      boolean verifies) {
+    Terms terms = installment.terms();
+    Transfer.Arriving arriving = before.with(installment);
+    if (verifies) {
+      roster().verifyNew(installment.seats());
+    }
+    if (!arriving.isComplete()) {
+      return new MembersState(
+          base, terms.number(), height, latest, others.with(Optional.of(arriving)));
+    }
+    Roster next = new Roster(arriving.seats());
+    requirePossible(membership(), roster(), next);
+    // Here a withdrawal leaves nothing that a snapshot would have to hold.
+    boolean isDropped = base.format() == ChainFormat.GENERAL && next.equals(roster());
+    return new MembersState(
+        base,
+        terms.number(),
+        height,
+        isDropped ? Optional.empty() : Optional.of(new Complete(terms, next)),
+        others.with(Optional.empty()));
+  }
+
+  /** Throws unless a change that no header has carried yet may have this sequence number. */
+  void requireNext(Terms terms) {
+    if (terms.number() <= number) {
+      throw new ChangeException(
+          "replayed",
+          ("the change has number %d, but the network has already taken number %d, so it was"
+                  + " submitted before or has been replaced: propose and approve a new one")
+              .formatted(terms.number(), number));
+    }
+    if (terms.number() - number > MAX_JUMP) {
+      throw ChangeException.invalid(
+          "the change has number %d, but the next one must be from %d to %d"
+              .formatted(terms.number(), number + 1, number + MAX_JUMP));
+    }
+  }
+
+  /** Throws unless the engine could end the epoch with these members, or they are the same. */
+  static void requirePossible(Membership membership, Roster current, Roster next) {
+    if (!next.committee().equals(current.committee())) {
+      Optional<String> objection =
+          membership.objectionTo(NextEpoch.of(membership.protocolVersion(), next.committee()));
+      if (objection.isPresent()) {
+        throw new ChangeException("impossible_committee", objection.get());
+      }
+    } else if (!next.equals(current)) {
+      throw new ChangeException(
+          "impossible_committee",
+          "an address can change only together with a key, a stake or the order of the members");
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DaCommittee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Derives the next members from the current ones, and reports what is risky about the result. Each
+ * method throws a {@link ChangeException} if its step is impossible. Not thread-safe.
+ */
+public final class Proposal {
+  private final Genesis genesis;
+  private final Roster current;
+  private final Map<PublicKey, Seat> next = new LinkedHashMap<>();
+
+  /** Starts with the current members of a network. */
+  public Proposal(Genesis genesis, Roster current) {
+    this.genesis = genesis;
+    this.current = current;
+    current.seats().forEach(seat -> next.put(seat.key(), seat));
+  }
+
+  /** Removes a member. */
+  public Proposal remove(PublicKey key) {
+    if (current.committee().indexOf(key).isEmpty()) {
+      throw ChangeException.invalid(
+          "cannot remove %s: it is not a member; the status lists the members".formatted(key));
+    }
+    if (next.remove(key) == null) {
+      throw ChangeException.invalid("cannot remove " + key + " twice: check the keys");
+    }
+    return this;
+  }
+
+  /** Adds a member after the others. */
+  public Proposal add(Seat seat) {
+    if (next.putIfAbsent(seat.key(), seat) != null) {
+      throw ChangeException.invalid(
+          current.committee().indexOf(seat.key()).isPresent()
+              ? "duplicate key: %s is already a member; set its stake instead".formatted(seat.key())
+              : "duplicate key: " + seat.key() + " is added twice");
+    }
+    return this;
+  }
+
+  /** Sets the stake of a member that stays or is added. */
+  public Proposal stake(Member member) {
+    Seat seat = next.get(member.key());
+    if (seat == null) {
+      throw ChangeException.invalid(
+          "cannot set the stake of %s: it is not in the next committee; add it first"
+              .formatted(member.key()));
+    }
+    next.put(member.key(), new Seat(member, seat.ethereum()));
+    return this;
+  }
+
+  /** Returns the next members, unless the network would refuse them. */
+  public Roster roster() {
+    if (next.isEmpty()) {
+      throw ChangeException.invalid("the next committee would be empty: keep a member, or add one");
+    }
+    Roster roster = new Roster(List.copyOf(next.values()));
+    // The rules depend only on the genesis and on the committee that is replaced.
+    MembersState.requirePossible(
+        Membership.of(
+            new Genesis(
+                genesis.chainId(),
+                current.committee(),
+                genesis.maxTransactions(),
+                genesis.maxBlockBytes(),
+                genesis.availability(),
+                genesis.leaders(),
+                Bytes.EMPTY,
+                genesis.initialState())),
+        current,
+        roster);
+    return roster;
+  }
+
+  /** Returns what the members should know before they approve. */
+  public List<String> warnings(Roster roster) {
+    List<String> warnings = new ArrayList<>();
+    int before = current.toleratedFaults();
+    int after = roster.toleratedFaults();
+    if (after < before) {
+      warnings.add(
+          "the next committee tolerates fewer faults: %d failed members instead of %d"
+              .formatted(after, before));
+    }
+    if (!genesis.availability().isDispersed()) {
+      if (current.ethereum().canSign() && !roster.ethereum().canSign()) {
+        warnings.add(
+            "the next members with an Ethereum address are not a quorum, so contracts on L1 would"
+                + " stop following this network permanently; use entries from 'keygen --member'");
+      }
+    } else if (!keepers(roster.committee()).containsAll(keepers(current.committee()))) {
+      warnings.add(
+          "members leave the DA committee: keep them running until the others have every payload");
+    }
+    return warnings;
+  }
+
+  private Set<PublicKey> keepers(Committee committee) {
+    return IntStream.of(DaCommittee.of(committee, genesis.availability()).members().indices())
+        .mapToObj(index -> committee.member(index).key())
+        .collect(Collectors.toSet());
+  }
+}

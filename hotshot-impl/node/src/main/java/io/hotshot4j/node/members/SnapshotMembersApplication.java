@@ -1,0 +1,59 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/** Adds changes of members to an application that takes snapshots in one piece. */
+final class SnapshotMembersApplication extends MembersApplication implements SnapshotApplication {
+  private final SnapshotApplication inner;
+  private final boolean isTree;
+
+  SnapshotMembersApplication(SnapshotApplication inner, Host host) {
+    super(inner, host);
+    this.inner = inner;
+    this.isTree = host.format() == ChainFormat.BLOCK_TREE;
+  }
+
+  /** Fails at the engine's fallback block, which does not commit to the members. */
+  @Override
+  public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+    return inner.snapshot(innerOf(at)).thenApply(own -> completed(at.block(), own));
+  }
+
+  private Bytes completed(Block at, Bytes own) {
+    try {
+      if (isTree) {
+        return MembersSnapshot.of(own, stateAt(at));
+      }
+      verified(at, own);
+      return own;
+    } catch (DecodeException e) {
+      throw new CompletionException(e);
+    }
+  }
+
+  @Override
+  public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+    try {
+      MembersState state = verified(at, snapshot);
+      return inner
+          .restore(at, isTree ? MembersSnapshot.tree(snapshot) : snapshot)
+          .thenApply(
+              commitment -> {
+                if (commitment.equals(at.header().stateCommitment())) {
+                  restored(at, state);
+                }
+                return commitment;
+              });
+    } catch (DecodeException e) {
+      return CompletableFuture.failedStage(e);
+    }
+  }
+}

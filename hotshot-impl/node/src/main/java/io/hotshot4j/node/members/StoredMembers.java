@@ -1,0 +1,150 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.runtime.StoredRecords;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/**
+ * Derives the members' state from what a node stores anyway: headers, the ends of epochs and its
+ * snapshot. There is no file that a crash, a restore or an import could leave out of step.
+ */
+final class StoredMembers {
+  private final ChainFormat format;
+  private final ConsensusStorage storage;
+  private final LongFunction<Optional<Block>> copies;
+
+  /**
+   * Reads from an open storage.
+   *
+   * @param copies finds the decided blocks that the storage cannot read
+   */
+  StoredMembers(
+      ChainFormat format, ConsensusStorage storage, LongFunction<Optional<Block>> copies) {
+    this.format = format;
+    this.storage = storage;
+    this.copies = copies;
+  }
+
+  /** The state after the block at a height. */
+  record At(long height, MembersState state) {}
+
+  /** Returns the state after a block that is not a fallback block. */
+  MembersState stateAt(Block at, EpochHistory epochs) throws DecodeException {
+    return stateAt(at.height().value(), true, epochs);
+  }
+
+  /** Returns the state at a height or, if the blocks for that are pruned, at a later snapshot. */
+  At atOrAfter(long height, EpochHistory epochs) throws DecodeException {
+    try {
+      return new At(height, stateAt(height, false, epochs));
+    } catch (DecodeException e) {
+      return stored(epochs).filter(later -> later.height() >= height).orElseThrow(() -> e);
+    }
+  }
+
+  private MembersState stateAt(long height, boolean isBuilt, EpochHistory epochs)
+      throws DecodeException {
+    At from =
+        stored(epochs)
+            .filter(earlier -> earlier.height() <= height)
+            .orElseGet(() -> new At(0, MembersState.of(epochs.latest().genesis(), format)));
+    try {
+      for (EpochEnd end : epochs.ends(from.state().membership().epoch(), Integer.MAX_VALUE)) {
+        if (end.block().height().value() <= height) {
+          from = new At(end.block().height().value(), afterEnd(from, end.block()));
+        }
+      }
+      // Fallback blocks have no summary. Any other block without one shows an untouched epoch.
+      for (long at = height; at > from.height(); at--) {
+        BlockHeader header = block(at).header();
+        if (!header.application().isEmpty()) {
+          return replay(from, at);
+        }
+        if (isBuilt
+            || header.payloadLength() > 0
+            || (at - 1 > from.height() && growsTree(header, at))) {
+          break;
+        }
+      }
+      return from.state();
+    } catch (ChangeException e) {
+      throw new DecodeException("the stored blocks are not consistent: " + e.getMessage());
+    }
+  }
+
+  private boolean growsTree(BlockHeader header, long height) throws DecodeException {
+    return format == ChainFormat.BLOCK_TREE
+        && !header.stateCommitment().equals(block(height - 1).header().stateCommitment());
+  }
+
+  private MembersState afterEnd(At from, Block block) throws DecodeException {
+    HeaderPart.Ending ending = HeaderPart.Ending.of(block);
+    return ending.roster().isPresent()
+        ? from.state().begin(block, ending.number(), ending.roster().get())
+        : replay(from, ending.link()).apply(block);
+  }
+
+  /** Applies the block at a height of the same epoch, and those that it links to. */
+  private MembersState replay(At from, long last) throws DecodeException {
+    int members = from.state().membership().committee().size();
+    Deque<Long> heights = new ArrayDeque<>();
+    for (long at = last; at > from.height(); ) {
+      heights.push(at);
+      long link = HeaderPart.summary(block(at), members).map(HeaderPart::link).orElse(at);
+      if (link >= at) {
+        throw new DecodeException("block " + at + " does not link to a lower one");
+      }
+      at = link;
+    }
+    MembersState state = from.state();
+    for (long at : heights) {
+      state = state.apply(block(at));
+    }
+    return state;
+  }
+
+  private Optional<At> stored(EpochHistory epochs) {
+    try {
+      Optional<Bytes> record = storage.snapshot();
+      if (record.isEmpty()) {
+        return Optional.empty();
+      }
+      StoredRecords.Snapshot snapshot = StoredRecords.snapshot(record.get());
+      Block at = snapshot.block();
+      return Optional.of(
+          new At(at.height().value(), MembersSnapshot.read(format, at, snapshot.state(), epochs)));
+    } catch (IOException | DecodeException e) {
+      return Optional.empty(); // The engine reports it, and the blocks may be enough.
+    }
+  }
+
+  private Block block(long height) throws DecodeException {
+    return find(height)
+        .orElseThrow(() -> new DecodeException("block " + height + " is damaged or pruned"));
+  }
+
+  private Optional<Block> find(long height) {
+    try {
+      Optional<StoredBlock> stored = storage.decided(new BlockHeight(height));
+      if (stored.isPresent()) {
+        return Optional.of(StoredRecords.block(stored.get().block()).block());
+      }
+    } catch (UncheckedIOException | DecodeException e) {
+      // The engine repairs the block when it needs it.
+    }
+    return copies.apply(height);
+  }
+}

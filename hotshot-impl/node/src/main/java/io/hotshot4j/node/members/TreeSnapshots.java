@@ -1,0 +1,40 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochHistory;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/** Checks and makes snapshots of {@link ChainFormat#BLOCK_TREE} while no engine runs. */
+public final class TreeSnapshots {
+  private TreeSnapshots() {}
+
+  /**
+   * Verifies the members' state in a snapshot, and returns the encoded block tree, which the caller
+   * has to check against the block.
+   */
+  public static Bytes verify(Block at, Bytes snapshot, EpochHistory epochs) throws DecodeException {
+    MembersSnapshot.read(ChainFormat.BLOCK_TREE, at, snapshot, epochs);
+    return MembersSnapshot.tree(snapshot);
+  }
+
+  /**
+   * Returns the snapshot at a block that commits to an encoded tree.
+   *
+   * @param copies finds the decided blocks that the storage cannot read
+   * @throws DecodeException if a block that is needed is missing or damaged
+   */
+  public static Bytes create(
+      Block at,
+      Bytes tree,
+      EpochHistory epochs,
+      ConsensusStorage storage,
+      LongFunction<Optional<Block>> copies)
+      throws DecodeException {
+    StoredMembers stored = new StoredMembers(ChainFormat.BLOCK_TREE, storage, copies);
+    return MembersSnapshot.of(tree, stored.stateAt(at, epochs));
+  }
+}

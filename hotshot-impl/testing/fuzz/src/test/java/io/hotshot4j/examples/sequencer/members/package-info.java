@@ -1,5 +1,0 @@
-/** Fuzz targets of this package. Threads: as the package {@code io.hotshot4j.fuzz} says. */
-@NullMarked
-package io.hotshot4j.examples.sequencer.members;
-
-import org.jspecify.annotations.NullMarked;
