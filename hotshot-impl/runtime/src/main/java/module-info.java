@@ -4,6 +4,7 @@ module io.hotshot4j.runtime {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
   requires io.hotshot4j.core;
+  requires io.hotshot4j.support;
   requires io.hotshot4j.vid;
   requires org.slf4j;
 

@@ -231,12 +231,17 @@ public final class NodeBuilder {
     started = true;
     String name = suite.signer().publicKey().toPeerId().toString();
     return NodeRuntime.start(
-        new NodeComponents(genesis, suite, frames, memory, stateMachine, options)
-            .withVoting(new Voting(voteBroadcastLimit, commitVotes))
-            .withForcedRejoin(forceRejoin)
-            .withEpochSettings(
-                new EpochSettings(
-                    SigningDomain.highestVersion(), protocolVersion, changePatience, checkpoint)),
+        new NodeComponents(
+            genesis,
+            suite,
+            frames,
+            memory,
+            stateMachine,
+            options,
+            new Voting(voteBroadcastLimit, commitVotes),
+            forceRejoin,
+            new EpochSettings(
+                SigningDomain.highestVersion(), protocolVersion, changePatience, checkpoint)),
         new SystemScheduling(name, spinWait));
   }
 

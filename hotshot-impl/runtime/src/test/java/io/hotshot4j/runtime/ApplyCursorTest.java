@@ -16,7 +16,7 @@ import io.hotshot4j.runtime.internal.apply.States;
 import io.hotshot4j.runtime.internal.apply.WholeBlocks;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
-import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,7 @@ class ApplyCursorTest {
     return new ApplyCursor(
         new WholeBlocks(
             ledger,
-            new Snapshots(
+            new WholeSnapshots(
                 storage, ledger, NodeOptions.defaults(), 1024, lane, lane, () -> 5, text -> {}),
             new States(history.block(LENGTH), BlockHeight.GENESIS),
             lane),
@@ -62,7 +62,7 @@ class ApplyCursorTest {
         },
         lane,
         BlockHeight.GENESIS,
-        applied -> {},
+        false,
         failures::add);
   }
 

@@ -74,20 +74,20 @@ final class ChangingNetwork implements AutoCloseable {
     for (int index : indices) {
       NodeComponents components =
           new NodeComponents(
-                  genesis,
-                  Ed25519.suite(keys.get(index)),
-                  network.endpoint(key(index).toPeerId()),
-                  storages.computeIfAbsent(index, each -> MemoryStorage.create(1)),
-                  rosters.computeIfAbsent(
-                      index,
-                      each ->
-                          options.snapshotEvery() > 0
-                              ? new Roster.Restorable(all, () -> wanted)
-                              : new Roster(all, () -> wanted)),
-                  options)
-              .withVoting(new Voting(keys.size(), true))
-              .withForcedRejoin(forcesRejoin)
-              .withEpochSettings(settings);
+              genesis,
+              Ed25519.suite(keys.get(index)),
+              network.endpoint(key(index).toPeerId()),
+              storages.computeIfAbsent(index, each -> MemoryStorage.create(1)),
+              rosters.computeIfAbsent(
+                  index,
+                  each ->
+                      options.snapshotEvery() > 0
+                          ? new Roster.Restorable(all, () -> wanted)
+                          : new Roster(all, () -> wanted)),
+              options,
+              new Voting(keys.size(), true),
+              forcesRejoin,
+              settings);
       starting.put(
           index,
           CompletableFuture.supplyAsync(

@@ -7,17 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.storage.MemoryStorage;
-import io.hotshot4j.transport.InboundHandler;
-import io.hotshot4j.transport.PeerId;
-import io.hotshot4j.transport.ReportingTransport;
-import io.hotshot4j.transport.SendResult;
-import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.Transport;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
@@ -101,53 +94,17 @@ class ConnectionTest {
   }
 
   /** A transport that has something to say. */
-  private static final class Knowing implements ReportingTransport {
-    private final Transport frames;
+  private static final class Knowing extends ForwardingTransport {
     Consumer<Optional<String>> listener = what -> {};
 
     Knowing(Transport frames) {
-      this.frames = frames;
+      super(frames);
     }
 
     @Override
     public void reportTo(Consumer<Optional<String>> other) {
       listener = other;
       other.accept(Optional.of("not yet"));
-    }
-
-    @Override
-    public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
-      return frames.start(topics, handler);
-    }
-
-    @Override
-    public SendResult send(PeerId to, ByteBuffer frame) {
-      return frames.send(to, frame);
-    }
-
-    @Override
-    public SendResult broadcast(Topic topic, ByteBuffer frame) {
-      return frames.broadcast(topic, frame);
-    }
-
-    @Override
-    public void subscribe(Set<Topic> topics) {
-      frames.subscribe(topics);
-    }
-
-    @Override
-    public void onEpochEnd(ByteBuffer end) {
-      frames.onEpochEnd(end);
-    }
-
-    @Override
-    public int maxFrameLength() {
-      return frames.maxFrameLength();
-    }
-
-    @Override
-    public void close() {
-      frames.close();
     }
   }
 }

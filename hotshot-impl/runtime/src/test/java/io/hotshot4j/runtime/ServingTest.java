@@ -26,6 +26,7 @@ import io.hotshot4j.runtime.internal.net.Serving;
 import io.hotshot4j.runtime.internal.net.Strangers;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -132,7 +133,7 @@ class ServingTest {
     Lane lane = scheduling.lane("test", ServingTest::fail);
     Tally tally = new Tally();
     Snapshots snapshots =
-        new Snapshots(
+        new WholeSnapshots(
             storage,
             tally,
             NodeOptions.defaults().withSnapshotEvery(1),

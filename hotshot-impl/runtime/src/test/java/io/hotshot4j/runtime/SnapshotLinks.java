@@ -13,7 +13,9 @@ import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.CommitProofVerifier;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.snapshot.Downloads;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
+import io.hotshot4j.runtime.internal.snapshot.Sources;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.transport.PeerId;
@@ -136,10 +138,12 @@ final class SnapshotLinks {
 
   /** Runs the search, and returns the height of the snapshot that arrives first, or 0. */
   long fetch() {
+    Map<PeerId, Long> stakes = new LinkedHashMap<>();
+    members.keySet().forEach(member -> stakes.put(member, 1L));
     SnapshotFetch[] fetch = new SnapshotFetch[1];
     fetch[0] =
         new SnapshotFetch(
-            members.keySet(),
+            new Sources(stakes, Math.max(1, stakes.size() / 3) + 1),
             true,
             BlockHeight.GENESIS,
             CODEC,
@@ -150,7 +154,7 @@ final class SnapshotLinks {
                         Thresholds.of(NETWORK.genesis.committee()),
                         Ed25519.quorumScheme()))
                 ::isValid,
-            NodeOptions.defaults().maxSnapshotBytes(),
+            Downloads.whole(CODEC.limits().chunkBytes(), NodeOptions.defaults().maxSnapshotBytes()),
             time,
             log::add);
     fetch[0].start();

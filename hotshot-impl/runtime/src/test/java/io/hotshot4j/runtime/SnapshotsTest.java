@@ -22,6 +22,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ class SnapshotsTest {
   }
 
   private Snapshots snapshots(NodeOptions options) {
-    return new Snapshots(
+    return new WholeSnapshots(
         storage, tally, options, CHUNK, new Inline(), new Inline(), () -> now, troubles::add);
   }
 
@@ -136,7 +137,8 @@ class SnapshotsTest {
         };
     NodeOptions options = NodeOptions.defaults().withSnapshotEvery(10);
     Snapshots snapshots =
-        new Snapshots(storage, tally, options, CHUNK, new Inline(), disk, () -> now, troubles::add);
+        new WholeSnapshots(
+            storage, tally, options, CHUNK, new Inline(), disk, () -> now, troubles::add);
     apply(snapshots, 1, 10, 0);
     snapshots.replaceBy(ofAnother(40));
     writes.forEach(Runnable::run);
@@ -157,7 +159,7 @@ class SnapshotsTest {
           public void keepSnapshot(Bytes snapshot) {}
         };
     Snapshots snapshots =
-        new Snapshots(
+        new WholeSnapshots(
             forgetful,
             tally,
             NodeOptions.defaults(),

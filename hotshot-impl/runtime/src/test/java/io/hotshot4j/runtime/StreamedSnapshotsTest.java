@@ -83,7 +83,7 @@ class StreamedSnapshotsTest {
   @Test
   void closingAbandonsASnapshot() throws IOException {
     node.apply();
-    node.streams.close();
+    node.snapshots.close();
 
     assertEquals(0, node.tally.open.get());
     assertEquals(List.of(), node.files());
@@ -110,7 +110,7 @@ class StreamedSnapshotsTest {
 
   @Test
   void deletesWhatACrashLeftButKeepsADownloadUntilItsHeight() throws IOException {
-    node.snapshotUpTo(1).streams.close();
+    node.snapshotUpTo(1).snapshots.close();
     node.store().write(new StreamName(false, 2, Hash.ZERO).toString(), 0, Bytes.ofLong(1));
     node.store().write(new StreamName(true, 3, Hash.ZERO).toString(), 0, Bytes.ofLong(1));
 
@@ -133,7 +133,7 @@ class StreamedSnapshotsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void withdrawsADamagedFileAndReplacesItAtTheNextBlock(boolean truncated) throws IOException {
-    node.snapshotUpTo(1).streams.close();
+    node.snapshotUpTo(1).snapshots.close();
     StreamingNode rare = new StreamingNode(time, node.tally, node.storage, 100);
     Hash id = rare.offer().hash();
     time.advance(SECOND);
@@ -167,7 +167,7 @@ class StreamedSnapshotsTest {
 
   @Test
   void takesASnapshotAtTheFirstBlockAfterASwitchToStreaming() throws IOException {
-    node.snapshotUpTo(1).streams.close();
+    node.snapshotUpTo(1).snapshots.close();
     History chain = StreamingNode.HISTORY;
     node.storage.keepSnapshot(
         SnapshotRecord.of(chain.block(1), chain.proof(1), chain.payload(1), Bytes.EMPTY).encoded());

@@ -181,12 +181,7 @@ class StreamedTransferTest {
     Lane lane = time.lane("app", Assertions::fail);
     var restored =
         new Restorer(
-                node.tally,
-                node.streams,
-                (header, bytes) -> bytes.equals(payload),
-                lane,
-                time,
-                node.log::add)
+                node.snapshots, (header, bytes) -> bytes.equals(payload), lane, time, node.log::add)
             .restored(record);
     time.advance(0);
     assertTrue(restored.getNow(false), node.log::toString);
@@ -265,7 +260,7 @@ class StreamedTransferTest {
   void resumesAfterARestartAlthoughMembersHaveMovedOn(boolean torn) throws IOException {
     members(1, 1, 1);
     assertEquals(0, fetch(2, () -> sent == MIDDLE));
-    node.streams.close();
+    node.snapshots.close();
     String name = node.store().names().get(0);
     if (torn) {
       node.store().write(name, node.store().length(name) - 5_000, Bytes.wrap(new byte[9_000]));

@@ -11,12 +11,10 @@ import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.StreamName;
 import io.hotshot4j.runtime.internal.snapshot.Downloads;
-import io.hotshot4j.runtime.internal.snapshot.Snapshots;
-import io.hotshot4j.runtime.internal.snapshot.Streams;
+import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -42,8 +40,7 @@ final class StreamingNode {
 
   final MemoryStorage storage;
   final StreamedTally tally;
-  final Streams streams;
-  final Snapshots snapshots;
+  final StreamedSnapshots snapshots;
   final List<String> log = new ArrayList<>();
   private final VirtualScheduling time;
 
@@ -77,13 +74,20 @@ final class StreamingNode {
     this.time = time;
     this.tally = tally;
     this.storage = storage;
-    Lane lane = time.lane("test", Assertions::fail);
     NodeOptions options = NodeOptions.defaults().withSnapshotEvery(every).withMaxSnapshotBytes(1);
-    streams = new Streams(tally, limitedStore(), PIECE, time, log::add, log::add, Assertions::fail);
-    snapshots = new Snapshots(storage, tally, options, PIECE, lane, lane, time::nanoTime, log::add);
-    snapshots.streamWith(streams);
+    snapshots =
+        new StreamedSnapshots(
+            storage,
+            limitedStore(),
+            tally,
+            options,
+            PIECE,
+            time,
+            log::add,
+            log::add,
+            Assertions::fail);
     snapshots.load();
-    streams.start(new BlockHeight(tally.height));
+    snapshots.start(new BlockHeight(tally.height));
   }
 
   private static MemoryStorage filled() throws IOException {
@@ -160,7 +164,7 @@ final class StreamingNode {
 
   Downloads downloads() {
     Custody custody = Custody.of(NETWORK.genesis, NETWORK.keys.get(0).publicKey());
-    return streams.downloads(
-        BlockHeight.GENESIS, CommitmentCheck.of(tally, NETWORK.genesis, custody));
+    return snapshots.downloads(
+        BlockHeight.GENESIS, CommitmentCheck.of(tally, NETWORK.genesis, custody), 0);
   }
 }

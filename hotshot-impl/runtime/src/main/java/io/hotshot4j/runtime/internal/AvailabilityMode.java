@@ -7,7 +7,9 @@ import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.runtime.internal.apply.Execution;
 import io.hotshot4j.runtime.internal.apply.WholeBlocks;
 import io.hotshot4j.runtime.internal.custody.Wanted;
+import io.hotshot4j.runtime.internal.disperse.Inventory;
 import io.hotshot4j.runtime.internal.net.Outbound;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -16,10 +18,15 @@ import java.util.function.BiConsumer;
  * @param execution how the application judges and applies blocks
  * @param disseminator sends the payload of an own block to those who keep it
  * @param wanted takes the answers that restore missing payloads
+ * @param inventory present if payloads are dispersed
  * @param start run once the node listens
  */
 record AvailabilityMode(
-    Execution execution, BiConsumer<View, Payload> disseminator, Wanted wanted, Runnable start) {
+    Execution execution,
+    BiConsumer<View, Payload> disseminator,
+    Wanted wanted,
+    Optional<Inventory> inventory,
+    Runnable start) {
 
   /** Every node keeps every payload. The other mode is {@link DispersedMode}. */
   static AvailabilityMode replicated(Outbound outbound, WholeBlocks execution) {
@@ -28,6 +35,7 @@ record AvailabilityMode(
         (view, payload) ->
             outbound.send(Recipients.EVERYONE, new DaProposal(view, payload.encoded())),
         Wanted.NOTHING,
+        Optional.empty(),
         () -> {});
   }
 }

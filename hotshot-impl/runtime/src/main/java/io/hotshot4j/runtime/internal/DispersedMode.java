@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.runtime.internal.apply.Execution;
 import io.hotshot4j.runtime.internal.apply.HeadersFirst;
@@ -14,6 +13,9 @@ import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.disperse.Inventory;
 import io.hotshot4j.runtime.internal.disperse.Retrieval;
 import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.loop.LoopEvent;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
@@ -26,83 +28,64 @@ import java.util.function.BiConsumer;
 
 /** A committee keeps payloads and the others keep shares: sends both, retrieves what is missing. */
 final class DispersedMode implements Retrieval.Destination {
-  /** Where a payload goes that comes after its block was decided, in this order. */
-  interface LatePayloads {
-    /** Into the log. Any thread. */
-    void store(BlockRecord whole, Runnable then);
-
-    /** To the application. On its lane. */
-    void apply(Block block, Payload payload);
-
-    /** Returns whether only the pool needs a payload, and not the application. */
-    boolean isOnlySearched(BlockHeight height);
-
-    /** Out of the pool, once the application has it. On its lane. */
-    void onRetrieved(Block block, Payload payload);
-  }
 
   private final NodeContext node;
 
   private final DispersedApplication application;
   private final BlockLog log;
   private final Lane applicationLane;
-  private final LatePayloads late;
+  private final ReplicaLoop loop;
 
-  DispersedMode(NodeContext node, BlockLog log, Lane applicationLane, LatePayloads late) {
+  DispersedMode(NodeContext node, BlockLog log, Lane applicationLane, ReplicaLoop loop) {
     this.node = node;
 
-    this.application = (DispersedApplication) node.components.application();
+    this.application = (DispersedApplication) node.components().application();
     this.log = log;
     this.applicationLane = applicationLane;
-    this.late = late;
+    this.loop = loop;
   }
 
   /** Makes the parts; called once. */
-  AvailabilityMode assemble() {
+  AvailabilityMode assemble(TransactionPool pool) {
     // Copying the shares of a large block takes longer than the replica should wait.
     Lane lane = node.lane("disperse");
     BiConsumer<View, Payload> sender =
         (view, payload) -> {
-          EpochParts current = node.epochs.current();
+          EpochParts current = node.epochs().current();
           lane.execute(() -> send(current, view, payload));
         };
-    boolean retrieves = node.components.options().retrieval();
+    boolean retrieves = node.components().options().retrieval();
     Retrieval retrieval =
         new Retrieval(
-            node.epochs,
+            node.epochs(),
             log,
-            node.outbound,
-            node.peers::isPresent,
-            custody -> CommitmentCheck.of(application, node.components.genesis(), custody),
-            node.scheduling,
+            node.net().outbound(),
+            node.net().peers()::isPresent,
+            custody -> CommitmentCheck.of(application, node.components().genesis(), custody),
+            node.scheduling(),
             this,
             retrieves ? this::askForMissing : unused -> {},
-            node.onFailure);
-    node.closers.add(retrieval::close);
-    node.inventory = Optional.of(new Inventory(log, retrieval));
-    BiConsumer<Block, Payload> applied =
-        (block, payload) -> {
-          retrieval.delivered(block.height()); // First, as the pool may ask for it again.
-          late.onRetrieved(block, payload);
-        };
+            node::fail);
+    node.onClose(retrieval::close);
+
     Execution execution =
         new HeadersFirst(
             application,
             retrieval::want,
             retrieves,
-            late::isOnlySearched,
-            applied,
+            pool.unseen()::isOnlySearched,
+            retrieval::delivered,
             applicationLane);
-    return new AvailabilityMode(execution, sender, retrieval, retrieval::start);
+    Optional<Inventory> inventory = Optional.of(new Inventory(log, retrieval));
+    return new AvailabilityMode(execution, sender, retrieval, inventory, retrieval::start);
   }
 
   private void send(EpochParts epoch, View view, Payload payload) {
     Custody custody = epoch.custody();
     List<PeerId> members = epoch.peers();
-    node.outbound.sendToKeepers(new DaProposal(view, payload.encoded()));
+    node.net().outbound().sendToKeepers(new DaProposal(view, payload.encoded()));
     for (int member : custody.shareHolders()) {
-      node.outbound.send(
-          Recipients.only(members.get(member)), custody.share(view, payload, member));
+      node.net().outbound().send(members.get(member), custody.share(view, payload, member));
     }
     custody.sent(payload);
   }
@@ -111,7 +94,8 @@ final class DispersedMode implements Retrieval.Destination {
   public void store(Block block, Payload payload, Runnable then) {
     Optional<BlockRecord> without = stored(block).filter(stored -> !stored.hasPayload());
     if (without.isPresent() && !payload.encoded().isEmpty()) {
-      late.store(new BlockRecord(block, without.get().justify(), payload.encoded()), then);
+      var whole = new BlockRecord(block, without.get().justify(), payload.encoded());
+      loop.post(new LoopEvent.PayloadRetrieved(whole, then));
     } else {
       then.run();
     }
@@ -119,7 +103,7 @@ final class DispersedMode implements Retrieval.Destination {
 
   @Override
   public void apply(Block block, Payload payload) {
-    applicationLane.execute(() -> late.apply(block, payload));
+    loop.post(new LoopEvent.PayloadStored(block, payload));
   }
 
   /** A block that cannot be read is left as it is, and its payload is applied all the same. */
@@ -127,7 +111,7 @@ final class DispersedMode implements Retrieval.Destination {
     try {
       return log.block(block.commitment());
     } catch (UncheckedIOException e) {
-      node.reports.trouble("cannot read a stored block: " + e.getMessage());
+      node.reports().trouble("cannot read a stored block: " + e.getMessage());
       return Optional.empty();
     }
   }

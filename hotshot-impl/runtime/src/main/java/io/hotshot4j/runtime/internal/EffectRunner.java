@@ -8,17 +8,15 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.internal.InternalEffect;
-import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.ReportRequest;
-import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.PayloadAttempts;
-import io.hotshot4j.runtime.internal.attest.AttestLane;
+import io.hotshot4j.runtime.internal.attest.Attestations;
 import io.hotshot4j.runtime.internal.commit.Decisions;
+import io.hotshot4j.runtime.internal.commit.SnapshotSync;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
@@ -28,19 +26,17 @@ import io.hotshot4j.runtime.internal.loop.Timers;
 import io.hotshot4j.runtime.internal.start.Rollback;
 import io.hotshot4j.runtime.internal.verify.Arrival;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
+import io.hotshot4j.support.internal.time.Backoff;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out what the replica wants. On the replica thread. */
-final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
-  private static final long SIGN_AGAIN_NANOS = 1_000_000_000L;
+/** Executes the replica's effects. On the replica thread. */
+final class EffectRunner implements ReplicaLoop.Effects {
 
-  /** At first; twice as long each time, up to half a minute. */
-  private static final long VALIDATE_AGAIN_NANOS = 1_000_000_000L;
+  private static final long FIRST_RETRY_NANOS = 1_000_000_000L;
+  private static final long LONGEST_RETRY_NANOS = 32 * FIRST_RETRY_NANOS;
 
   private final NodeContext node;
   private final ReplicaLoop loop;
@@ -49,11 +45,11 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
   private final Decisions decisions;
   private final Forwarder forwarder;
   private final BiConsumer<View, Payload> disseminator;
+  private final Attestations attestations;
+  private final SnapshotSync snapshotSync;
   private final PayloadAttempts attempts;
-  private Consumer<BlockHeight> seeker = decided -> {};
-  private @Nullable AttestLane attestLane;
 
-  private View currentView = View.GENESIS;
+  private View currentView;
 
   /** The block that was asked for and has not come. */
   private @Nullable Building building;
@@ -67,7 +63,9 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
       ApplicationLane application,
       Decisions decisions,
       Forwarder forwarder,
-      BiConsumer<View, Payload> disseminator) {
+      BiConsumer<View, Payload> disseminator,
+      Attestations attestations,
+      SnapshotSync snapshotSync) {
     this.node = node;
     this.loop = loop;
     this.memory = memory;
@@ -75,87 +73,37 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
     this.decisions = decisions;
     this.forwarder = forwarder;
     this.disseminator = disseminator;
+    this.attestations = attestations;
+    this.snapshotSync = snapshotSync;
+    this.currentView = node.epochs().current().membership().root().view();
     this.attempts =
-        new PayloadAttempts(
-            node.components.options().timing().viewTimeout(), node.scheduling::nanoTime);
+        new PayloadAttempts(node.components().options().timing().viewTimeout(), node::nanoTime);
   }
 
-  /** An epoch begins, whose statements go to this lane. What the previous one began is dropped. */
-  void begin(AttestLane lane, View root) {
-    if (attestLane != null) {
-      attestLane.close();
-    }
-    attestLane = lane;
+  /** Begins another epoch, and drops the build of the previous one. */
+  void begin(View root) {
     currentView = root;
     attempts.reset();
     abandonBuild();
   }
 
-  /** Who looks for a snapshot of a block above a height. */
-  void seekWith(Consumer<BlockHeight> snapshots) {
-    seeker = snapshots;
-  }
-
-  /** Statements that are not sent yet. */
-  int unsent() {
-    return attestLane == null ? 0 : attestLane.size();
-  }
-
   @Override
   public void onAttest(Effect.Attest effect) {
-    attestLane().attest(effect);
+    attestations.lane().attest(effect);
   }
 
   @Override
   public void onReturn(Effect.Return effect) {
-    attestLane().comeBack(effect);
-  }
-
-  AttestLane attestLane() {
-    return Objects.requireNonNull(attestLane, "No epoch has begun");
-  }
-
-  @Override
-  public void returned() {
-    loop.step(new Input.Returned());
-  }
-
-  @Override
-  public void attested(Recipients to, Message message) {
-    node.outbound.send(to, message);
-    loop.step(new Input.Attested(message));
-  }
-
-  @Override
-  public void unsigned(Effect.Attest effect, Throwable cause) {
-    View view = effect.statement().view();
-    node.reports.trouble("the signer failed in view " + view + ": " + cause);
-    if (effect.statement() instanceof Unsigned.UnsignedReport) {
-      return; // Whoever wants it asks again, and by then it says something else.
-    }
-    // Nothing else may be signed in its place, and without it the others may wait for ever.
-    AttestLane lane = attestLane();
-    loop.timers()
-        .set(
-            node.scheduling.nanoTime() + SIGN_AGAIN_NANOS,
-            () -> {
-              if (!currentView.isAfter(view)) {
-                lane.signAgain(effect);
-              }
-            });
-  }
-
-  @Override
-  public void fatal(Throwable cause) {
-    node.onFailure.accept(cause);
+    attestations.lane().comeBack(effect);
   }
 
   @Override
   public void onSend(Effect.Send effect) {
     if (effect.message() instanceof RangeRequest) {
-      decisions.whenWritten(effect.to(), () -> node.outbound.send(effect.to(), effect.message()));
+      decisions.whenWritten(
+          effect.to(), () -> node.net().outbound().send(effect.to(), effect.message()));
     } else if (!(effect.message() instanceof ReportRequest) || hasReachedCheckpoint()) {
-      node.outbound.send(effect.to(), effect.message());
+      node.net().outbound().send(effect.to(), effect.message());
     }
   }
 
@@ -164,7 +112,7 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
    */
   private boolean hasReachedCheckpoint() {
     BlockHeight decided = loop.status().decided().height();
-    return node.components
+    return node.components()
         .epochSettings()
         .checkpoint()
         .filter(each -> each.height().isAfter(decided))
@@ -198,14 +146,14 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
   @Override
   public void onBuild(Effect.Build effect) {
     abandonBuild();
-    long due = node.scheduling.nanoTime() + effect.budgetNanos();
+    long due = node.nanoTime() + effect.budgetNanos();
     Runnable substitute =
         application.build(effect, attempts, built -> loop.execute(() -> onBuilt(effect, built)));
     building = new Building(effect, loop.timers().set(due, () -> onLate(effect, substitute)));
   }
 
   private void onLate(Effect.Build effect, Runnable substitute) {
-    node.reports.trouble("the block for view " + effect.view() + " was not built in time");
+    node.reports().trouble("the block for view " + effect.view() + " was not built in time");
     substitute.run();
   }
 
@@ -225,7 +173,7 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
 
   @Override
   public void onValidate(Effect.Validate effect) {
-    validate(effect, VALIDATE_AGAIN_NANOS);
+    validate(effect, new Backoff(FIRST_RETRY_NANOS, LONGEST_RETRY_NANOS));
   }
 
   /** Recomputes the state after an accepted block, unless the block has been decided over. */
@@ -240,15 +188,15 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
    * voted for without it. A mere proposal is reported as rejected, so that its view can end; the
    * replica asks again if it is certified.
    */
-  private void validate(Effect.Validate effect, long againNanos) {
+  private void validate(Effect.Validate effect, Backoff pauses) {
     Runnable again =
         () -> {
           if (effect.block().view().isAfter(loop.progress().decided())) {
-            validate(effect, Math.min(2 * againNanos, 32 * VALIDATE_AGAIN_NANOS));
+            validate(effect, pauses);
           }
         };
     Runnable giveUp = () -> loop.step(new Input.Validated(effect.block().commitment(), false));
-    Runnable retry = () -> loop.timers().set(node.scheduling.nanoTime() + againNanos, again);
+    Runnable retry = () -> loop.after(pauses.next(), again);
     Runnable failed = () -> loop.execute(effect.checkClock() ? giveUp : retry);
     // Looked up now, because a decide may let go of it before the application gets to it.
     decisions
@@ -267,25 +215,24 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
   }
 
   private void payloadLost(Block block) {
-    node.reports.trouble("cannot read the payload of " + block + "; requesting it again");
+    node.reports().trouble("cannot read the payload of " + block + "; requesting it again");
     loop.step(new Input.PayloadLost(block.commitment()));
-    readAgain(block, VALIDATE_AGAIN_NANOS);
+    readAgain(block, new Backoff(FIRST_RETRY_NANOS, LONGEST_RETRY_NANOS));
   }
 
   /** The error may pass, and this node may be the only one that has the payload. */
-  private void readAgain(Block block, long pauseNanos) {
+  private void readAgain(Block block, Backoff pauses) {
     Runnable read =
         () -> {
-          if (block.leaf().epoch().equals(node.epochs.current().epoch())
+          if (block.leaf().epoch().equals(node.epochs().current().epoch())
               && block.view().isAfter(loop.progress().decided())) {
             decisions
                 .payload(block)
                 .ifPresentOrElse(
-                    payload -> onReadAgain(block, payload),
-                    () -> readAgain(block, Math.min(2 * pauseNanos, 32 * VALIDATE_AGAIN_NANOS)));
+                    payload -> onReadAgain(block, payload), () -> readAgain(block, pauses));
           }
         };
-    loop.timers().set(node.scheduling.nanoTime() + pauseNanos, read);
+    loop.after(pauses.next(), read);
   }
 
   private void onReadAgain(Block block, Payload payload) {
@@ -299,7 +246,7 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
 
   @Override
   public void onDecide(Effect.Decide effect) {
-    Checkpoint checkpoint = node.components.epochSettings().checkpoint().orElse(null);
+    Checkpoint checkpoint = node.components().epochSettings().checkpoint().orElse(null);
     if (checkpoint != null) {
       effect.blocks().forEach(each -> checkpoint.require(each.block()));
     }
@@ -312,13 +259,13 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
 
   private boolean isOwnAndEmpty(Block block) {
     return block.header().payloadLength() == 0
-        && node.epochs.current().membership().leader(block.view()).index()
+        && node.epochs().current().membership().leader(block.view()).index()
             == memory.custody().self();
   }
 
   @Override
   public void onSeekSnapshot(Effect.SeekSnapshot effect) {
-    seeker.accept(effect.decided());
+    snapshotSync.seek(effect.decided());
   }
 
   @Override
@@ -349,18 +296,19 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
 
   @Override
   public void onNextProposer(Effect.NextProposer effect) {
-    PublicKey leader = node.epochs.current().membership().committee().member(effect.member()).key();
+    PublicKey leader =
+        node.epochs().current().membership().committee().member(effect.member()).key();
     forwarder.onNextProposer(effect.view(), leader.toPeerId());
   }
 
   @Override
   public void onTrustQc(InternalEffect.TrustQc effect) {
-    node.epochs.current().certificates().trust(effect.qc());
+    node.epochs().current().certificates().trust(effect.qc());
   }
 
   @Override
   public void onEnterView(InternalEffect.EnterView effect) {
-    boolean opensEpoch = effect.view().follows(node.epochs.current().membership().root().view());
+    boolean opensEpoch = effect.view().follows(node.epochs().current().membership().root().view());
     if (!effect.byQc() && !opensEpoch) {
       forwarder.onViewsFailed(currentView, effect.view());
     }
@@ -370,16 +318,16 @@ final class EffectRunner implements ReplicaLoop.Effects, AttestLane.Outcome {
 
   @Override
   public void onHalt(InternalEffect.Halt effect) {
-    node.onFailure.accept(Rollback.found(effect.statement(), effect.view(), effect.recorded()));
+    node.fail(Rollback.found(effect.statement(), effect.view(), effect.recorded()));
   }
 
   @Override
   public void onTrace(Effect.Trace effect) {
-    node.reports.trace(effect.event());
+    node.reports().trace(effect.event());
   }
 
   @Override
   public void onEndEpoch(InternalEffect.EndEpoch effect) {
-    node.epochs.addDecided(effect.end());
+    node.epochs().addDecided(effect.end());
   }
 }

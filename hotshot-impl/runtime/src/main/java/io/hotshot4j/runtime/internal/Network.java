@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.runtime.internal.commit.SnapshotSync;
-import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.context.Networking;
 import io.hotshot4j.runtime.internal.context.PeerPositions;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
@@ -22,19 +22,19 @@ import java.nio.ByteBuffer;
 
 /** Admits or refuses incoming frames, on transport threads. */
 final class Network implements InboundHandler {
-  private final NodeContext node;
+  private final Networking net;
   private final SnapshotSync snapshotSync;
   private final Arrivals arrivals;
   private final ReplicaLoop loop;
   private final ReadinessTracker readiness;
 
   Network(
-      NodeContext node,
+      Networking net,
       SnapshotSync snapshotSync,
       Arrivals arrivals,
       ReplicaLoop loop,
       ReadinessTracker readiness) {
-    this.node = node;
+    this.net = net;
     this.snapshotSync = snapshotSync;
     this.arrivals = arrivals;
     this.loop = loop;
@@ -43,10 +43,12 @@ final class Network implements InboundHandler {
 
   @Override
   public Admission onFrame(PeerId from, ByteBuffer frame) {
-    int maxFrameBytes = node.codec.limits().frameBytes();
+    int maxFrameBytes = net.codec().limits().frameBytes();
     if (frame.remaining() > maxFrameBytes) {
-      node.rejections.add(
-          from, "frame of " + frame.remaining() + " bytes, at most " + maxFrameBytes + " allowed");
+      net.rejections()
+          .add(
+              from,
+              "frame of " + frame.remaining() + " bytes, at most " + maxFrameBytes + " allowed");
       return Admission.BANNED;
     }
     Bytes bytes = Bytes.wrap(frame);
@@ -54,7 +56,7 @@ final class Network implements InboundHandler {
       return Admission.ACCEPTED;
     }
     if (!arrivals.offer(from, bytes)) {
-      node.rejections.add(from, "too many frames are queued");
+      net.rejections().add(from, "too many frames are queued");
       return Admission.OVERLOADED;
     }
     return Admission.ACCEPTED;
@@ -62,9 +64,9 @@ final class Network implements InboundHandler {
 
   @Override
   public void onPeer(PeerId peer, boolean present) {
-    node.peers.note(peer, present);
+    net.peers().note(peer, present);
     if (!present) {
-      readiness.onAbsent(peer, node.connection.isConnected());
+      readiness.onAbsent(peer, net.connection().isConnected());
     }
     loop.wake();
   }

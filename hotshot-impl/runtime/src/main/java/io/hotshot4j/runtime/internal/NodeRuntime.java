@@ -23,11 +23,15 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Homecoming;
 import io.hotshot4j.core.ReplicaStatus;
-import io.hotshot4j.runtime.internal.context.Closers;
+import io.hotshot4j.runtime.internal.context.Lifecycle;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.health.Callbacks;
+import io.hotshot4j.runtime.internal.health.Watchdog;
+import io.hotshot4j.runtime.internal.health.WatchedApplication;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Stages;
+import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.transport.ReportingTransport;
@@ -45,13 +49,27 @@ import java.util.function.Function;
 public final class NodeRuntime implements HotShotNode {
   private final NodeContext node;
   private final Lifecycle lifecycle;
-  private final Engine engine;
+  private final Receipts receipts = new Receipts();
+  private final Watchdog watchdog;
+  private final Parts.Base base;
+  private final Parts.Applying applying;
+  private final Parts.Consensus consensus;
   private final AtomicBoolean requesting = new AtomicBoolean();
 
-  private NodeRuntime(Lifecycle lifecycle, Engine engine) {
-    this.node = engine.node;
+  private NodeRuntime(NodeComponents given, Scheduling scheduling, Lifecycle lifecycle) {
     this.lifecycle = lifecycle;
-    this.engine = engine;
+    Callbacks callbacks = new Callbacks(scheduling);
+    var watched = given.withApplication(WatchedApplication.of(given.application(), callbacks));
+    node = NodeContext.open(watched, scheduling, lifecycle);
+    node.onClose(callbacks::close); // After all loops, and before the storage.
+    node.onClose(receipts::close);
+    watchdog = new Watchdog(node, callbacks);
+    // The pool calls these for every transaction, and their defaults cannot block.
+    boolean filters =
+        WatchedApplication.overrides(given.application(), "quotaKey", "sharer", "objectionTo");
+    base = new Parts.Base(node, filters ? watched : given);
+    applying = new Parts.Applying(node, base, receipts);
+    consensus = new Parts.Consensus(node, base, applying);
   }
 
   /**
@@ -60,22 +78,19 @@ public final class NodeRuntime implements HotShotNode {
    * @throws HotShotException if it cannot start; nothing of it is left then
    */
   public static NodeRuntime start(NodeComponents components, Scheduling scheduling) {
-    Lifecycle lifecycle = new Lifecycle();
-    Closers closers = new Closers(scheduling::await, scheduling::runBounded);
+    Lifecycle lifecycle = new Lifecycle(scheduling);
     try {
-      Engine engine = new Engine(components, scheduling, lifecycle, closers);
-
+      NodeRuntime runtime = new NodeRuntime(components, scheduling, lifecycle);
       if (components.transport() instanceof ReportingTransport transport) {
-        transport.reportTo(engine.node.connection::onProblem);
+        transport.reportTo(runtime.node.net().connection()::onProblem);
       }
-      engine.start();
-      NodeRuntime node = new NodeRuntime(lifecycle, engine);
-      engine.watchdog.start(components.application(), engine.progress, node::status);
-      return node;
+      new Engine(runtime.node, runtime.base, runtime.applying, runtime.consensus).start();
+      runtime.watchdog.start(components.application(), runtime.applying.progress, runtime::status);
+      return runtime;
     } catch (RuntimeException | Error e) {
       // Failure policy: whatever kept the node from starting, nothing of it may be left behind.
       lifecycle.stop();
-      closers.closeAll();
+      lifecycle.closers().closeAll();
       scheduling.awaitThreads();
       throw e instanceof HotShotException refusal
           ? refusal
@@ -85,17 +100,17 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public CompletionStage<SubmitResult> submit(Transaction transaction) {
-    return offer(transaction, each -> CompletableFuture.completedStage(engine.pool.submit(each)));
+    return offer(transaction, each -> CompletableFuture.completedStage(base.pool.submit(each)));
   }
 
   @Override
   public CompletionStage<Receipt> submitForReceipt(Transaction transaction) {
-    if (node.components.custody().isDispersed() && !node.components.options().retrieval()) {
+    if (node.components().custody().isDispersed() && !node.components().options().retrieval()) {
       return CompletableFuture.failedStage(
           new UnsupportedOperationException(
               "Receipts need every payload. Use submit, or NodeOptions.withRetrieval(true)"));
     }
-    return offer(transaction, each -> engine.receipts.submit(engine.pool, each));
+    return offer(transaction, each -> receipts.submit(base.pool, each));
   }
 
   private <T> CompletionStage<T> offer(
@@ -106,26 +121,26 @@ public final class NodeRuntime implements HotShotNode {
           new IllegalStateException("The node is " + lifecycle.state() + ", not RUNNING"));
     }
     CompletionStage<T> answer = Stages.called(() -> submit.apply(transaction));
-    engine.onPoolChanged();
+    base.onPoolChanged();
     return answer;
   }
 
   @Override
   public boolean isPending(Hash transaction) {
-    return engine.pool.contains(transaction);
+    return base.pool.contains(transaction);
   }
 
   @Override
   public Flow.Publisher<NodeEvent> events() {
-    return node.events;
+    return node.events();
   }
 
   @Override
   public NodeStatus status() {
-    ReplicaStatus replica = engine.loop.status();
+    ReplicaStatus replica = base.loop.status();
     Committee committee =
-        node.epochs.history().membership(replica.record().epoch()).orElseThrow().committee();
-    Block decided = engine.log.last();
+        node.epochs().history().membership(replica.record().epoch()).orElseThrow().committee();
+    Block decided = base.log.last();
     return new NodeStatus(
         lifecycle.state(),
         replica.signs() ? Role.MEMBER : Role.OBSERVER,
@@ -135,32 +150,32 @@ public final class NodeRuntime implements HotShotNode {
         decided.view(),
         decided.height(),
         decided.commitment(),
-        engine.applied(),
-        node.peers.count(),
-        engine.pool.size(),
-        engine.pool.bytes(),
+        applying.applied.get(),
+        node.net().peers().count(),
+        base.pool.size(),
+        base.pool.bytes(),
         replica.failedViews(),
-        node.reports.viewsTimedOut(),
-        node.rejections.count(),
-        node.rejections.last(),
+        node.reports().viewsTimedOut(),
+        node.net().rejections().count(),
+        node.net().rejections().last(),
         replica.homecoming().map(progress -> rejoining(progress, committee)),
-        node.connection.isConnected(),
-        node.connection.problem(),
+        node.net().connection().isConnected(),
+        node.net().connection().problem(),
         replica.certifiedHeight(),
-        engine.pool.waiting(),
+        base.pool.waiting(),
         replica.gaveUp());
   }
 
   @Override
   public NodeReadiness readiness() {
-    EpochParts epoch = node.epochs.current();
+    EpochParts epoch = node.epochs().current();
     if (lifecycle.isRunning() && !epoch.isSupported()) {
       return NodeReadiness.of(
           NodeReadiness.Reason.VERSION_UNKNOWN,
           "epoch %s uses protocol version %d; upgrade this node"
               .formatted(epoch.epoch(), epoch.membership().protocolVersion()));
     }
-    return engine.watchdog.readiness(engine.readiness.readiness(status()));
+    return watchdog.readiness(applying.readiness.readiness(status()));
   }
 
   private static Rejoining rejoining(Homecoming progress, Committee committee) {
@@ -179,56 +194,55 @@ public final class NodeRuntime implements HotShotNode {
   @Override
   public Optional<DecidedBlock> decided(BlockHeight height) {
     Objects.requireNonNull(height, "height");
-    return height.isAfter(engine.log.last().height())
+    return height.isAfter(base.log.last().height())
         ? Optional.empty()
-        : engine.log.decidedBlock(height);
+        : base.log.decidedBlock(height);
   }
 
   @Override
   public Proposer proposer(Block block) {
-    return node.epochs.history().proposer(Objects.requireNonNull(block, "block"));
+    return node.epochs().history().proposer(Objects.requireNonNull(block, "block"));
   }
 
   @Override
   public Optional<PayloadShare> share(BlockHeight height) {
     Objects.requireNonNull(height, "height");
-    return height.isAfter(engine.log.last().height())
+    return height.isAfter(base.log.last().height())
         ? Optional.empty()
-        : engine
-            .log
+        : base.log
             .decided(height)
             .map(BlockLog.Decided::record)
             .flatMap(
                 stored ->
-                    node.epochs.parts(stored.block().leaf().epoch()).custody().ownShare(stored));
+                    node.epochs().parts(stored.block().leaf().epoch()).custody().ownShare(stored));
   }
 
   @Override
   public EpochStatus epochStatus() {
-    return engine.epochSwitch.status();
+    return consensus.epochSwitch.status();
   }
 
   @Override
   public EpochHistory epochs() {
-    return node.epochs.history();
+    return node.epochs().history();
   }
 
   @Override
   public Set<PublicKey> pollEpochSupport() {
-    return engine.epochSwitch.pollSupport();
+    return consensus.epochSwitch.pollSupport();
   }
 
   @Override
   public void requestBlock() {
-    ReplicaStatus replica = engine.loop.status();
+    ReplicaStatus replica = base.loop.status();
     if (replica.signs()) {
-      engine.progress.onRequested(replica.decided().height());
+      applying.progress.onRequested(replica.decided().height());
     }
     if (lifecycle.isRunning() && requesting.compareAndSet(false, true)) {
-      engine.loop.execute(
+      base.loop.execute(
           () -> {
             requesting.set(false);
-            engine.change.requestBlocks(1);
+            applying.change.requestBlocks(1);
           });
     }
   }
@@ -242,12 +256,12 @@ public final class NodeRuntime implements HotShotNode {
   public void close() {
     if (lifecycle.stop()) {
       // Never on the caller's thread: what is called back at the end may call this once more.
-      node.scheduling.detach("close", engine::tearDown);
+      node.scheduling().detach("close", node::tearDown);
     }
-    if (!node.scheduling.isOwnThread()) {
+    if (!node.scheduling().isOwnThread()) {
       // A callback cannot wait for itself; the node ends right after it.
-      node.scheduling.await(lifecycle.ended());
-      node.scheduling.awaitThreads();
+      node.scheduling().await(lifecycle.ended());
+      node.scheduling().awaitThreads();
     }
   }
 }

@@ -46,8 +46,8 @@ class EffectRunnerTest {
 
   private final List<Throwable> failures = new ArrayList<>();
   private final NodeContext node = Contexts.of(GENESIS, KEY, MemoryStorage.create(), failures::add);
-  private final TransactionPool pool = node.components.newPool(node.epochs.current());
-  private final CertificateVerifier certificates = node.epochs.current().certificates();
+  private final TransactionPool pool = node.components().newPool(node.epochs().current());
+  private final CertificateVerifier certificates = node.epochs().current().certificates();
   private final EffectRunner runner = runner();
 
   @SuppressWarnings("NullAway") // The parts that these effects must not touch.
@@ -55,12 +55,12 @@ class EffectRunnerTest {
     var forwarder =
         new Forwarder(
             Membership.of(GENESIS), pool, null, KEY.publicKey().toPeerId(), 1, () -> 0, null);
-    return new EffectRunner(node, null, null, null, null, forwarder, null);
+    return new EffectRunner(node, null, null, null, null, forwarder, null, null, null);
   }
 
   @AfterEach
   void close() {
-    node.closers.closeAll();
+    node.lifecycle().closers().closeAll();
   }
 
   private void trace(TraceEvent event) {

@@ -16,6 +16,8 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.Voting;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
@@ -66,7 +68,10 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                     storage,
                     application,
                     OPTIONS,
-                    new BareCustody(genesis, key.publicKey())),
+                    new BareCustody(genesis, key.publicKey()),
+                    Voting.DEFAULT,
+                    false,
+                    EpochSettings.defaults()),
                 new SystemScheduling(key.publicKey().toPeerId().toString(), settings.spinWait()))
             : HotShot.node(genesis)
                 .crypto(Ed25519.suite(key))

@@ -24,6 +24,21 @@ import org.jspecify.annotations.Nullable;
  * neither miss a block nor pile them up. On the application lane.
  */
 public final class ApplyCursor {
+  /** Follows the application's progress. Called on the lane. */
+  public interface Listener {
+    /** The application's state is the one after this block. */
+    default void onStateAfter(Block block) {}
+
+    /** The application has applied or restored all blocks up to this height. */
+    default void onApplied(BlockHeight height) {}
+
+    /** A payload that arrived after its block has been delivered. */
+    default void onLateDelivered(Block block, Payload payload) {}
+
+    /** The application cannot continue. */
+    void onFailure(Throwable cause);
+  }
+
   /** Most bytes of blocks kept for the application. */
   private static final long MAX_CACHED_BYTES = 32L << 20;
 
@@ -31,9 +46,8 @@ public final class ApplyCursor {
   private final BlockLog log;
   private final BlockRepair repair;
   private final Lane lane;
-  private final Consumer<BlockHeight> onApplied;
-  private final Consumer<Throwable> onFailure;
-  private Consumer<Block> watcher = block -> {};
+  private final Listener listener;
+  private final boolean repairsPruned;
   private final ArrayDeque<FinalBlock> cached = new ArrayDeque<>();
 
   /** Payloads that came later than their blocks. Few: no more are gathered before these are in. */
@@ -46,7 +60,6 @@ public final class ApplyCursor {
   private BlockHeight decided;
   private boolean pending;
   private boolean failed;
-  private boolean repairsPruned;
 
   /** The next block, if the log cannot read it. The application is idle until it arrives. */
   private @Nullable CompletableFuture<FinalBlock> repairing;
@@ -56,9 +69,8 @@ public final class ApplyCursor {
   /**
    * Begins above what is applied.
    *
-   * @param repair gets what the log does not give back
-   * @param onApplied told after each block, on the lane
-   * @param onFailure told why the application cannot go on
+   * @param repair gets the blocks that the log cannot read
+   * @param repairsPruned whether a pruned block is repaired too, by peers or with a snapshot
    */
   public ApplyCursor(
       Execution execution,
@@ -66,31 +78,21 @@ public final class ApplyCursor {
       BlockRepair repair,
       Lane lane,
       BlockHeight applied,
-      Consumer<BlockHeight> onApplied,
-      Consumer<Throwable> onFailure) {
+      boolean repairsPruned,
+      Listener listener) {
     this.execution = execution;
     this.log = log;
     this.repair = repair;
     this.lane = lane;
     this.applied = applied;
     this.decided = applied;
-    this.onApplied = onApplied;
-    this.onFailure = onFailure;
-  }
-
-  /** Treats a pruned block like an unreadable one, which peers or a snapshot can replace. */
-  public void repairPrunedBlocks() {
-    repairsPruned = true;
-  }
-
-  /** Has a watcher told, on the lane, whenever the application's state is that after a block. */
-  public void watch(Consumer<Block> newWatcher) {
-    watcher = newWatcher;
+    this.repairsPruned = repairsPruned;
+    this.listener = listener;
   }
 
   /** The application's state is that after this block, which it was not given. Any thread. */
   public void onStateAfter(Block block) {
-    lane.execute(() -> watcher.accept(block));
+    lane.execute(() -> listener.onStateAfter(block));
   }
 
   /** Blocks are final and durable, right above those before. Any thread. */
@@ -141,7 +143,7 @@ public final class ApplyCursor {
           if (height.isAfter(applied)) {
             applied = height;
             repairing = null;
-            onApplied.accept(height);
+            listener.onApplied(height);
           }
           advance();
         });
@@ -204,7 +206,7 @@ public final class ApplyCursor {
     afterwards(
         execution.apply(block, decided),
         done -> {
-          watcher.accept(block.block());
+          listener.onStateAfter(block.block());
           onApplied(block.height());
         });
   }
@@ -233,6 +235,7 @@ public final class ApplyCursor {
     afterwards(
         execution.complete(next.block(), next.payload()),
         done -> {
+          listener.onLateDelivered(next.block(), next.payload());
           pending = false;
           advance();
         });
@@ -241,7 +244,7 @@ public final class ApplyCursor {
   private void onApplied(BlockHeight height) {
     applied = height;
     pending = false;
-    onApplied.accept(applied);
+    listener.onApplied(applied);
     advance();
   }
 
@@ -271,7 +274,7 @@ public final class ApplyCursor {
   private void fail(Throwable cause) {
     if (!failed) {
       failed = true;
-      onFailure.accept(cause);
+      listener.onFailure(cause);
     }
   }
 }

@@ -10,7 +10,6 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -20,7 +19,7 @@ public final class HeadersFirst implements Execution {
   private final Consumer<BlockHeight> retrieval;
   private final boolean retrievesAll;
   private final Predicate<BlockHeight> onlySearched;
-  private final BiConsumer<Block, Payload> onCompleted;
+  private final Consumer<BlockHeight> onCompleted;
   private final Lane lane;
 
   /**
@@ -29,14 +28,14 @@ public final class HeadersFirst implements Execution {
    * @param retrieval fetches the payload of a block that was applied without
    * @param retrievesAll whether every missing payload is fetched, or only those that the pool needs
    * @param onlySearched whether a retrieved payload is kept from the application
-   * @param onCompleted told of each payload that came later
+   * @param onCompleted called when a late payload has been delivered
    */
   public HeadersFirst(
       DispersedApplication application,
       Consumer<BlockHeight> retrieval,
       boolean retrievesAll,
       Predicate<BlockHeight> onlySearched,
-      BiConsumer<Block, Payload> onCompleted,
+      Consumer<BlockHeight> onCompleted,
       Lane lane) {
     this.application = application;
     this.retrieval = retrieval;
@@ -75,7 +74,7 @@ public final class HeadersFirst implements Execution {
             : give(block.height(), payload),
         lane::execute,
         () -> {
-          onCompleted.accept(block, payload);
+          onCompleted.accept(block.height());
           return CompletableFuture.completedStage(null);
         });
   }

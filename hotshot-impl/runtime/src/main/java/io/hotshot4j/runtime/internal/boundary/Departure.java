@@ -11,6 +11,7 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.disperse.Inventory;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
+import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +65,7 @@ final class Departure {
     boolean hasPruned;
     boolean skipping;
     long askNanos;
-    long pauseNanos = TICK_NANOS;
+    final Backoff pauses = new Backoff(TICK_NANOS, LONGEST_PAUSE_NANOS);
 
     Successor(PublicKey key) {
       this.key = key;
@@ -87,11 +88,11 @@ final class Departure {
 
   /** The replica of an epoch has started. */
   void onEpochBegun() {
-    Membership current = node.epochs.current().membership();
-    EpochHistory history = node.epochs.history();
+    Membership current = node.epochs().current().membership();
+    EpochHistory history = node.epochs().history();
     for (long epoch = current.epoch().value(); epoch > searched; epoch--) {
       Membership each = history.membership(new Epoch(epoch)).orElseThrow();
-      if (each.committee().indexOf(node.components.self()).isPresent()) {
+      if (each.committee().indexOf(node.components().self()).isPresent()) {
         last = each;
         successors = Map.of();
         break;
@@ -115,15 +116,15 @@ final class Departure {
     }
     successors = now;
     tick(current, last);
-    logLater(current.epoch(), FIRST_LOG_NANOS);
+    logLater(current.epoch(), new Backoff(FIRST_LOG_NANOS, LONGEST_LOG_NANOS));
   }
 
   private long lastHeight(Membership ended) {
-    return node.epochs.history().end(ended.epoch()).orElseThrow().block().height().value();
+    return node.epochs().history().end(ended.epoch()).orElseThrow().block().height().value();
   }
 
   private void tick(Membership current, Membership ended) {
-    if (!node.epochs.current().epoch().equals(current.epoch())) {
+    if (!node.epochs().current().epoch().equals(current.epoch())) {
       return;
     }
     long lastHeight = lastHeight(ended);
@@ -132,18 +133,18 @@ final class Departure {
     state = new State(current.epoch(), obstacle);
     if (obstacle.isEmpty()) {
       if (before != null && before.obstacle().isPresent()) {
-        node.reports.info("the current members no longer need the payloads on this node");
+        node.reports().info("the current members no longer need the payloads on this node");
       }
       return;
     }
-    long now = node.scheduling.nanoTime();
+    long now = node.nanoTime();
     successors.forEach(
         (peer, each) -> {
           if (each.next <= lastHeight && !each.skipping && now >= each.askNanos) {
-            each.askNanos = now + each.pauseNanos;
-            each.pauseNanos = Math.min(2 * each.pauseNanos, LONGEST_PAUSE_NANOS);
-            var request = PayloadReceipt.request(node.components.self(), ended.epoch(), each.next);
-            node.outbound.send(Recipients.only(peer), request.message());
+            each.askNanos = now + each.pauses.next();
+            var request =
+                PayloadReceipt.request(node.components().self(), ended.epoch(), each.next);
+            node.net().outbound().send(Recipients.only(peer), request.message());
           }
         });
     loop.timers().set(now + TICK_NANOS, () -> tick(current, ended));
@@ -175,17 +176,16 @@ final class Departure {
     return successors.values().stream().filter(counted).mapToLong(each -> each.stake).sum();
   }
 
-  private void logLater(Epoch epoch, long pauseNanos) {
-    loop.timers()
-        .set(
-            node.scheduling.nanoTime() + pauseNanos,
-            () -> {
-              Optional<String> obstacle = obstacle(epoch);
-              if (node.epochs.current().epoch().equals(epoch) && obstacle.isPresent()) {
-                node.reports.info("this former member must keep running: " + obstacle.get());
-                logLater(epoch, Math.min(2 * pauseNanos, LONGEST_LOG_NANOS));
-              }
-            });
+  private void logLater(Epoch epoch, Backoff pauses) {
+    loop.after(
+        pauses.next(),
+        () -> {
+          Optional<String> obstacle = obstacle(epoch);
+          if (node.epochs().current().epoch().equals(epoch) && obstacle.isPresent()) {
+            node.reports().info("this former member must keep running: " + obstacle.get());
+            logLater(epoch, pauses);
+          }
+        });
   }
 
   void onPresent(PeerId peer) {
@@ -197,7 +197,7 @@ final class Departure {
 
   private static void askSoon(Successor successor) {
     successor.askNanos = 0;
-    successor.pauseNanos = TICK_NANOS;
+    successor.pauses.reset();
   }
 
   void onReceipt(PeerId from, PayloadReceipt receipt) {
@@ -211,9 +211,9 @@ final class Departure {
         || receipt.until() < successor.next) {
       return;
     }
-    var verifier = node.components.crypto().verifier();
+    var verifier = node.components().crypto().verifier();
     if (!verifier.verify(successor.key, receipt.statement(ended.domain()), receipt.signature())) {
-      node.rejections.add(from, "a receipt for payloads failed verification");
+      node.net().rejections().add(from, "a receipt for payloads failed verification");
       return;
     }
     successor.hasAnswered = true;

@@ -14,7 +14,7 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.safety.SafetyGuard;
-import io.hotshot4j.runtime.internal.attest.AttestLane;
+import io.hotshot4j.runtime.internal.attest.Attestations;
 import io.hotshot4j.runtime.internal.context.Lag;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
@@ -25,6 +25,7 @@ import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
+import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.time.Instant;
 import java.util.Collections;
@@ -33,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ public final class DueChange {
   private final ReplicaLoop loop;
   private final Forwarder forwarder;
   private final SafetyGuard guard;
-  private final Supplier<AttestLane> attestLane;
+  private final Attestations attestations;
   private final NamedCommittee namedCommittee;
 
   private volatile ReadyBook book;
@@ -78,7 +78,7 @@ public final class DueChange {
     final Instant since;
     final Set<PeerId> peers = new LinkedHashSet<>();
     @Nullable Ready own;
-    long repeatNanos = FIRST_REPEAT_NANOS;
+    final Backoff repeats = new Backoff(FIRST_REPEAT_NANOS, LONGEST_REPEAT_NANOS);
 
     Due(NextEpoch next, Instant since) {
       this.next = next;
@@ -103,27 +103,23 @@ public final class DueChange {
       ReplicaLoop loop,
       Forwarder forwarder,
       SafetyGuard guard,
-      Supplier<AttestLane> attestLane,
+      Attestations attestations,
       NamedCommittee namedCommittee) {
     this.node = node;
     this.loop = loop;
     this.forwarder = forwarder;
     this.guard = guard;
-    this.attestLane = attestLane;
+    this.attestations = attestations;
     this.namedCommittee = namedCommittee;
     this.book = newBook();
   }
 
   private ReadyBook newBook() {
     return new ReadyBook(
-        node.epochs.current().membership(),
-        node.components.crypto().verifier(),
-        node.components.epochSettings().patience(),
-        node.scheduling::nanoTime);
-  }
-
-  AttestLane attestLane() {
-    return attestLane.get();
+        node.epochs().current().membership(),
+        node.components().crypto().verifier(),
+        node.components().epochSettings().patience(),
+        node::nanoTime);
   }
 
   /** Returns who is ready to end the replica's epoch. Any thread. */
@@ -133,7 +129,7 @@ public final class DueChange {
 
   /** The application's state is that after this block. On the application lane. */
   public void onApplied(Block block) {
-    Membership latest = node.epochs.history().latest();
+    Membership latest = node.epochs().history().latest();
     if (EpochTable.after(block).equals(latest.epoch())) {
       namedCommittee
           .in(latest, StateRef.of(block.header().stateCommitment()))
@@ -172,14 +168,13 @@ public final class DueChange {
   }
 
   private void update() {
-    EpochParts current = node.epochs.current();
+    EpochParts current = node.epochs().current();
     Membership membership = current.membership();
     if (named != null && named.epoch().compareTo(membership.epoch()) > 0) {
-      return; // The application has applied the ending block, and the next replica is about to
-      // begin.
+      return; // The ending block is applied, and the next replica is about to begin.
     }
     int version =
-        Math.max(membership.protocolVersion(), node.components.epochSettings().allowedVersion());
+        Math.max(membership.protocolVersion(), node.components().epochSettings().allowedVersion());
     Optional<NextEpoch> next =
         Optional.ofNullable(named)
             .filter(each -> each.epoch().equals(membership.epoch()) && current.isSupported())
@@ -190,12 +185,12 @@ public final class DueChange {
       return;
     }
     if (next.isEmpty()) {
-      node.reports.info("the change of members has been withdrawn");
+      node.reports().info("the change of members has been withdrawn");
     }
     if (before != null && next.filter(before::hasKeysOf).isPresent()) {
       before.next = next.get();
       book.setDue(next);
-      node.reports.changeDue(before.next);
+      node.reports().changeDue(before.next);
     } else {
       setDue(next);
     }
@@ -203,19 +198,19 @@ public final class DueChange {
 
   private void setDue(Optional<NextEpoch> next) {
     Due now =
-        next.map(each -> new Due(each, Instant.ofEpochMilli(node.scheduling.wallMillis())))
+        next.map(each -> new Due(each, Instant.ofEpochMilli(node.scheduling().wallMillis())))
             .orElse(null);
     due = now;
     book.setDue(next);
     next.ifPresent(each -> node.allowFramesOf(each.committee()));
-    node.members.setNamed(next.map(NextEpoch::committee));
+    node.net().members().setNamed(next.map(NextEpoch::committee));
     Set<PeerId> peers = now == null ? Set.of() : Collections.unmodifiableSet(now.peers);
-    node.components.transport().onMembersNamed(peers);
+    node.components().transport().onMembersNamed(peers);
     loop.call((replica, nanos) -> replica.onNamed(nanos, peers));
     if (now != null) {
-      node.reports.changeDue(now.next);
+      node.reports().changeDue(now.next);
       check(now);
-      loop.timers().set(node.scheduling.nanoTime() + now.repeatNanos, () -> repeat(now));
+      repeatLater(now);
     }
   }
 
@@ -224,7 +219,7 @@ public final class DueChange {
     if (!isCurrent(change)) {
       return;
     }
-    if (node.scheduling.nanoTime() >= nextSigningNanos
+    if (node.nanoTime() >= nextSigningNanos
         && !change.isAnnounced()
         && isConcerned(change)
         && obstacle(change).isEmpty()) {
@@ -235,28 +230,28 @@ public final class DueChange {
     }
     // A large committee takes longer to look through, and to get ready.
     long pause = CHECK_NANOS * (1 + change.peers.size() / 256);
-    loop.timers().set(node.scheduling.nanoTime() + pause, () -> check(change));
+    loop.after(pause, () -> check(change));
   }
 
   private boolean isCurrent(Due change) {
-    return change.equals(due) && node.epochs.latest().equals(node.epochs.current().epoch());
+    return change.equals(due) && node.epochs().latest().equals(node.epochs().current().epoch());
   }
 
   private boolean isConcerned(Due change) {
-    return node.isMember() || change.peers.contains(node.components.self().toPeerId());
+    return node.isMember() || change.peers.contains(node.components().self().toPeerId());
   }
 
   /** Returns why this node could not go along with the change yet. */
   private Optional<String> obstacle(Due change) {
     ReplicaStatus status = loop.status();
-    int frameBytes = node.components.wireLimits(change.next.committee()).frameBytes();
-    if (node.components.transport().maxFrameLength() < frameBytes) {
+    int frameBytes = node.components().wireLimits(change.next.committee()).frameBytes();
+    if (node.components().transport().maxFrameLength() < frameBytes) {
       return Optional.of("its transport does not carry frames of " + frameBytes + " bytes");
     }
-    if (!guard.maySignIn(node.epochs.current().epoch())) {
+    if (!guard.maySignIn(node.epochs().current().epoch())) {
       return Optional.of("it is waiting for reports from a quorum of the current members");
     }
-    if (attestLane.get().isRejoining()) {
+    if (attestations.lane().isRejoining()) {
       return Optional.of("its safety record is not durable yet");
     }
     if (guard.record().floor().isAfter(status.record().highQc().view())) {
@@ -272,47 +267,53 @@ public final class DueChange {
     Hash committee = change.next.committeeHash();
     int version = change.next.protocolVersion();
     Statement statement = book.statement(committee, version);
-    nextSigningNanos = node.scheduling.nanoTime() + FIRST_REPEAT_NANOS;
+    nextSigningNanos = node.nanoTime() + FIRST_REPEAT_NANOS;
     ReadyBook signedFor = book;
-    attestLane
-        .get()
+    attestations
+        .lane()
         .signReady(
             statement,
             signature -> {
               if (signedFor.equals(book)) {
-                var own = new Announcement(node.components.self(), committee, version, signature);
+                var own = new Announcement(node.components().self(), committee, version, signature);
                 change.own = new Ready(statement.epoch(), List.of(own));
                 sendOwn(change, Recipients.EVERYONE);
               }
             },
-            failure -> node.reports.trouble("the signer failed to announce readiness: " + failure));
+            failure ->
+                node.reports().trouble("the signer failed to announce readiness: " + failure));
   }
 
   private void sendOwn(Due change, Recipients to) {
     Ready own = change.own;
     if (own != null) {
-      book.add(node.components.self().toPeerId(), own);
-      node.outbound.send(to, own);
+      book.add(node.components().self().toPeerId(), own);
+      node.net().outbound().send(to, own);
     }
   }
 
-  private void repeat(Due change) {
+  private void repeatLater(Due change) {
+    long pause = change.repeats.next();
+    loop.after(pause, () -> repeat(change, pause));
+  }
+
+  private void repeat(Due change, long pauseNanos) {
     if (!isCurrent(change)) {
       return;
     }
     sendOwn(change, Recipients.EVERYONE);
-    if (change.repeatNanos >= 4 * FIRST_REPEAT_NANOS && isConcerned(change)) {
-      node.reports.changeWaits(
-          status(change).missing(), change.own == null ? obstacle(change) : Optional.empty());
+    if (pauseNanos >= 4 * FIRST_REPEAT_NANOS && isConcerned(change)) {
+      node.reports()
+          .changeWaits(
+              status(change).missing(), change.own == null ? obstacle(change) : Optional.empty());
     }
-    change.repeatNanos = Math.min(2 * change.repeatNanos, LONGEST_REPEAT_NANOS);
-    loop.timers().set(node.scheduling.nanoTime() + change.repeatNanos, () -> repeat(change));
+    repeatLater(change);
   }
 
   /** Takes announcements from a peer. */
   void onReady(PeerId from, Ready ready) {
-    if (ready.next().equals(node.epochs.current().epoch().next()) && !book.add(from, ready)) {
-      node.rejections.add(from, "an announcement of readiness failed verification");
+    if (ready.next().equals(node.epochs().current().epoch().next()) && !book.add(from, ready)) {
+      node.net().rejections().add(from, "an announcement of readiness failed verification");
     }
   }
 
@@ -320,14 +321,14 @@ public final class DueChange {
     Due change = due;
     if (!present) {
       book.onAbsent(peer);
-    } else if (change != null && isCurrent(change) && !node.strangers.include(peer)) {
+    } else if (change != null && isCurrent(change) && !node.net().strangers().include(peer)) {
       sendOwn(change, Recipients.only(peer));
     }
   }
 
   /** A peer is getting a signing floor, and is not ready until the network has passed that. */
   void onReportRequest(PeerId from) {
-    if (due != null && !node.strangers.include(from)) {
+    if (due != null && !node.net().strangers().include(from)) {
       loop.execute(() -> requestBlocks(BLOCKS_PAST_A_FLOOR));
     }
   }
@@ -348,7 +349,7 @@ public final class DueChange {
     NextEpoch next = change.next;
     Set<PublicKey> ready = book.ready(next, true);
     Map<Boolean, List<PublicKey>> byReadiness =
-        Stream.of(node.epochs.current().membership().committee(), next.committee())
+        Stream.of(node.epochs().current().membership().committee(), next.committee())
             .flatMap(committee -> committee.members().stream())
             .map(Member::key)
             .distinct()

@@ -19,15 +19,19 @@ import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.runtime.internal.attest.Attestations;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.disperse.Inventory;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.start.Founder;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.runtime.internal.verify.EpochSink;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
+import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +41,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 
 /**
  * Replaces the replica when the durable chain has reached another epoch, and passes on what peers
@@ -54,7 +57,6 @@ public final class EpochSwitch implements EpochSink {
   private final DueChange change;
   private final Founder founder;
   private final UpToDate upToDate;
-  private final Consumer<EpochParts> parts;
   private final Optional<Departure> departure;
   private final Optional<Takeover> takeover;
 
@@ -68,32 +70,32 @@ public final class EpochSwitch implements EpochSink {
 
   private boolean endsAdded;
 
-  /** Creates the switch; {@code parts} moves the node's other parts into an epoch. */
+  /** Creates the switch; there is an inventory if payloads are dispersed. */
   public EpochSwitch(
       NodeContext node,
       ReplicaLoop loop,
       SafetyGuard guard,
       DueChange change,
-      Consumer<EpochParts> parts) {
+      Attestations attestations,
+      Optional<Inventory> inventory) {
     this.node = node;
-    this.epochs = node.epochs;
+    this.epochs = node.epochs();
     this.loop = loop;
     this.guard = guard;
     this.change = change;
     this.founder = new Founder(node, guard, loop.timers());
     this.upToDate = new UpToDate(node, loop, change);
-    this.parts = parts;
-    departure = node.inventory.map(stored -> new Departure(node, loop, stored));
-    takeover = node.inventory.map(stored -> new Takeover(node, loop, stored, change::attestLane));
+    departure = inventory.map(stored -> new Departure(node, loop, stored));
+    takeover = inventory.map(stored -> new Takeover(node, loop, stored, attestations));
     epochs.onEnd(end -> onEndAdded());
   }
 
   /** Creates the replica of the current epoch, which the guard has entered. */
   public static Replica newReplica(NodeContext node, SafetyGuard guard, Recovered stored) {
-    NodeComponents components = node.components;
-    EpochParts current = node.epochs.current();
+    NodeComponents components = node.components();
+    EpochParts current = node.epochs().current();
     Membership membership = current.membership();
-    Recovered recovered = stored.in(membership, guard, node.scheduling::nonce);
+    Recovered recovered = stored.in(membership, guard, node.scheduling()::nonce);
     current.certificates().trust(recovered.record().highQc());
     ReplicaConfig config =
         ReplicaConfig.of(
@@ -114,27 +116,27 @@ public final class EpochSwitch implements EpochSink {
     EpochParts current = epochs.current();
     if (!current.isSupported()) {
       loop.retire();
-      node.reports.versionUnknown(current.membership());
+      node.reports().versionUnknown(current.membership());
     } else {
       reportVoting(current.membership());
       passOnEnd();
     }
     founder.onEpoch(current.membership());
     // First, so that no peer gets a message of this epoch before it can know of the epoch.
-    repeatEnd(current.membership(), FIRST_REPEAT_NANOS);
+    repeatEnd(current.membership(), new Backoff(FIRST_REPEAT_NANOS, LONGEST_REPEAT_NANOS));
     loop.step(new Input.Started());
     departure.ifPresent(Departure::onEpochBegun);
     upToDate.onEpochBegun();
   }
 
   private void reportVoting(Membership membership) {
-    NodeComponents own = node.components;
+    NodeComponents own = node.components();
     int version = Math.max(membership.protocolVersion(), own.epochSettings().allowedVersion());
     if (version >= SigningDomain.COMMIT_VOTES_VERSION) {
       Committee committee = membership.committee();
       committee
           .indexOf(own.self())
-          .ifPresent(self -> node.reports.info(own.voting().describe(committee, self)));
+          .ifPresent(self -> node.reports().info(own.voting().describe(committee, self)));
     }
   }
 
@@ -168,17 +170,17 @@ public final class EpochSwitch implements EpochSink {
     before.members().stream()
         .map(Member::key)
         .filter(key -> current.membership().committee().indexOf(key).isEmpty())
-        .forEach(node.components.crypto().verifier()::forget);
+        .forEach(node.components().crypto().verifier()::forget);
     guard.enter(current.membership(), epochs::endView);
     var stored =
         new Recovered(guard.record(), last, Optional.of(proof), List.of(), Optional.empty());
     Replica previous = loop.replace(newReplica(node, guard, stored));
-    node.members.update();
-    node.reports.epochBegun(current.membership(), node.isMember());
-    parts.accept(current);
+    node.net().members().update();
+    node.reports().epochBegun(current.membership(), node.isMember());
+    loop.dispatch(new LoopEvent.EpochEntered(current));
     start();
     for (PeerId member : current.peers()) {
-      if (node.peers.isPresent(member)) {
+      if (node.net().peers().isPresent(member)) {
         loop.step(new Input.PeerChanged(member, true));
       }
     }
@@ -187,20 +189,17 @@ public final class EpochSwitch implements EpochSink {
   }
 
   /** Tells both committees about the previous end until a block of this epoch is certified. */
-  private void repeatEnd(Membership membership, long pauseNanos) {
+  private void repeatEnd(Membership membership, Backoff pauses) {
     Epoch ended = membership.root().leaf().epoch();
     if (ended.equals(membership.epoch())
         || !epochs.latest().equals(membership.epoch())
         || hasCertified()) {
       return;
     }
-    PublicKey self = node.components.self();
+    PublicKey self = node.components().self();
     if (node.isMember() || epochs.parts(ended).membership().committee().indexOf(self).isPresent()) {
-      node.ends.broadcast(ended);
-      loop.timers()
-          .set(
-              node.scheduling.nanoTime() + pauseNanos,
-              () -> repeatEnd(membership, Math.min(2 * pauseNanos, LONGEST_REPEAT_NANOS)));
+      node.net().ends().broadcast(ended);
+      loop.after(pauses.next(), () -> repeatEnd(membership, pauses));
     }
   }
 
@@ -231,13 +230,13 @@ public final class EpochSwitch implements EpochSink {
                 loop.call(
                     (replica, now) -> {
                       founder.requireEndInChain(end, replica::knows);
-                      return replica.onEnd(now, end, latest, node.peers.present());
+                      return replica.onEnd(now, end, latest, node.net().peers().present());
                     }));
   }
 
   @Override
   public void onEpochSeen(PeerId from, Epoch epoch) {
-    node.ends.onEpochSeen(from, epoch);
+    node.net().ends().onEpochSeen(from, epoch);
   }
 
   @Override
@@ -248,26 +247,28 @@ public final class EpochSwitch implements EpochSink {
     if (message instanceof EpochMessage.Ends ends) {
       founder.compareFirstEnds(from, ends);
       upToDate.onEnds(from, ends);
-      node.ends.onEnds(from, ends);
+      node.net().ends().onEnds(from, ends);
     } else if (message instanceof EpochMessage.EndsRequest request) {
-      node.ends.onRequest(from, request, () -> showProgress(from, request));
+      node.net().ends().answer(from, request).ifPresent(answer -> send(from, request, answer));
     } else if (message instanceof EpochMessage.Ready ready && PayloadReceipt.isIn(ready)) {
       PayloadReceipt.of(ready).ifPresent(receipt -> onReceipt(from, receipt));
     } else if (message instanceof EpochMessage.Ready ready) {
-      node.ends.onEpochSeen(from, new Epoch(Math.max(0, ready.next().value() - 1)));
+      node.net().ends().onEpochSeen(from, new Epoch(Math.max(0, ready.next().value() - 1)));
       change.onReady(from, ready);
     }
   }
 
   /**
-   * Shows how far the latest epoch is to a peer that knows all ends. A founder that has lost its
-   * storage learns from this that the network exists, and an observer learns how far to catch up.
+   * Sends an answer. A peer that knows all ends first gets the highest certificate. A founder that
+   * has lost its storage learns from this that the network exists, and an observer learns how far
+   * to catch up.
    */
-  private void showProgress(PeerId to, EpochMessage.EndsRequest request) {
+  private void send(PeerId to, EpochMessage.EndsRequest request, EpochMessage.Ends answer) {
     if (request.from().equals(epochs.latest()) && hasCertified()) {
       QuorumCertificate highQc = loop.status().record().highQc();
-      node.outbound.send(Recipients.only(to), new Certificates(highQc, Optional.empty()));
+      node.net().outbound().send(to, new Certificates(highQc, Optional.empty()));
     }
+    node.net().outbound().send(Recipients.only(to), answer);
   }
 
   private void onReceipt(PeerId from, PayloadReceipt receipt) {
@@ -303,7 +304,7 @@ public final class EpochSwitch implements EpochSink {
     List<PeerId> unknown = new ArrayList<>();
     for (Member member : latest.committee().members()) {
       if (!latest.epoch().equals(Epoch.FIRST)
-          || member.key().equals(node.components.self())
+          || member.key().equals(node.components().self())
           || supporters.contains(member.key().toPeerId())) {
         known.add(member.key());
       } else {
@@ -314,7 +315,7 @@ public final class EpochSwitch implements EpochSink {
       loop.execute(
           () -> {
             polling.set(false);
-            unknown.forEach(node.ends::ask);
+            unknown.forEach(node.net().ends()::ask);
           });
     }
     return Collections.unmodifiableSet(known);
@@ -332,7 +333,7 @@ public final class EpochSwitch implements EpochSink {
         due,
         neededFor(current.membership(), highQc, due, confirmed),
         current.isSupported(),
-        node.reports.decidedByCommitVotes());
+        node.reports().decidedByCommitVotes());
   }
 
   private Optional<String> neededFor(
@@ -340,7 +341,7 @@ public final class EpochSwitch implements EpochSink {
       QuorumCertificate highQc,
       Optional<EpochStatus.Change> due,
       Optional<Epoch> confirmed) {
-    PublicKey self = node.components.self();
+    PublicKey self = node.components().self();
     if (current.committee().indexOf(self).isPresent()) {
       return Optional.of("it is a member");
     }
@@ -353,7 +354,7 @@ public final class EpochSwitch implements EpochSink {
     if (highQc.signers().size() == 0) {
       return Optional.of("the current members have not certified a block yet");
     }
-    if (!node.connection.isConnected()) {
+    if (!node.net().connection().isConnected()) {
       return Optional.of("it is not connected to a quorum of the members");
     }
     if (!confirmed.equals(Optional.of(current.epoch()))) {

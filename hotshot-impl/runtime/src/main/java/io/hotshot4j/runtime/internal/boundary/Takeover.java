@@ -6,12 +6,13 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.runtime.internal.attest.AttestLane;
+import io.hotshot4j.runtime.internal.attest.Attestations;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.disperse.Inventory;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
+import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Takes over the payloads of past epochs for former members that want to leave, and gives them
@@ -41,50 +41,50 @@ final class Takeover {
   private final NodeContext node;
   private final ReplicaLoop loop;
   private final Inventory inventory;
-  private final Supplier<AttestLane> attestLane;
+  private final Attestations attestations;
 
   /** The latest request of each former member, in the order in which they are served. */
   private final Map<PeerId, PayloadReceipt> requests = new LinkedHashMap<>();
 
-  private final Map<PeerId, Pace> paces = new HashMap<>();
+  private final Map<PeerId, Throttle> throttles = new HashMap<>();
   private boolean busy;
 
   /** Each request costs reads, a sync and a signature, so only progress is served at once. */
-  private static final class Pace {
+  private static final class Throttle {
     /** A request from this height or a higher one is progress. */
     long next;
 
     long repeatNanos;
-    long pauseNanos = FIRST_REPEAT_NANOS;
+    final Backoff pauses = new Backoff(FIRST_REPEAT_NANOS, LONGEST_REPEAT_NANOS);
 
     boolean admits(long from, long now) {
       if (from < next && now < repeatNanos) {
         return false;
       }
-      pauseNanos =
-          from < next ? Math.min(2 * pauseNanos, LONGEST_REPEAT_NANOS) : FIRST_REPEAT_NANOS;
-      repeatNanos = now + pauseNanos;
+      if (from >= next) {
+        pauses.reset();
+      }
+      repeatNanos = now + pauses.next();
       next = Math.max(next, from + 1);
       return true;
     }
   }
 
-  Takeover(
-      NodeContext node, ReplicaLoop loop, Inventory inventory, Supplier<AttestLane> attestLane) {
+  Takeover(NodeContext node, ReplicaLoop loop, Inventory inventory, Attestations attestations) {
     this.node = node;
     this.loop = loop;
     this.inventory = inventory;
-    this.attestLane = attestLane;
+    this.attestations = attestations;
   }
 
   void onRequest(PeerId from, PayloadReceipt request) {
     if (isLatestMember()
         && request.signer().toPeerId().equals(from)
-        && request.ended().compareTo(node.epochs.latest()) < 0
+        && request.ended().compareTo(node.epochs().latest()) < 0
         && membership(request.ended()).committee().indexOf(request.signer()).isPresent()
-        && node.epochs.current().membership().committee().indexOf(request.signer()).isEmpty()
+        && node.epochs().current().membership().committee().indexOf(request.signer()).isEmpty()
         && request.from() <= lastHeight(request)
-        && pace(from).admits(request.from(), node.scheduling.nanoTime())) {
+        && throttle(from).admits(request.from(), node.nanoTime())) {
       requests.put(from, request);
       if (!busy) {
         serveNext();
@@ -94,11 +94,11 @@ final class Takeover {
 
   /** A node that has left gives no receipts: it may already have been told that it may stop. */
   private boolean isLatestMember() {
-    return node.isMember() && node.epochs.current().epoch().equals(node.epochs.latest());
+    return node.isMember() && node.epochs().current().epoch().equals(node.epochs().latest());
   }
 
-  private Pace pace(PeerId formerMember) {
-    return paces.computeIfAbsent(formerMember, key -> new Pace());
+  private Throttle throttle(PeerId formerMember) {
+    return throttles.computeIfAbsent(formerMember, key -> new Throttle());
   }
 
   private long lastHeight(PayloadReceipt request) {
@@ -106,7 +106,7 @@ final class Takeover {
   }
 
   private Membership membership(Epoch epoch) {
-    EpochHistory history = node.epochs.history();
+    EpochHistory history = node.epochs().history();
     return history.membership(epoch).orElseThrow();
   }
 
@@ -117,7 +117,8 @@ final class Takeover {
       PayloadReceipt request = Objects.requireNonNull(requests.remove(peer));
       // Storing whole payloads is the job of the DA committee, with or without retrieval.
       boolean fetch =
-          node.components.options().retrieval() || node.epochs.current().custody().storesPayloads();
+          node.components().options().retrieval()
+              || node.epochs().current().custody().storesPayloads();
       inventory.skipStored(
           request.from(),
           lastHeight(request),
@@ -129,32 +130,34 @@ final class Takeover {
 
   /** Retrieved payloads are written without a sync, and a receipt must survive a loss of power. */
   private void sync(PeerId peer, PayloadReceipt request, Inventory.Found found) {
-    pace(peer).next = Math.max(pace(peer).next, found.until());
+    throttle(peer).next = Math.max(throttle(peer).next, found.until());
     Stages.then(
-        node.components.storage().append(NOTHING, Durability.SYNCED),
+        node.components().storage().append(NOTHING, Durability.SYNCED),
         loop,
         (done, failure) -> {
           if (failure != null) {
-            node.onFailure.accept(failure);
+            node.fail(failure);
             return;
           }
           if (isLatestMember()) {
-            send(peer, request.answer(node.components.self(), found.keptFrom(), found.until()));
+            send(peer, request.answer(node.components().self(), found.keptFrom(), found.until()));
           }
           long pause = Math.max(LEAST_PAUSE_NANOS, found.bytes() * NANOS_PER_BYTE);
-          loop.timers().set(node.scheduling.nanoTime() + pause, this::serveNext);
+          loop.after(pause, this::serveNext);
         });
   }
 
   private void send(PeerId peer, PayloadReceipt receipt) {
-    attestLane
-        .get()
+    attestations
+        .lane()
         .signReady(
             receipt.statement(membership(receipt.ended()).domain()),
             signature ->
-                node.outbound.send(Recipients.only(peer), receipt.signed(signature).message()),
+                node.net()
+                    .outbound()
+                    .send(Recipients.only(peer), receipt.signed(signature).message()),
             failure ->
-                node.reports.trouble(
-                    "the signer failed to sign a receipt for payloads: " + failure));
+                node.reports()
+                    .trouble("the signer failed to sign a receipt for payloads: " + failure));
   }
 }

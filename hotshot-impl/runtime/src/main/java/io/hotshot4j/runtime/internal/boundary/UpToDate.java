@@ -6,6 +6,7 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,7 +39,7 @@ final class UpToDate {
   private long target = Long.MAX_VALUE;
 
   private long askNanos;
-  private long pauseNanos;
+  private final Backoff pauses = new Backoff(FIRST_PAUSE_NANOS, LONGEST_PAUSE_NANOS);
   private boolean ticking;
   private volatile boolean isWanted;
   private volatile Optional<Epoch> confirmed = Optional.empty();
@@ -66,7 +67,7 @@ final class UpToDate {
     stakes.clear();
     answered.clear();
     if (!node.isMember()) {
-      for (Member member : node.epochs.current().membership().committee().members()) {
+      for (Member member : node.epochs().current().membership().committee().members()) {
         stakes.put(member.key().toPeerId(), member.stake());
       }
     }
@@ -86,7 +87,7 @@ final class UpToDate {
     Long stake = stakes.get(from);
     if (stake != null
         && ends.pieces().isEmpty()
-        && ends.latest().equals(node.epochs.current().epoch())) {
+        && ends.latest().equals(node.epochs().current().epoch())) {
       answered.put(from, stake);
     }
   }
@@ -96,28 +97,28 @@ final class UpToDate {
       confirmed = Optional.empty();
       target = Long.MAX_VALUE;
     }
-    askNanos = node.scheduling.nanoTime();
-    pauseNanos = FIRST_PAUSE_NANOS;
+    askNanos = node.nanoTime();
+    pauses.reset();
     wake();
   }
 
   private boolean hasQuorum() {
     return answered.values().stream().mapToLong(Long::longValue).sum()
-        >= node.epochs.current().membership().committee().quorum();
+        >= node.epochs().current().membership().committee().quorum();
   }
 
   private void wake() {
-    boolean mayAsk = isWanted || !node.epochs.current().epoch().equals(Epoch.FIRST);
+    boolean mayAsk = isWanted || !node.epochs().current().epoch().equals(Epoch.FIRST);
     if (!ticking && mayAsk && !stakes.isEmpty()) {
       ticking = true;
-      loop.timers().set(node.scheduling.nanoTime() + TICK_NANOS, this::tick);
+      loop.after(TICK_NANOS, this::tick);
     }
   }
 
   private void tick() {
     ticking = false;
-    Epoch epoch = node.epochs.current().epoch();
-    if (!epoch.equals(node.epochs.latest()) || !node.connection.isConnected()) {
+    Epoch epoch = node.epochs().current().epoch();
+    if (!epoch.equals(node.epochs().latest()) || !node.net().connection().isConnected()) {
       return; // The next epoch or the next peer starts this again.
     }
     if (!hasQuorum()) {
@@ -133,13 +134,12 @@ final class UpToDate {
   }
 
   private void ask() {
-    long now = node.scheduling.nanoTime();
+    long now = node.nanoTime();
     if (now - askNanos >= 0) {
-      askNanos = now + pauseNanos;
-      pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE_NANOS);
+      askNanos = now + pauses.next();
       stakes.keySet().stream()
-          .filter(peer -> node.peers.isPresent(peer) && !answered.containsKey(peer))
-          .forEach(node.ends::ask);
+          .filter(peer -> node.net().peers().isPresent(peer) && !answered.containsKey(peer))
+          .forEach(node.net().ends()::ask);
     }
   }
 

@@ -71,7 +71,7 @@ public final class DecidedBefore {
   }
 
   /** Fetches the skipped blocks in the background, newest first, until one is not available. */
-  public void fetchUnreadable(PeerRepair repair) {
+  public void fetchUnreadable(RepairRequests repair) {
     Unreadable next = unreadable.poll();
     if (next != null) {
       var unused =

@@ -56,6 +56,7 @@ public final class Decisions {
   private final BlockRepair repair;
   private final Executor replicaThread;
   private final LongSupplier keptFrom;
+  private final BiConsumer<Block, CommitProof> onDurable;
 
   /** The writes that advance the decided chain, which must take effect in their order. */
   private final InOrder chainWrites;
@@ -73,11 +74,10 @@ public final class Decisions {
 
   private @Nullable UncheckedIOException misread;
 
-  private BiConsumer<Block, CommitProof> watcher = (block, proof) -> {};
   private long nextPrune;
   private long bytesSincePrune;
 
-  /** Prunes the log below the height that {@code keptFrom} gives. */
+  /** Prunes the log below {@code keptFrom}, and passes each durable tip to {@code onDurable}. */
   public Decisions(
       NodeContext node,
       BlockLog log,
@@ -86,9 +86,10 @@ public final class Decisions {
       ApplyCursor cursor,
       BlockRepair repair,
       Executor replicaThread,
-      LongSupplier keptFrom) {
+      LongSupplier keptFrom,
+      BiConsumer<Block, CommitProof> onDurable) {
     this.node = node;
-    this.storage = node.components.storage();
+    this.storage = node.components().storage();
     this.log = log;
     this.memory = memory;
     this.application = application;
@@ -96,12 +97,8 @@ public final class Decisions {
     this.repair = repair;
     this.replicaThread = replicaThread;
     this.keptFrom = keptFrom;
-    this.chainWrites = new InOrder(replicaThread, node.onFailure);
-  }
-
-  /** Has a watcher told of the last block whenever the durable chain has grown. */
-  public void watch(BiConsumer<Block, CommitProof> newWatcher) {
-    watcher = newWatcher;
+    this.onDurable = onDurable;
+    this.chainWrites = new InOrder(replicaThread, node::fail);
   }
 
   /** Hands a block to the log, with what this node keeps of its payload if that is held. */
@@ -137,7 +134,7 @@ public final class Decisions {
         replicaThread,
         (done, failure) -> {
           if (failure != null) {
-            node.onFailure.accept(failure);
+            node.fail(failure);
           } else {
             backlog.end(length);
             then.run();
@@ -223,7 +220,7 @@ public final class Decisions {
             return; // The chain has begun anew above it.
           }
           if (failure != null) {
-            node.onFailure.accept(failure);
+            node.fail(failure);
           } else if (found != null) {
             repaired.put(block.commitment(), found.payload().orElseThrow());
             decideWaiting();
@@ -238,7 +235,7 @@ public final class Decisions {
       records.add(
           new WriteBatch.DecidedRecord(
               block.height(), block.commitment(), ProofRecord.encode(each.proof())));
-      node.strangers.onDecided(block.header().payloadLength());
+      node.net().strangers().onDecided(block.header().payloadLength());
     }
     Block last = blocks.get(blocks.size() - 1).block();
     application.decided(blocks);
@@ -251,9 +248,9 @@ public final class Decisions {
           backlog.end(length);
           log.onDurable(last);
           cursor.onDurable(blocks);
-          blocks.forEach(block -> node.reports.decided(block.block(), block.proof()));
+          blocks.forEach(block -> node.reports().decided(block.block(), block.proof()));
           prune(last, length);
-          watcher.accept(last, blocks.get(blocks.size() - 1).proof());
+          onDurable.accept(last, blocks.get(blocks.size() - 1).proof());
         });
   }
 
@@ -274,7 +271,7 @@ public final class Decisions {
         storage.beginAnew(first),
         () -> {
           log.onDurable(block);
-          watcher.accept(block, record.proof());
+          onDurable.accept(block, record.proof());
           then.run();
           if (othersWait) {
             decideWaiting();
@@ -315,7 +312,7 @@ public final class Decisions {
   }
 
   /** Stores a block that a member has supplied in place of a record that cannot be read. */
-  public void rewrite(FinalBlock supplied) {
+  void rewrite(FinalBlock supplied) {
     Block block = supplied.block();
     if (supplied.isWhole() && !log.hasPayload(block)) {
       Bytes payload = supplied.payload().orElseThrow().encoded();
@@ -349,13 +346,13 @@ public final class Decisions {
     return ifReadable(() -> log.block(leaf));
   }
 
-  /** What cannot be read is not held: others have it. */
+  /** Treats an unreadable record as missing, because peers can supply it. */
   private <T> Optional<T> ifReadable(Supplier<Optional<T>> read) {
     try {
       return read.get();
     } catch (UncheckedIOException e) {
       misread = e;
-      node.reports.trouble("cannot read a stored block: " + e.getMessage());
+      node.reports().trouble("cannot read a stored block: " + e.getMessage());
       return Optional.empty();
     }
   }

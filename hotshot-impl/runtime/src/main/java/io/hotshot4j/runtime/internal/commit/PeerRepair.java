@@ -3,9 +3,9 @@ package io.hotshot4j.runtime.internal.commit;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.message.RangeResponse;
-import io.hotshot4j.runtime.internal.apply.BlockRepair;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.repair.BlockSearches;
@@ -14,26 +14,21 @@ import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gets decided blocks that the storage cannot read from other members, or has a snapshot take their
- * place if the members have pruned them. On the replica thread unless stated otherwise.
+ * place if the members have pruned them. On the replica thread.
  */
-public final class PeerRepair implements BlockRepair {
+public final class PeerRepair {
   private final NodeContext node;
   private final ReplicaLoop loop;
   private final BlockLog log;
   private final BlockSearches searches;
   private final List<Request> requests = new ArrayList<>();
-  private final CompletableFuture<Void> needed = new CompletableFuture<>();
-  private @Nullable SnapshotSync snapshots;
-  private Consumer<FinalBlock> rewrite = block -> {};
+  private final SnapshotSync sync;
+  private final Decisions decisions;
 
   /** The last range that was supplied, because damage often covers consecutive blocks. */
   private @Nullable RangeResponse latest;
@@ -41,74 +36,34 @@ public final class PeerRepair implements BlockRepair {
   /** How many blocks at its start are confirmed. */
   private int confirmed;
 
-  /** The node cannot continue without a block that is {@code essential}. */
   private record Request(
-      BlockSearches.Search search,
-      Confirmation confirmation,
-      Supplier<Optional<FinalBlock>> again,
-      Throwable why,
-      boolean essential,
-      CompletableFuture<FinalBlock> found) {}
+      LoopEvent.BlockUnreadable wanted, BlockSearches.Search search, Confirmation confirmation) {}
 
-  public PeerRepair(NodeContext node, ReplicaLoop loop, BlockLog log) {
+  public PeerRepair(
+      NodeContext node, ReplicaLoop loop, BlockLog log, SnapshotSync sync, Decisions decisions) {
     this.log = log;
+    this.sync = sync;
+    this.decisions = decisions;
     this.node = node;
     this.loop = loop;
     this.searches = BlockSearches.of(node);
   }
 
-  /**
-   * Completes the wiring, before the node starts.
-   *
-   * @param rewrite stores a block that a member has supplied
-   */
-  public void use(SnapshotSync snapshots, Consumer<FinalBlock> rewrite) {
-    this.snapshots = snapshots;
-    this.rewrite = rewrite;
-  }
-
-  /** Completes when the node first waits for a block, which needs the replica thread to run. */
-  public CompletableFuture<Void> needed() {
-    return needed;
-  }
-
-  @Override
-  public CompletableFuture<FinalBlock> get(
-      BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why) {
-    node.reports.trouble(
-        "cannot read the block at height " + height + "; requesting it from peers: " + why);
-    CompletableFuture<FinalBlock> found = request(height, again, why, true);
-    needed.complete(null);
-    return found;
-  }
-
-  /** Requests a block that the node can do without. Any thread. */
-  CompletableFuture<FinalBlock> getIfAvailable(BlockHeight height, Throwable why) {
-    return request(height, Optional::empty, why, false);
-  }
-
-  private CompletableFuture<FinalBlock> request(
-      BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why, boolean essential) {
-    CompletableFuture<FinalBlock> found = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          BlockSearches.Search search = searches.begin(height, node.scheduling.nanoTime());
-          Request request =
-              new Request(search, Confirmation.of(node, log), again, why, essential, found);
-          requests.add(request);
-          round(request);
-        });
-    return found;
+  /** Starts the search for a block. */
+  public void begin(LoopEvent.BlockUnreadable wanted) {
+    BlockSearches.Search search = searches.begin(wanted.height(), node.nanoTime());
+    Request request = new Request(wanted, search, Confirmation.of(node, log));
+    requests.add(request);
+    round(request);
   }
 
   private void round(Request request) {
-    if (request.found().isDone()) {
+    if (request.wanted().found().isDone()) {
       return;
     }
-    SnapshotSync sync = Objects.requireNonNull(snapshots);
     BlockSearches.Search search = request.search();
     if (!search.height.isAfter(sync.restoredHeight())) {
-      requests.remove(request); // Whoever waited has continued from the snapshot.
+      requests.remove(request); // The requester has continued from the snapshot.
       return;
     }
     Optional<FinalBlock> block = read(request).or(() -> supplied(search.height));
@@ -116,13 +71,13 @@ public final class PeerRepair implements BlockRepair {
       complete(request, block.get());
       return;
     }
-    long now = node.scheduling.nanoTime();
-    if (request.essential() && search.isSnapshotDue(now)) {
-      sync.replace(search.height, request.found());
+    long now = node.nanoTime();
+    if (request.wanted().essential() && search.isSnapshotDue(now)) {
+      sync.replace(search.height, request.wanted().found());
     }
-    if (search.isOverdue(now) && !(request.essential() && sync.isUnderway())) {
+    if (search.isOverdue(now) && !(request.wanted().essential() && sync.isUnderway())) {
       requests.remove(request);
-      request.found().completeExceptionally(search.failure(request.why()));
+      request.wanted().found().completeExceptionally(search.failure(request.wanted().why()));
     } else {
       loop.timers().set(search.round(now), () -> round(request));
     }
@@ -130,12 +85,12 @@ public final class PeerRepair implements BlockRepair {
 
   private void complete(Request request, FinalBlock block) {
     requests.remove(request);
-    request.found().complete(block);
+    request.wanted().found().complete(block);
   }
 
   private static Optional<FinalBlock> read(Request request) {
     try {
-      return request.again().get();
+      return request.wanted().again().get();
     } catch (UncheckedIOException e) {
       return Optional.empty(); // The first failure has been reported.
     }
@@ -147,7 +102,7 @@ public final class PeerRepair implements BlockRepair {
         && requests.stream()
             .anyMatch(
                 request ->
-                    request.essential() && request.search().isOverdue(node.scheduling.nanoTime()));
+                    request.wanted().essential() && request.search().isOverdue(node.nanoTime()));
   }
 
   /** Returns whether an input supplies a requested block, and is therefore consumed. */
@@ -195,10 +150,10 @@ public final class PeerRepair implements BlockRepair {
         new FinalBlock(
             entry.block(),
             BlockSearches.proofOf(range, (int) index),
-            node.components.custody().isDispersed()
+            node.components().custody().isDispersed()
                 ? Optional.empty()
                 : Optional.of(entry.verifiedPayload()));
-    rewrite.accept(block);
+    decisions.rewrite(block);
     return Optional.of(block);
   }
 }

@@ -6,10 +6,11 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
+import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.start.Startup;
@@ -17,13 +18,11 @@ import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a running node go on that needs blocks which nobody keeps any more: it takes the
- * application's state after a later one from another member, and its chain begins anew there. The
- * record of what it has signed stays.
+ * Lets a running node continue when all members have pruned the blocks that it needs. It restores a
+ * later snapshot from another member and begins its chain anew there. Its safety record stays.
  *
  * <p>The snapshot is stored first, the application restored next, and last the chain begins. After
  * a crash in between the next start finds a snapshot above its chain and does the rest ({@code
@@ -41,11 +40,10 @@ public final class SnapshotSync {
   private final Startup startup;
   private final Snapshots snapshots;
   private final ApplicationLane application;
-  private final Consumer<Block> validateAgain;
   private final ApplyCursor cursor;
   private final Decisions decisions;
   private final ReplicaLoop loop;
-  private final Consumer<Block> jumpTo;
+  private final EpochSwitch epochSwitch;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile @Nullable SnapshotFetch fetch;
 
@@ -56,44 +54,35 @@ public final class SnapshotSync {
   private Optional<BlockHeight> sought = Optional.empty();
   private Optional<BlockHeight> told = Optional.empty();
 
-  /**
-   * Of one node.
-   *
-   * @param validateAgain has an undecided block validated; called on the replica thread
-   * @param jumpTo retires the replica, because the chain begins anew in a later epoch
-   */
   public SnapshotSync(
       NodeContext node,
       Startup startup,
-      Snapshots snapshots,
       ApplicationLane application,
-      Consumer<Block> validateAgain,
       ApplyCursor cursor,
       Decisions decisions,
       ReplicaLoop loop,
-      Consumer<Block> jumpTo) {
-    this.jumpTo = jumpTo;
+      EpochSwitch epochSwitch) {
     this.node = node;
-    this.objection = node.components.objectionToSnapshots();
+    this.objection = node.components().objectionToSnapshots();
     this.startup = startup;
-    this.snapshots = snapshots;
+    this.snapshots = startup.snapshots();
     this.application = application;
-    this.validateAgain = validateAgain;
     this.cursor = cursor;
     this.decisions = decisions;
     this.loop = loop;
+    this.epochSwitch = epochSwitch;
   }
 
-  /** Nobody has the blocks above a height. On the replica thread. */
+  /** Looks for a snapshot, because no peer has the blocks above a height. On the replica thread. */
   public void seek(BlockHeight decided) {
-    Optional<Restorer> restorer = startup.restorer();
-    if (objection.isPresent() || restorer.isEmpty()) {
-      if (sought.equals(Optional.of(decided))) { // Else some come, if slowly.
-        tell(decided, "cannot continue from a snapshot: " + objection.orElse(""));
+    if (objection.isPresent()) {
+      // If the height has changed since the last call, blocks are still arriving: do not warn.
+      if (sought.equals(Optional.of(decided))) {
+        tell(decided, "cannot continue from a snapshot: " + objection.get());
       }
       sought = Optional.of(decided);
-    } else if (!underway && node.scheduling.nanoTime() >= notBeforeNanos) {
-      begin(decided, restorer.get(), new CompletableFuture<>());
+    } else if (!underway && node.nanoTime() >= notBeforeNanos) {
+      begin(decided, new CompletableFuture<>());
     }
   }
 
@@ -105,13 +94,13 @@ public final class SnapshotSync {
    */
   void replace(BlockHeight unreadable, CompletableFuture<?> repaired) {
     if (objection.isEmpty() && !underway) {
-      begin(new BlockHeight(unreadable.value() - 1), startup.restorer().orElseThrow(), repaired);
+      begin(new BlockHeight(unreadable.value() - 1), repaired);
     }
   }
 
-  private void begin(BlockHeight above, Restorer restorer, CompletableFuture<?> needless) {
+  private void begin(BlockHeight above, CompletableFuture<?> needless) {
     underway = true;
-    node.scheduling.detach("snapshot-sync", () -> run(above, restorer, needless));
+    node.scheduling().detach("snapshot-sync", () -> run(above, needless));
   }
 
   /** On the replica thread. */
@@ -124,25 +113,28 @@ public final class SnapshotSync {
     return restoredHeight;
   }
 
-  /** Once for each height. */
+  /** Warns once for each height. */
   private void tell(BlockHeight decided, String why) {
     if (!told.equals(Optional.of(decided))) {
       told = Optional.of(decided);
-      node.reports.trouble(
-          "no reachable member retains the blocks above height %s, and this node %s"
-              .formatted(decided, why));
+      node.reports()
+          .trouble(
+              "no reachable member retains the blocks above height %s, and this node %s"
+                  .formatted(decided, why));
     }
   }
 
   private void ended(BlockHeight decided, boolean found) {
     underway = false;
     if (!found) {
-      notBeforeNanos = node.scheduling.nanoTime() + AGAIN_NANOS;
+      notBeforeNanos = node.nanoTime() + AGAIN_NANOS;
       tell(decided, "has not obtained a later snapshot; it will keep trying");
     }
   }
 
-  /** Whether a frame is part of a snapshot that is awaited, and taken. Any thread. */
+  /**
+   * Passes a snapshot frame to the running search, and returns whether there is one. Any thread.
+   */
   public boolean takes(PeerId from, Bytes frame) {
     SnapshotFetch waiting = fetch;
     if (waiting == null) {
@@ -159,26 +151,26 @@ public final class SnapshotSync {
 
   // ---------------------------------------------------------------- on a thread of its own
 
-  private void run(BlockHeight decided, Restorer restorer, CompletableFuture<?> needless) {
+  private void run(BlockHeight decided, CompletableFuture<?> needless) {
     SnapshotFetch search = startup.fetch(decided, false);
     fetch = search;
     boolean found = false;
     try {
       search.start();
       Optional<SnapshotRecord> own = own(decided);
-      found = own.isPresent() && take(own.get(), decided, restorer);
+      found = own.isPresent() && take(own.get(), decided);
       while (!found) {
         CompletableFuture<Optional<SnapshotRecord>> next = search.next();
         await(CompletableFuture.anyOf(next, needless));
         if (!needless.isDone() && next.join().isEmpty()) {
           break;
         }
-        found = needless.isDone() || take(next.join().orElseThrow(), decided, restorer);
+        found = needless.isDone() || take(next.join().orElseThrow(), decided);
       }
     } catch (IOException | RuntimeException e) {
-      // Failure policy: a storage that cannot keep a snapshot may be good for everything else.
+      // Failure policy: a storage that cannot hold a snapshot may still hold blocks.
       if (!closed.isDone()) {
-        node.reports.trouble("cannot use another member's snapshot: " + e);
+        node.reports().trouble("cannot use another member's snapshot: " + e);
       }
     } finally {
       fetch = null;
@@ -199,13 +191,12 @@ public final class SnapshotSync {
             .filter(record -> !record.block().height().isAfter(decided));
   }
 
-  /** Whether the node can go on now. */
-  private boolean take(SnapshotRecord record, BlockHeight decided, Restorer restorer)
-      throws IOException {
+  /** Restores a snapshot, and returns whether the search is over. */
+  private boolean take(SnapshotRecord record, BlockHeight decided) throws IOException {
     BlockHeight height = record.block().height();
     if (isFork(record)) {
       loop.execute(() -> restored(record));
-      return true; // The replica stops on it, and nothing of the own chain is given up.
+      return true; // The replica halts on the fork, and the stored chain stays intact.
     }
     BlockHeight applied = await(cursor.pause());
     if (!height.isAfter(applied)) {
@@ -220,7 +211,7 @@ public final class SnapshotSync {
       throw e;
     }
     await(suspended());
-    if (!await(restorer.restored(record))) {
+    if (!await(startup.restorer().restored(record))) {
       try {
         snapshots.putBack(own); // Before the application takes one that is newer.
       } finally {
@@ -231,20 +222,21 @@ public final class SnapshotSync {
     }
     await(begun(record));
     snapshots.onBegun(height);
-    application.onRestored(block -> loop.execute(() -> validateAgain.accept(block)));
+    application.onRestored(block -> loop.post(new LoopEvent.StateDiscarded(block)));
     cursor.onStateAfter(record.block());
     cursor.goOn(height);
     application.resume();
-    node.reports.info(
-        "continuing from the snapshot at height %s: no member retains the blocks above %s"
-            .formatted(height, decided));
+    node.reports()
+        .info(
+            "continuing from the snapshot at height %s: no member retains the blocks above %s"
+                .formatted(height, decided));
     return true;
   }
 
   /** Completes once nothing reads the application's state, or has done so for too long. */
   private CompletableFuture<Void> suspended() {
     CompletableFuture<Void> idle = application.suspend();
-    long latest = node.scheduling.nanoTime() + RUNNING_CALLS_NANOS;
+    long latest = node.nanoTime() + RUNNING_CALLS_NANOS;
     loop.execute(() -> loop.timers().set(latest, () -> idle.complete(null)));
     return idle;
   }
@@ -258,8 +250,8 @@ public final class SnapshotSync {
           restoredHeight = height;
           if (height.isAfter(loop.status().decided().height())) {
             if (!isFork(record)) {
-              if (!record.block().leaf().epoch().equals(node.epochs.current().epoch())) {
-                jumpTo.accept(record.block());
+              if (!record.block().leaf().epoch().equals(node.epochs().current().epoch())) {
+                epochSwitch.jumpTo(record.block());
               }
               decisions.beginAnew(record, () -> begun.complete(null));
             }
@@ -273,9 +265,7 @@ public final class SnapshotSync {
     return begun;
   }
 
-  /**
-   * Whether the own last block is final and cannot be below that of the snapshot, which is, too.
-   */
+  /** Returns whether the snapshot is above the last decided block but cannot descend from it. */
   private boolean isFork(SnapshotRecord record) {
     Block decided = loop.status().decided();
     return record.block().height().isAfter(decided.height())
@@ -288,7 +278,7 @@ public final class SnapshotSync {
 
   /** Waits for a step, unless the node ends. */
   private <T> T await(CompletableFuture<T> step) {
-    node.scheduling.await(CompletableFuture.anyOf(step, closed));
+    node.scheduling().await(CompletableFuture.anyOf(step, closed));
     return step.join();
   }
 }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What has to be closed, the latest first. Any thread. */
+/** Closes components in the reverse order of their addition. Any thread. */
 public final class Closers {
   private static final Logger LOG = LoggerFactory.getLogger(Closers.class);
 
@@ -19,12 +19,10 @@ public final class Closers {
   private final AtomicReference<CompletableFuture<Void>> lastCall =
       new AtomicReference<>(CompletableFuture.completedFuture(null));
 
-  /** Waits with {@code await} instead of a lock, which a simulated scheduler could not release. */
-  public Closers(Consumer<CompletableFuture<Void>> await) {
-    this(await, Runnable::run);
-  }
-
-  /** The same with an executor that waits for each step, for a limited time. */
+  /**
+   * Waits with {@code await} instead of a lock, which a simulated scheduler could not release. The
+   * executor waits for each step, for a limited time.
+   */
   public Closers(Consumer<CompletableFuture<Void>> await, Executor steps) {
     this.await = await;
     this.steps = steps;

@@ -46,7 +46,7 @@ public record NodeComponents(
     Voting voting,
     boolean forcesRejoin,
     EpochSettings epochSettings) {
-  /** With the default settings for votes and epochs. */
+  /** With the custody that the genesis asks for. */
   public NodeComponents(
       Genesis genesis,
       CryptoSuite crypto,
@@ -54,7 +54,9 @@ public record NodeComponents(
       ConsensusStorage storage,
       Application application,
       NodeOptions options,
-      Custody custody) {
+      Voting voting,
+      boolean forcesRejoin,
+      EpochSettings epochSettings) {
     this(
         genesis,
         crypto,
@@ -62,13 +64,13 @@ public record NodeComponents(
         storage,
         application,
         options,
-        custody,
-        Voting.DEFAULT,
-        false,
-        EpochSettings.defaults());
+        Custody.of(genesis, crypto.signer().publicKey()),
+        voting,
+        forcesRejoin,
+        epochSettings);
   }
 
-  /** With the custody that the genesis asks for. */
+  /** The same with the default settings for votes and epochs. */
   public NodeComponents(
       Genesis genesis,
       CryptoSuite crypto,
@@ -83,7 +85,9 @@ public record NodeComponents(
         storage,
         application,
         options,
-        Custody.of(genesis, crypto.signer().publicKey()));
+        Voting.DEFAULT,
+        false,
+        EpochSettings.defaults());
   }
 
   /** Returns a copy with this application. */
@@ -99,51 +103,6 @@ public record NodeComponents(
         voting,
         forcesRejoin,
         epochSettings);
-  }
-
-  /** Returns a copy with these settings for votes. */
-  public NodeComponents withVoting(Voting settings) {
-    return new NodeComponents(
-        genesis,
-        crypto,
-        transport,
-        storage,
-        application,
-        options,
-        custody,
-        settings,
-        forcesRejoin,
-        epochSettings);
-  }
-
-  /** Returns a copy that does or does not rejoin without reports. */
-  public NodeComponents withForcedRejoin(boolean forced) {
-    return new NodeComponents(
-        genesis,
-        crypto,
-        transport,
-        storage,
-        application,
-        options,
-        custody,
-        voting,
-        forced,
-        epochSettings);
-  }
-
-  /** Returns a copy with these settings for epochs. */
-  public NodeComponents withEpochSettings(EpochSettings settings) {
-    return new NodeComponents(
-        genesis,
-        crypto,
-        transport,
-        storage,
-        application,
-        options,
-        custody,
-        voting,
-        forcesRejoin,
-        settings);
   }
 
   public PublicKey self() {

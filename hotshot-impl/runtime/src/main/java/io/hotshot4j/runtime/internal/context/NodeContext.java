@@ -4,21 +4,14 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.disperse.Inventory;
-import io.hotshot4j.runtime.internal.epoch.EndExchange;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.event.EventStream;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.net.Outbound;
-import io.hotshot4j.runtime.internal.net.Strangers;
 import io.hotshot4j.runtime.internal.snapshot.Sources;
-import io.hotshot4j.runtime.internal.verify.PendingRequests;
-import io.hotshot4j.runtime.internal.verify.Rejections;
-import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import java.util.LinkedHashMap;
@@ -27,82 +20,83 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 
 /** What all parts of one node share. Created before the storage is read. Any thread. */
-public final class NodeContext {
-  public final NodeComponents components;
-  public final Scheduling scheduling;
-  public final Closers closers;
+public record NodeContext(
+    NodeComponents components,
+    Scheduling scheduling,
+    Lifecycle lifecycle,
+    EventStream events,
+    Reports reports,
+    EpochTable epochs,
+    Networking net) {
 
-  /** Stops the node. */
-  public final Consumer<Throwable> onFailure;
-
-  public final EventStream events;
-  public final Reports reports;
-  public final Connection connection;
-  public final PeerTable peers;
-  public final WireCodec codec;
-  public final PendingRequests pendingRequests = new PendingRequests();
-  public final Strangers strangers;
-  public final Outbound outbound;
-  public final Rejections rejections;
-  public final EpochTable epochs;
-  public final EndExchange ends;
-  public final MemberPeers members;
-
-  /** Present if payloads are dispersed. Set while the node is assembled, before it starts. */
-  public Optional<Inventory> inventory = Optional.empty();
-
-  /** Takes over storage and transport: they are in {@code closers} even if this fails. */
-  public NodeContext(
-      NodeComponents components,
-      Scheduling scheduling,
-      Closers closers,
-      Consumer<Throwable> onFailure) {
-    this.components = components;
-    this.scheduling = scheduling;
-    this.closers = closers;
-    this.onFailure = onFailure;
-    events = new EventStream(scheduling);
-    closers.add(events::close);
-    closers.add(components.storage()::close);
-    closers.add(components.transport()::close);
+  /** Takes over storage and transport: the lifecycle closes them even if this fails. */
+  public static NodeContext open(
+      NodeComponents components, Scheduling scheduling, Lifecycle lifecycle) {
+    EventStream events = new EventStream(scheduling);
+    lifecycle.closers().add(events::close);
+    lifecycle.closers().add(components.storage()::close);
+    lifecycle.closers().add(components.transport()::close);
     components.check();
-    PeerId self = components.self().toPeerId();
-    epochs =
+    EpochTable epochs =
         new EpochTable(
             components.genesis(),
             components.crypto().quorums(),
             components.storage(),
             components.custody(),
             components.epochSettings());
-    members = new MemberPeers(epochs);
     Committee committee = epochs.current().membership().committee();
-    reports = new Reports(self.toString(), committee, events);
-
-    connection = new Connection(committee, components.self(), events, reports);
-    peers = new PeerTable(connection);
-    codec = new WireCodec(components.wireLimits());
-    strangers = new Strangers(epochs.current().peers(), scheduling::nanoTime);
-    outbound = new Outbound(components.transport(), codec, self, pendingRequests, strangers);
-    rejections = new Rejections(scheduling::nanoTime);
-    ends = new EndExchange(epochs, outbound::send, rejections::add, scheduling::nanoTime);
-    members.follow(strangers::setMembers);
-    epochs.onEnd(this::onEnd);
+    Reports reports = new Reports(components.self().toPeerId().toString(), committee, events);
+    Connection connection = new Connection(committee, components.self(), events, reports);
+    Networking net = Networking.of(components, epochs, connection, scheduling::nanoTime);
+    var node = new NodeContext(components, scheduling, lifecycle, events, reports, epochs, net);
+    epochs.onEnd(node::onEnd);
+    return node;
   }
 
   private void onEnd(EpochEnd end) {
     Committee next = end.next().committee();
     allowFramesOf(next);
     components.transport().onEpochEnd(end.encoded().toFrame());
-    members.update();
-    peers.setCommittee(next);
+    net.members().update();
+    net.peers().setCommittee(next);
+  }
+
+  public long nanoTime() {
+    return scheduling.nanoTime();
+  }
+
+  /** Closes a component when the node ends, before those that were added earlier. */
+  public void onClose(Runnable closer) {
+    lifecycle.closers().add(closer);
+  }
+
+  /** Stops the node because continuing would be unsafe. Nothing is sent from here on. */
+  public void fail(Throwable cause) {
+    if (lifecycle.fail(cause)) {
+      halt();
+      reports.failed(cause);
+      lifecycle.failure().completeExceptionally(cause);
+      scheduling.detach("close", this::tearDown);
+    }
+  }
+
+  /** Closes all components, waits for that, and reports the end. */
+  public void tearDown() {
+    halt();
+    lifecycle.closers().closeAll();
+    lifecycle.end();
+  }
+
+  private void halt() {
+    net.outbound().close();
+    lifecycle.halted().complete(null);
   }
 
   /** Accepts the frames that an ending block with this committee, and its epoch, need. */
   public void allowFramesOf(Committee next) {
-    codec.allow(components.wireLimits(next));
+    net.codec().allow(components.wireLimits(next));
   }
 
   /** Returns whether this node is a member of the replica's epoch. */
@@ -136,16 +130,16 @@ public final class NodeContext {
    * the ends. All members that this node knows may have left. Older releases ignore the message.
    */
   public void probe(PeerId peer) {
-    if (strangers.include(peer) && !connection.isConnected()) {
+    if (net.strangers().include(peer) && !net.connection().isConnected()) {
       QuorumCertificate root = epochs.history().latest().rootCertificate();
-      outbound.send(Recipients.only(peer), new Certificates(root, Optional.empty()));
+      net.outbound().send(peer, new Certificates(root, Optional.empty()));
     }
   }
 
   /** A new lane that ends with the node. */
   public Lane lane(String name) {
-    Lane lane = scheduling.lane(name, onFailure);
-    closers.add(lane::close);
+    Lane lane = scheduling.lane(name, this::fail);
+    onClose(lane::close);
     return lane;
   }
 

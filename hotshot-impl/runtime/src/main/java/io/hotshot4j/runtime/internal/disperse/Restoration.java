@@ -37,7 +37,7 @@ final class Restoration {
   /** Who was asked for the whole payload last. */
   @Nullable PeerId asked;
 
-  boolean handedOver;
+  boolean passedOn;
 
   /** How often all seats have been asked for shares. */
   int passes;

@@ -20,6 +20,7 @@ import io.hotshot4j.runtime.internal.net.Outbound;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.verify.KnownEpochs;
+import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -102,7 +103,7 @@ public final class Retrieval implements Wanted {
   private final Map<BlockHeight, Restoration> active = new TreeMap<>();
   private final Map<Epoch, Holders> holders = new HashMap<>();
   private final Set<BlockHeight> unreadable = new TreeSet<>();
-  private long rereadPauseNanos = FIRST_REREAD_NANOS;
+  private final Backoff rereads = new Backoff(FIRST_REREAD_NANOS, LONGEST_REREAD_NANOS);
   private long rereadAtNanos;
   private boolean askAgain;
   private long patience = LEAST_PATIENCE_NANOS;
@@ -227,13 +228,13 @@ public final class Retrieval implements Wanted {
 
   /** A keeper that lacks the payload ends only the wait for its own answer. */
   private void onAnswer(Restoration each, PeerId from, Optional<Payload> payload) {
-    boolean awaited = Objects.equals(from, each.asked) && each.askedNanos >= 0 && !each.handedOver;
+    boolean awaited = Objects.equals(from, each.asked) && each.askedNanos >= 0 && !each.passedOn;
     if (payload.isPresent()) {
       if (awaited) {
         holders(each.block)
             .onDelivered(from, each.askedNanos + each.patience - scheduling.nanoTime());
       }
-      handOver(each, payload.get());
+      passOn(each, payload.get());
     } else if (awaited) {
       each.askedNanos = -1;
     }
@@ -246,7 +247,7 @@ public final class Retrieval implements Wanted {
           for (Restoration each : List.copyOf(active.values())) {
             if (each.block.header().vidCommitment().equals(message.vid()) && each.isOf(message)) {
               each.add(share);
-              each.restored().ifPresent(payload -> handOver(each, payload));
+              each.restored().ifPresent(payload -> passOn(each, payload));
             }
           }
         });
@@ -258,9 +259,9 @@ public final class Retrieval implements Wanted {
     loop.wake();
   }
 
-  private void handOver(Restoration restoration, Payload payload) {
-    if (!restoration.handedOver) {
-      restoration.handedOver = true;
+  private void passOn(Restoration restoration, Payload payload) {
+    if (!restoration.passedOn) {
+      restoration.passedOn = true;
       Block block = restoration.block;
       destination.store(block, payload, () -> tell(() -> onStored(block, payload)));
     }
@@ -286,7 +287,6 @@ public final class Retrieval implements Wanted {
     if (!unreadable.isEmpty() && scheduling.nanoTime() - rereadAtNanos >= 0) {
       want(List.copyOf(unreadable), false);
       unreadable.clear();
-      rereadPauseNanos = Math.min(2 * rereadPauseNanos, LONGEST_REREAD_NANOS);
     }
     postponeFruitless();
     while (!postponed.isEmpty() && active.size() < MAX_ACTIVE && retries() < MAX_ACTIVE / 2) {
@@ -315,7 +315,7 @@ public final class Retrieval implements Wanted {
   private void postponeFruitless() {
     long now = scheduling.nanoTime();
     for (Restoration each : List.copyOf(active.values())) {
-      if (!each.handedOver
+      if (!each.passedOn
           && each.passes >= each.passesAllowed
           && now - each.askedNanos >= each.patience
           && !(waiting.isEmpty() && postponed.isEmpty())) {
@@ -337,7 +337,7 @@ public final class Retrieval implements Wanted {
     Set<Hash> byLeaf = new HashSet<>();
     Map<Hash, Custody> byVid = new HashMap<>();
     for (Restoration each : active.values()) {
-      if (!each.handedOver) {
+      if (!each.passedOn) {
         byLeaf.add(each.block.commitment());
         byVid.put(each.block.header().vidCommitment(), each.custody);
       }
@@ -358,7 +358,7 @@ public final class Retrieval implements Wanted {
     restoration.passesAllowed = passes;
     active.put(height, restoration);
     if (block.header().payloadLength() == 0 || !stored.get().payload().isEmpty()) {
-      handOver(restoration, BlockLog.payload(stored.get()));
+      passOn(restoration, BlockLog.payload(stored.get()));
       return;
     }
     custody
@@ -366,7 +366,7 @@ public final class Retrieval implements Wanted {
         .flatMap(custody::proven)
         .ifPresent(restoration::add);
     // The shares of a member with more than a third of the stake are enough by themselves.
-    restoration.restored().ifPresent(payload -> handOver(restoration, payload));
+    restoration.restored().ifPresent(payload -> passOn(restoration, payload));
   }
 
   private Holders holders(Block block) {
@@ -391,7 +391,7 @@ public final class Retrieval implements Wanted {
     } catch (UncheckedIOException e) {
       LOG.warn("Cannot retrieve the payload at height {}: {}", height, e.getMessage());
       if (unreadable.isEmpty()) {
-        rereadAtNanos = scheduling.nanoTime() + rereadPauseNanos;
+        rereadAtNanos = scheduling.nanoTime() + rereads.next();
       }
       if (unreadable.size() < MAX_WAITING && !logOnly.contains(height)) {
         unreadable.add(height);
@@ -402,7 +402,7 @@ public final class Retrieval implements Wanted {
 
   /** Makes the requests that are due; how long until the next are. */
   private long goOn(Restoration each, long now) {
-    if (each.handedOver) {
+    if (each.passedOn) {
       return Turn.IDLE;
     }
     if (each.askedNanos < 0 || now - each.askedNanos >= each.patience) {

@@ -86,23 +86,18 @@ public final class EndExchange {
     outbound.accept(Recipients.EVERYONE, ends(new EndsRequest(ended, BlockHeight.GENESIS)));
   }
 
-  /** Answers a request. */
-  public void onRequest(PeerId from, EndsRequest request) {
-    onRequest(from, request, () -> {});
-  }
-
-  /** Answers a request, unless the peer asks too often, and runs {@code first} before that. */
-  public void onRequest(PeerId from, EndsRequest request, Runnable first) {
+  /** Returns the answer that the caller must send, unless the peer asks too often. */
+  public Optional<Ends> answer(PeerId from, EndsRequest request) {
     long now = nanoTime.getAsLong();
     Answered last = answered.get(from);
-    if (last == null
-        || now - last.nanos() >= PAUSE_NANOS
-        || last.next().equals(Optional.of(request))) {
-      first.run();
-      Ends ends = ends(request);
-      remember(answered, from, new Answered(now, continuation(ends)));
-      outbound.accept(Recipients.only(from), ends);
+    if (last != null
+        && now - last.nanos() < PAUSE_NANOS
+        && !last.next().equals(Optional.of(request))) {
+      return Optional.empty();
     }
+    Ends ends = ends(request);
+    remember(answered, from, new Answered(now, continuation(ends)));
+    return Optional.of(ends);
   }
 
   /** Takes ends from a peer, and asks it for more as long as that brings progress. */

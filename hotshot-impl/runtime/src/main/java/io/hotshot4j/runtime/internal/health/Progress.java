@@ -85,9 +85,9 @@ public final class Progress {
 
   /** Returns the cause and the remedy if work has waited for this long, plus what views take. */
   synchronized Optional<String> check(NodeStatus status, long limitNanos, long viewNanos) {
-    long now = node.scheduling.nanoTime();
-    Timing timing = node.components.options().timing();
-    Membership membership = node.epochs.current().membership();
+    long now = node.nanoTime();
+    Timing timing = node.components().options().timing();
+    Membership membership = node.epochs().current().membership();
     int faulty = (membership.committee().size() - 1) / 3;
     long limit =
         limitNanos + faulty * FAULTY_LEADER_NANOS + VIEWS * (viewNanos + pause(timing, status));
@@ -197,6 +197,7 @@ public final class Progress {
   }
 
   private boolean isPresent(PublicKey member) {
-    return member.equals(node.components.self()) || node.peers.isPresent(member.toPeerId());
+    return member.equals(node.components().self())
+        || node.net().peers().isPresent(member.toPeerId());
   }
 }

@@ -39,12 +39,12 @@ public final class Watchdog {
     this.node = node;
     this.callbacks = callbacks;
     // A leader's build may take half of the view timeout.
-    long build = node.components.options().timing().viewTimeout().toNanos() / 2;
+    long build = node.components().options().timing().viewTimeout().toNanos() / 2;
     limitNanos = Math.max(SHORTEST_LIMIT_NANOS, build);
-    checks = node.scheduling.backgroundLoop("watchdog", this::check, node.onFailure);
-    questions = node.scheduling.backgroundLoop("readiness", this::ask, node.onFailure);
-    node.closers.add(checks::close);
-    node.closers.add(questions::close);
+    checks = node.scheduling().backgroundLoop("watchdog", this::check, node::fail);
+    questions = node.scheduling().backgroundLoop("readiness", this::ask, node::fail);
+    node.onClose(checks::close);
+    node.onClose(questions::close);
     checks.start();
   }
 
@@ -67,7 +67,8 @@ public final class Watchdog {
   private long ask() {
     try {
       ownReason =
-          Objects.requireNonNull(node.components.application().unreadyReason(), "it returned null");
+          Objects.requireNonNull(
+              node.components().application().unreadyReason(), "it returned null");
     } catch (RuntimeException | AssertionError | LinkageError e) {
       // Failure policy: a broken health check makes the node unready, but does not stop it.
       ownReason = Optional.of("unreadyReason failed: " + e);
@@ -79,18 +80,18 @@ public final class Watchdog {
     List<Callbacks.Overdue> overdue = callbacks.overdue(limitNanos);
     for (Callbacks.Overdue call : overdue) {
       if (loggedMethods.add(call.method())) {
-        node.reports.warn("stalled: " + call.describe() + call.stack());
+        node.reports().warn("stalled: " + call.describe() + call.stack());
       }
     }
     loggedMethods.retainAll(overdue.stream().map(Callbacks.Overdue::method).toList());
     Optional<String> work = undecided();
     if (!stalled && overdue.isEmpty()) {
-      work.ifPresent(why -> node.reports.warn("stalled: " + why));
+      work.ifPresent(why -> node.reports().warn("stalled: " + why));
     }
     boolean before = stalled;
     stalled = work.isPresent() || !overdue.isEmpty();
-    if (before && !stalled && node.connection.isConnected()) {
-      node.reports.info("no longer stalled");
+    if (before && !stalled && node.net().connection().isConnected()) {
+      node.reports().info("no longer stalled");
     }
     return PERIOD_NANOS;
   }

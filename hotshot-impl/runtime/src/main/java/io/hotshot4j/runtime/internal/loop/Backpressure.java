@@ -5,10 +5,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Whether the node takes more from its peers. Nearly all it does it does because of a message, so
- * while its disk, its signer or its application is stuck it leaves the messages where they are
- * bounded: in the inbox, which then refuses more. Timers go on, and they cost one statement a view.
- * On the replica thread.
+ * Decides whether the node takes more messages. Messages cause nearly all of its work, so while the
+ * disk, the signer or the application is stuck they stay in the inbox, which is bounded. Timers
+ * continue, and cost one statement per view. On the replica thread.
  */
 public final class Backpressure {
   /** Most statements that wait to be durable and signed. */
@@ -45,7 +44,7 @@ public final class Backpressure {
         : Optional.empty();
   }
 
-  boolean isOpen() {
+  public boolean isOpen() {
     Optional<String> why = objection.get();
     if (open && why.isPresent()) {
       trouble.accept(why.get() + ": pausing message processing");

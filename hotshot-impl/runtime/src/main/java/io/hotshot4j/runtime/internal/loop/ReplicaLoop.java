@@ -7,6 +7,7 @@ import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.internal.EffectList;
 import io.hotshot4j.core.internal.InternalEffect;
+import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.PeerTable;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
@@ -17,27 +18,46 @@ import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds the replica. Completions come first, then due timers, then messages, until there are others
- * again: a flood of messages cannot starve them. Whatever comes out of a turn as an exception is
- * fatal.
+ * Feeds the replica. Each turn runs completions and events, then due timers, then messages. It
+ * stops taking messages when a completion or timer is due, so a flood cannot starve those. Any
+ * exception from a turn stops the node.
  */
 public final class ReplicaLoop implements Executor {
   /** Carries out all effects of the replica. */
   public interface Effects extends Effect.Visitor, InternalEffect.Visitor {}
 
+  /** The rest of the node, as the loop sees it. Called on the replica thread. */
+  public interface Handler {
+    Effects effects();
+
+    Arrivals arrivals();
+
+    /** Starts the replica, before anything else runs. */
+    void onStart();
+
+    void onEvent(LoopEvent event);
+
+    /** Called after the replica has learned that a peer has come or gone. */
+    void onPeer(Input.PeerChanged change);
+
+    /** Returns whether messages may be taken. Otherwise they wait in the inbox. */
+    boolean isOpen();
+
+    /** Returns whether a message has been consumed, and is not for the replica. */
+    boolean intercepts(Input input);
+
+    void afterTurn();
+  }
+
   private static final int MESSAGES_PER_TURN = 64;
 
-  /** How soon it is looked again whether messages may be taken. */
+  /** How often the loop checks whether it may take messages again. */
   private static final long CLOSED_NANOS = 10_000_000L;
 
   private final Scheduling scheduling;
@@ -46,44 +66,23 @@ public final class ReplicaLoop implements Executor {
   private final Loop loop;
   private final ConcurrentLinkedQueue<Runnable> completions = new ConcurrentLinkedQueue<>();
   private final ArrayDeque<Input> inputs = new ArrayDeque<>();
-  private @Nullable Arrivals arrivals;
-  private @Nullable Effects effects;
-  private Runnable beforeIdle = () -> {};
-  private Backpressure backpressure = new Backpressure(Optional::empty, why -> {});
-  private Predicate<Input> elsewhere = input -> false;
+  private @Nullable Handler handler;
   private Replica replica;
-  private @Nullable Runnable first;
-  private BooleanSupplier held = () -> false;
-  private Consumer<Input.PeerChanged> peerWatcher = change -> {};
+  private boolean started;
   private boolean retired;
   private boolean stepping;
   private volatile boolean halted;
   private volatile ReplicaStatus status;
   private volatile ReplicaProgress progress = ReplicaProgress.START;
 
-  public ReplicaLoop(
-      Scheduling scheduling, Replica replica, PeerTable peers, Consumer<Throwable> onFailure) {
-    this.scheduling = scheduling;
+  public ReplicaLoop(NodeContext node, Replica replica) {
+    this.scheduling = node.scheduling();
     this.replica = replica;
-    this.peers = peers;
+    this.peers = node.net().peers();
     this.status = replica.status();
-    this.loop = scheduling.urgentLoop("replica", this::turn, onFailure);
+    this.loop = scheduling.urgentLoop("replica", this::turn, node::fail);
     publish();
-  }
-
-  /** The replica does not get what this takes of the messages that arrive. */
-  public void divert(Predicate<Input> elsewhere) {
-    this.elsewhere = elsewhere;
-  }
-
-  /** Messages wait in the inbox while this holds. */
-  public void holdWhile(BooleanSupplier condition) {
-    held = condition;
-  }
-
-  /** Has a watcher told what the transport reports, after the replica. */
-  public void watchPeers(Consumer<Input.PeerChanged> watcher) {
-    peerWatcher = watcher;
+    var unused = node.lifecycle().halted().thenRun(this::halt);
   }
 
   /** The current replica gets no more inputs. Not within a step. */
@@ -102,27 +101,14 @@ public final class ReplicaLoop implements Executor {
     return previous;
   }
 
-  /**
-   * Begins.
-   *
-   * @param first runs before anything else, and starts the replica
-   * @param arrivals messages from peers
-   * @param effects carries out what the replica wants
-   * @param backpressure whether messages are taken
-   * @param beforeIdle run at the end of each turn
-   */
-  public void start(
-      Runnable first,
-      Arrivals arrivals,
-      Effects effects,
-      Backpressure backpressure,
-      Runnable beforeIdle) {
-    this.backpressure = backpressure;
-    this.arrivals = arrivals;
-    this.effects = effects;
-    this.beforeIdle = beforeIdle;
-    this.first = first;
+  /** Starts the thread. Until then, completions and events are queued. */
+  public void start(Handler node) {
+    handler = node;
     loop.start();
+  }
+
+  private Handler handler() {
+    return Objects.requireNonNull(handler, "The loop has not started");
   }
 
   /** Runs a completion on the replica thread. Never dropped; bounded by what is outstanding. */
@@ -137,13 +123,28 @@ public final class ReplicaLoop implements Executor {
     execute(() -> step(input));
   }
 
+  /** Handles an event in the next turn, in order with the completions. Any thread. */
+  public void post(LoopEvent event) {
+    execute(() -> dispatch(event));
+  }
+
+  /** Handles an event at once. On the replica thread. */
+  public void dispatch(LoopEvent event) {
+    handler().onEvent(event);
+  }
+
+  /** Runs an action after a delay. On the replica thread. */
+  public void after(long delayNanos, Runnable action) {
+    timers.set(scheduling.nanoTime() + delayNanos, action);
+  }
+
   /** There is something new in the inbox, the pool or the peer table. Any thread. */
   public void wake() {
     loop.wake();
   }
 
   /** Nothing is handed to the replica any more. Any thread. */
-  public void halt() {
+  private void halt() {
     halted = true;
     loop.wake();
   }
@@ -171,33 +172,33 @@ public final class ReplicaLoop implements Executor {
   }
 
   private long turn() {
-    Arrivals messages = arrivals;
-    if (halted || messages == null) {
+    if (halted) {
       return Turn.IDLE;
     }
-    Runnable starting = first;
-    if (starting != null) {
-      first = null;
-      starting.run();
+    Handler node = handler();
+    Arrivals messages = node.arrivals();
+    if (!started) {
+      started = true;
+      node.onStart();
     }
     for (Runnable next = completions.poll(); next != null; next = completions.poll()) {
       next.run();
     }
     for (Input.PeerChanged change : peers.takeChanges()) {
       step(change);
-      peerWatcher.accept(change);
+      node.onPeer(change);
     }
     fireTimers();
     int left = MESSAGES_PER_TURN;
-    boolean open = isOpen();
+    boolean open = node.isOpen();
     while (open && messages.deliverNext(this::take)) {
       left--;
       if (left == 0 || !completions.isEmpty() || timers.untilNext(scheduling.nanoTime()) <= 0) {
         break;
       }
-      open = isOpen();
+      open = node.isOpen();
     }
-    beforeIdle.run();
+    node.afterTurn();
     if (halted) {
       return Turn.IDLE;
     }
@@ -207,10 +208,6 @@ public final class ReplicaLoop implements Executor {
     }
     long untilNext = timers.untilNext(scheduling.nanoTime());
     return wait ? Math.min(untilNext, CLOSED_NANOS) : untilNext;
-  }
-
-  private boolean isOpen() {
-    return !held.getAsBoolean() && backpressure.isOpen();
   }
 
   private void fireTimers() {
@@ -232,8 +229,8 @@ public final class ReplicaLoop implements Executor {
   }
 
   /**
-   * The same for an input that the replica may count on something with, which is in memory from now
-   * on. Never within a step, in which the replica counts on what is there.
+   * The same for an input that comes with payloads or shares, which are put into memory first.
+   * Never within a step, because the replica relies on that memory staying the same.
    */
   public void take(Arrival arrival) {
     if (stepping) {
@@ -241,21 +238,20 @@ public final class ReplicaLoop implements Executor {
     }
     if (arrival.isTask()) {
       arrival.keep().get();
-    } else if (!elsewhere.test(arrival.input()) && arrival.isFor(status.record().epoch())) {
+    } else if (!handler().intercepts(arrival.input()) && arrival.isFor(status.record().epoch())) {
       arrival.keep().get().forEach(this::step);
       step(arrival.input());
     }
   }
 
   private void step() {
-    Effects visitor = effects;
-    if (inputs.isEmpty() || visitor == null) {
+    if (inputs.isEmpty()) {
       return;
     }
     stepping = true;
     for (Input input = inputs.poll(); input != null && !halted; input = inputs.poll()) {
       if (!retired) {
-        execute(replica.step(scheduling.nanoTime(), input), visitor);
+        execute(replica.step(scheduling.nanoTime(), input));
       }
     }
     stepping = false;
@@ -266,14 +262,15 @@ public final class ReplicaLoop implements Executor {
   public void call(BiFunction<Replica, Long, List<Effect>> method) {
     if (!retired && !halted) {
       stepping = true;
-      execute(method.apply(replica, scheduling.nanoTime()), Objects.requireNonNull(effects));
+      execute(method.apply(replica, scheduling.nanoTime()));
       stepping = false;
       step();
       publish();
     }
   }
 
-  private void execute(List<Effect> wanted, Effects visitor) {
+  private void execute(List<Effect> wanted) {
+    Effects visitor = handler().effects();
     ((EffectList<Effect>) wanted).execute(effect -> effect.accept(visitor), visitor, () -> halted);
   }
 

@@ -51,7 +51,7 @@ public final class Outbound {
     this.strangers = strangers;
   }
 
-  /** Sends a message; what the network makes of it is nobody's concern: the protocol repeats. */
+  /** Sends a message. It may be lost, because the protocol retransmits. */
   public SendResult send(Recipients to, Message message) {
     if (closed) {
       return SendResult.CLOSED;
@@ -80,6 +80,10 @@ public final class Outbound {
       strangers.onUnrequested(frame.remaining());
     }
     return transport.send(peer, frame);
+  }
+
+  public SendResult send(PeerId to, Message message) {
+    return send(Recipients.only(to), message);
   }
 
   /** Sends a message about epochs. */

@@ -4,11 +4,11 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Leaf;
-import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.snapshot.Sources;
+import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,9 +61,7 @@ public final class BlockSearches {
 
   public static BlockSearches of(NodeContext node) {
     return new BlockSearches(
-        node::sources,
-        node.peers::isPresent,
-        (peer, request) -> node.outbound.send(Recipients.only(peer), request));
+        node::sources, node.net().peers()::isPresent, node.net().outbound()::send);
   }
 
   public Search begin(BlockHeight height, long now) {
@@ -96,8 +94,8 @@ public final class BlockSearches {
     private final Map<PeerId, Long> askedNanos = new HashMap<>();
     private final Set<PeerId> lacking = new HashSet<>();
     private long snapshotNanos;
-    private int width = 2;
-    private long roundNanos = FIRST_ROUND_NANOS;
+    private final Backoff widths = new Backoff(2, MOST_PER_ROUND);
+    private final Backoff rounds = new Backoff(FIRST_ROUND_NANOS, LONGEST_ROUND_NANOS);
 
     private Search(BlockHeight height, long sinceNanos) {
       this.height = height;
@@ -108,7 +106,7 @@ public final class BlockSearches {
     public long round(long now) {
       sources = latest.get();
       others = List.copyOf(sources.members());
-      int left = width;
+      int left = (int) widths.next();
       if (quickest != null && askedNanos.isEmpty()) {
         ask(quickest, now);
         left--;
@@ -116,10 +114,7 @@ public final class BlockSearches {
       // The transport may be wrong about absent members, so they are asked if others are used up.
       left = askInTurn(left, now, isPresent);
       askInTurn(left, now, member -> true);
-      long due = now + roundNanos;
-      width = Math.min(2 * width, MOST_PER_ROUND);
-      roundNanos = Math.min(2 * roundNanos, LONGEST_ROUND_NANOS);
-      return due;
+      return now + rounds.next();
     }
 
     private int askInTurn(int most, long now, Predicate<PeerId> eligible) {

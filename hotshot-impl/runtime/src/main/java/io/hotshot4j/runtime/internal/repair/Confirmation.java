@@ -41,7 +41,7 @@ public final class Confirmation {
 
   public static Confirmation of(NodeContext node, BlockLog log) {
     return new Confirmation(
-        node.epochs.history(),
+        node.epochs().history(),
         height -> log.readable(height).map(decided -> decided.record().block().leaf()),
         node::sources);
   }

@@ -51,8 +51,8 @@ public final class LastBlockRepair {
     this.verifier = verifier;
     this.confirmation = Confirmation.of(node, log);
     this.members = node.sources().members();
-    this.search = BlockSearches.of(node).begin(height, node.scheduling.nanoTime());
-    this.loop = node.scheduling.loop("repair", this::turn, ended::completeExceptionally);
+    this.search = BlockSearches.of(node).begin(height, node.nanoTime());
+    this.loop = node.scheduling().loop("repair", this::turn, ended::completeExceptionally);
   }
 
   public void start() {
@@ -80,7 +80,7 @@ public final class LastBlockRepair {
         take(member, frame);
       }
     }
-    long now = node.scheduling.nanoTime();
+    long now = node.nanoTime();
     if (!ended.isDone() && now >= roundNanos) {
       Optional<BlockLog.Decided> own = log.readable(search.height);
       if (own.isPresent() || search.isOverdue(now)) {
@@ -98,13 +98,13 @@ public final class LastBlockRepair {
   private void take(PeerId from, Bytes frame) {
     Verification verification;
     try {
-      verification = verifier.check(from, node.codec.decode(frame));
+      verification = verifier.check(from, node.net().codec().decode(frame));
     } catch (DecodeException e) {
-      node.rejections.add(from, String.valueOf(e.getMessage()));
+      node.net().rejections().add(from, String.valueOf(e.getMessage()));
       return;
     }
     if (verification instanceof Verification.Failed failed) {
-      node.rejections.add(from, failed.rejection().reason());
+      node.net().rejections().add(from, failed.rejection().reason());
     } else if (verification instanceof Verification.Passed passed
         && passed.message().message() instanceof RangeResponse range) {
       take(from, range);

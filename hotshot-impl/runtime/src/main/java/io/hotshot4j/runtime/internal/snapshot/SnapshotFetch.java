@@ -88,34 +88,6 @@ public final class SnapshotFetch {
   private long lastTurnNanos = -1;
 
   /**
-   * For a starting node, among members of equal stake.
-   *
-   * @param members whom to ask, without this node
-   * @param isMember whether this node is one
-   */
-  public SnapshotFetch(
-      Set<PeerId> members,
-      boolean isMember,
-      BlockHeight above,
-      WireCodec codec,
-      BiConsumer<PeerId, SnapshotRequest> outbound,
-      Predicate<CommitProof> proofs,
-      long maxBytes,
-      Scheduling scheduling,
-      Consumer<String> info) {
-    this(
-        Sources.ofEqualStake(members, isMember),
-        true,
-        above,
-        codec,
-        outbound,
-        proofs,
-        Downloads.whole(codec.limits().chunkBytes(), maxBytes),
-        scheduling,
-        info);
-  }
-
-  /**
    * For one search.
    *
    * @param optional whether the node can continue without a snapshot

@@ -2,7 +2,6 @@ package io.hotshot4j.runtime.internal.snapshot;
 
 import io.hotshot4j.transport.PeerId;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,12 +12,6 @@ import java.util.Set;
  * @param oneHonest a stake that the faulty members cannot reach
  */
 public record Sources(Map<PeerId, Long> stakes, long oneHonest) {
-  /** Returns members of equal stake, of which less than a third, or one, may be faulty. */
-  static Sources ofEqualStake(Set<PeerId> members, boolean isMember) {
-    Map<PeerId, Long> stakes = new LinkedHashMap<>();
-    members.forEach(member -> stakes.put(member, 1L));
-    return new Sources(stakes, Math.max(1, (members.size() - (isMember ? 0 : 1)) / 3) + 1);
-  }
 
   /** Returns the members. */
   public Set<PeerId> members() {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies the files on offer after a peer has asked for a snapshot. They have no checksums, so
- * they are read through the application's verifier. On the loop of {@link Streams}.
+ * they are read through the application's verifier. On the loop of {@link StreamedSnapshots}.
  */
 final class StreamChecks {
   private static final long SHORTEST_REST_NANOS = 10_000_000_000L;

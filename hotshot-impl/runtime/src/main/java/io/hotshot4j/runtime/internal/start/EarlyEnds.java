@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.start;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.internal.MessageEpoch;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
@@ -47,7 +48,7 @@ final class EarlyEnds {
   EarlyEnds(NodeContext node, @Nullable Inquiry inquiry) {
     this.node = node;
     this.inquiry = inquiry;
-    this.loop = node.scheduling.loop("ends", this::turn, this::fail);
+    this.loop = node.scheduling().loop("ends", this::turn, this::fail);
   }
 
   void start() {
@@ -62,7 +63,7 @@ final class EarlyEnds {
   void onFrame(PeerId from, Bytes frame) {
     boolean showsEpoch =
         (WireCodec.isSnapshotResponse(frame) || WireCodec.isCertificates(frame))
-            && frame.length() <= node.codec.limits().controlBytes();
+            && frame.length() <= node.net().codec().limits().controlBytes();
     if ((showsEpoch || EpochFrames.holdsOne(frame))
         && frames.stream().filter(each -> each.from().equals(from)).count() < MOST_OF_ONE_PEER
         && frames.offer(new Received(from, frame))) {
@@ -88,7 +89,7 @@ final class EarlyEnds {
     }
     loop.wake();
     node.await(done, "Cannot fetch the ends of past epochs");
-    return node.epochs.latest();
+    return node.epochs().latest();
   }
 
   private void fail(Throwable cause) {
@@ -100,10 +101,10 @@ final class EarlyEnds {
   }
 
   private long turn() {
-    Set<PeerId> present = node.peers.present();
+    Set<PeerId> present = node.net().peers().present();
     probed.retainAll(present);
     present.stream().filter(probed::add).forEach(node::probe);
-    Epoch before = node.epochs.latest();
+    Epoch before = node.epochs().latest();
     for (int queued = frames.size(); queued > 0; queued--) {
       Received next = frames.remove();
       take(next.from(), next.frame());
@@ -112,9 +113,9 @@ final class EarlyEnds {
       return Inquiry.TICK_NANOS;
     }
     inquiry = null;
-    long now = node.scheduling.nanoTime();
-    boolean isBehind = claimed.compareTo(node.epochs.latest()) > 0;
-    if (isBehind && (untilNanos.isEmpty() || !before.equals(node.epochs.latest()))) {
+    long now = node.nanoTime();
+    boolean isBehind = claimed.compareTo(node.epochs().latest()) > 0;
+    if (isBehind && (untilNanos.isEmpty() || !before.equals(node.epochs().latest()))) {
       untilNanos = OptionalLong.of(now + PATIENCE_NANOS);
     }
     long left = isBehind ? untilNanos.getAsLong() - now : 0;
@@ -129,20 +130,23 @@ final class EarlyEnds {
     try {
       Epoch epoch = Epoch.FIRST;
       if (!EpochFrames.holdsOne(frame)) {
-        Message message = node.codec.decode(frame);
+        Message message = node.net().codec().decode(frame);
         epoch = MessageEpoch.of(message, epoch);
-        if (epoch.compareTo(node.epochs.latest()) > 0) {
-          node.ends.ask(from);
+        if (epoch.compareTo(node.epochs().latest()) > 0) {
+          node.net().ends().ask(from);
         } else if (inquiry != null && message instanceof Certificates shown) {
           inquiry.onCertificate(shown.highQc());
         }
       } else {
         EpochMessage message = EpochFrames.decode(frame);
         if (message instanceof EpochMessage.EndsRequest request) {
-          node.ends.onRequest(from, request);
+          node.net()
+              .ends()
+              .answer(from, request)
+              .ifPresent(ends -> node.net().outbound().send(Recipients.only(from), ends));
         } else if (message instanceof EpochMessage.Ends ends) {
           epoch = ends.latest();
-          node.ends.onEnds(from, ends);
+          node.net().ends().onEnds(from, ends);
           if (inquiry != null) {
             inquiry.onAnswer(from, epoch);
           }
@@ -150,7 +154,7 @@ final class EarlyEnds {
       }
       claimed = epoch.compareTo(claimed) > 0 ? epoch : claimed;
     } catch (DecodeException e) {
-      node.rejections.add(from, String.valueOf(e.getMessage()));
+      node.net().rejections().add(from, String.valueOf(e.getMessage()));
     }
   }
 }

@@ -52,8 +52,8 @@ public final class Founder {
     this.node = node;
     this.timers = timers;
     this.guard = guard;
-    this.first = Membership.of(node.components.genesis());
-    this.isAlone = decidesAlone(node.components, first);
+    this.first = Membership.of(node.components().genesis());
+    this.isAlone = decidesAlone(node.components(), first);
   }
 
   /** Returns whether this node is a quorum of an epoch by itself. */
@@ -65,17 +65,18 @@ public final class Founder {
 
   /** Warns once if the network has other members, and this node could bootstrap it again. */
   public void onEpoch(Membership membership) {
-    StartMode mode = node.components.options().startMode();
+    StartMode mode = node.components().options().startMode();
     boolean mayBootstrap = mode == StartMode.JOINING || mode == StartMode.FOUNDING;
     boolean hasOthers =
         membership.committee().members().stream()
-            .anyMatch(member -> !member.key().equals(node.components.self()));
+            .anyMatch(member -> !member.key().equals(node.components().self()));
     if (isAlone && mayBootstrap && hasOthers && !warned) {
       warned = true;
-      node.reports.warn(
-          "this node is a quorum of the genesis by itself, and the network has other members."
-              + " If it loses its storage, it could start a second chain. In its configuration, "
-              + DECLARE_EXISTING);
+      node.reports()
+          .warn(
+              "this node is a quorum of the genesis by itself, and the network has other members."
+                  + " If it loses its storage, it could start a second chain. In its configuration, "
+                  + DECLARE_EXISTING);
     }
   }
 
@@ -111,8 +112,8 @@ public final class Founder {
     if (attempts == 0) {
       asked.remove(peer);
     } else if (asked.contains(peer)) {
-      node.ends.askFromFirst(peer);
-      timers.set(node.scheduling.nanoTime() + REPEAT_NANOS, () -> ask(peer, attempts - 1));
+      node.net().ends().askFromFirst(peer);
+      timers.set(node.nanoTime() + REPEAT_NANOS, () -> ask(peer, attempts - 1));
     }
   }
 
@@ -129,17 +130,18 @@ public final class Founder {
             .flatMap(Piece::whole)
             .filter(end -> end.epoch().equals(Epoch.FIRST) && asked.remove(from))
             .filter(end -> ownEnd().filter(own -> !own.block().equals(end.block())).isPresent())
-            .filter(end -> node.epochs.proves(first, end));
+            .filter(end -> node.epochs().proves(first, end));
     if (other.isPresent()) {
       HotShotException stop = secondChain(other.get());
       try {
-        node.epochs.keepConflicting(other.get());
+        node.epochs().keepConflicting(other.get());
       } catch (IOException e) {
         stop.addSuppressed(e);
       }
       throw stop;
     }
-    if (ends.latest().compareTo(node.epochs.latest()) > 0 && !node.peers.isPresent(from)) {
+    if (ends.latest().compareTo(node.epochs().latest()) > 0
+        && !node.net().peers().isPresent(from)) {
       ask(from); // It is connected only to exchange ends, and its own may not follow these.
     }
   }
@@ -149,7 +151,7 @@ public final class Founder {
    */
   private Optional<EpochEnd> ownEnd() {
     return isAlone && guard.hasRecord() && !hasRejoinedThroughReports()
-        ? node.epochs.history().end(Epoch.FIRST)
+        ? node.epochs().history().end(Epoch.FIRST)
         : Optional.empty();
   }
 
@@ -165,12 +167,13 @@ public final class Founder {
     Membership then = first;
     // The record is carried into the next epoch with a floor of at most one above the ending block.
     while (then.epoch().compareTo(guard.record().epoch()) < 0
-        && then.epoch().compareTo(node.epochs.latest()) < 0
-        && floor.isAfter(node.epochs.endView(then.epoch()).next())) {
-      then = node.epochs.history().membership(then.epoch().next()).orElseThrow();
+        && then.epoch().compareTo(node.epochs().latest()) < 0
+        && floor.isAfter(node.epochs().endView(then.epoch()).next())) {
+      then = node.epochs().history().membership(then.epoch().next()).orElseThrow();
     }
     Committee committee = then.committee();
-    return committee.indexOf(node.components.self()).stream().noneMatch(committee::isInEveryQuorum);
+    return committee.indexOf(node.components().self()).stream()
+        .noneMatch(committee::isInEveryQuorum);
   }
 
   static HotShotException secondChain(EpochEnd end) {

@@ -31,20 +31,20 @@ final class Inquiry {
 
   Inquiry(NodeContext node) {
     this.node = node;
-    this.epoch = node.epochs.current().epoch();
-    this.isForced = node.components.forcesRejoin();
-    this.beganNanos = node.scheduling.nanoTime();
+    this.epoch = node.epochs().current().epoch();
+    this.isForced = node.components().forcesRejoin();
+    this.beganNanos = node.nanoTime();
   }
 
   /** A peer has named the latest epoch that it knows. A claim of a later one is no answer. */
   void onAnswer(PeerId peer, Epoch latest) {
-    if (latest.compareTo(epoch) <= 0 && node.peers.isPresent(peer)) {
+    if (latest.compareTo(epoch) <= 0 && node.net().peers().isPresent(peer)) {
       answered.add(peer);
     }
   }
 
   void onCertificate(QuorumCertificate certificate) {
-    if (!isForced && certificate.signers().size() > 0 && node.epochs.isCertified(certificate)) {
+    if (!isForced && certificate.signers().size() > 0 && node.epochs().isCertified(certificate)) {
       sawCertificate = true;
     }
   }
@@ -56,42 +56,43 @@ final class Inquiry {
 
   /** Asks the peers that have not answered, and returns whether to go on waiting. */
   boolean goesOn() {
-    if (sawCertificate || !node.epochs.latest().equals(epoch)) {
+    if (sawCertificate || !node.epochs().latest().equals(epoch)) {
       return false;
     }
-    if (node.outbound.isTransportClosed()) {
+    if (node.net().outbound().isTransportClosed()) {
       // Silence on a closed transport must not count as the peers' answer.
       throw new HotShotException("The transport was closed while the node was asking its peers");
     }
     // In this order, so that a peer that arrives in between is not missed.
-    Duration discovery = node.components.transport().discoveryTime();
-    Set<PeerId> present = node.peers.present();
+    Duration discovery = node.components().transport().discoveryTime();
+    Set<PeerId> present = node.net().peers().present();
     answered.retainAll(present);
-    present.stream().filter(peer -> !answered.contains(peer)).forEach(node.ends::ask);
-    Duration waited = Duration.ofNanos(node.scheduling.nanoTime() - beganNanos);
+    present.stream().filter(peer -> !answered.contains(peer)).forEach(node.net().ends()::ask);
+    Duration waited = Duration.ofNanos(node.nanoTime() - beganNanos);
     if (answered.size() == present.size() && waited.compareTo(discovery) >= 0) {
       return false;
     }
     String progress =
         "%d of %d connected peers have answered".formatted(answered.size(), present.size());
     if (waited.compareTo(LONGEST) >= 0) {
-      node.reports.warn(
-          "no longer waiting for the peers that are silent or unreachable; " + progress);
+      node.reports()
+          .warn("no longer waiting for the peers that are silent or unreachable; " + progress);
       return false;
     }
     if (waited.compareTo(nextLog) >= 0) {
       nextLog = waited.plus(LOG_EVERY);
-      node.reports.info(
-          "%s, so it asks its peers whether the network has continued without it, for at most %d s more; %s%s"
-              .formatted(
-                  isForced
-                      ? "this member is being forced to rejoin"
-                      : "this member has no safety record and is a quorum by itself",
-                  LONGEST.minus(waited).toSeconds(),
-                  progress,
-                  isForced
-                      ? ""
-                      : ". To skip this in a new network, " + Founder.DECLARE_FIRST_START));
+      node.reports()
+          .info(
+              "%s, so it asks its peers whether the network has continued without it, for at most %d s more; %s%s"
+                  .formatted(
+                      isForced
+                          ? "this member is being forced to rejoin"
+                          : "this member has no safety record and is a quorum by itself",
+                      LONGEST.minus(waited).toSeconds(),
+                      progress,
+                      isForced
+                          ? ""
+                          : ". To skip this in a new network, " + Founder.DECLARE_FIRST_START));
     }
     return true;
   }

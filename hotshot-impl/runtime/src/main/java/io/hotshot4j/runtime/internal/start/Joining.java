@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Lets a node without a chain begin where a snapshot was taken, or one that has ended on the way
- * from an old chain to a snapshot go on. At the start of the node, on its thread.
+ * Starts the chain at a snapshot, for a node that has no chain or that stopped while it was
+ * switching to a snapshot. On the thread that starts the node.
  *
  * <p>The application is restored first, then the snapshot is stored, and last the block becomes the
  * first decided one. After a crash before that the storage has no chain, or one below the stored
@@ -60,7 +60,7 @@ final class Joining {
       if (storesFirst
           ? storeAndRestore(next.get(), restorer, snapshots)
           : restorer.restore(next.get())) {
-        return Optional.of(install(next.get()));
+        return Optional.of(install(next.get(), snapshots));
       }
       next = node.await(fetch.next(), "Cannot fetch a snapshot");
     }
@@ -73,11 +73,12 @@ final class Joining {
     own.ifPresent(this::requireNoFork);
     own = own.filter(restorer::restore);
     if (own.isEmpty() && !fetch.isAbandoned()) {
-      node.reports.info(
-          "continuing from %s: no member offered a snapshot"
-              .formatted(isGenesis() ? "genesis" : "height " + height));
+      node.reports()
+          .info(
+              "continuing from %s: no member offered a snapshot"
+                  .formatted(isGenesis() ? "genesis" : "height " + height));
     }
-    return own.map(this::install);
+    return own.map(record -> install(record, snapshots));
   }
 
   /** After a crash, only a stored snapshot explains why the application is ahead of a chain. */
@@ -99,7 +100,7 @@ final class Joining {
     return height.equals(BlockHeight.GENESIS);
   }
 
-  /** Before anything of the own chain is given up for a block that cannot descend from it. */
+  /** Keeps the node from giving up its chain for a block that cannot descend from it. */
   private void requireNoFork(SnapshotRecord record) {
     if (!record.block().view().isAfter(last.view())) {
       throw new ForkException(
@@ -108,10 +109,10 @@ final class Joining {
     }
   }
 
-  private BlockHeight install(SnapshotRecord record) {
-    ConsensusStorage storage = node.components.storage();
+  private BlockHeight install(SnapshotRecord record, Snapshots snapshots) {
+    ConsensusStorage storage = node.components().storage();
     try {
-      storage.keepSnapshot(record.encoded());
+      snapshots.keep(record);
     } catch (IOException e) {
       // An application that keeps nothing would not get past the next start without it.
       throw new HotShotException("Cannot store the snapshot: " + e.getMessage(), e);
@@ -120,7 +121,7 @@ final class Joining {
     node.await(
         isGenesis() ? storage.append(first, Durability.SYNCED) : storage.beginAnew(first),
         "Cannot write to the storage");
-    node.reports.info("starting from the snapshot at height " + record.block().height());
+    node.reports().info("starting from the snapshot at height " + record.block().height());
     return record.block().height();
   }
 }

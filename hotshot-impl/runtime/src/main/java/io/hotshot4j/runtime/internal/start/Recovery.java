@@ -51,7 +51,7 @@ public final class Recovery {
   /** For one start. */
   public Recovery(NodeContext node, Startup startup) {
     this.node = node;
-    this.components = node.components;
+    this.components = node.components();
     this.genesis = components.genesis();
     this.storage = components.storage();
     this.startup = startup;
@@ -68,8 +68,8 @@ public final class Recovery {
         storage.discardSafetyRecord();
       }
       RecoveredState state = storage.recover();
-      state.notes().forEach(node.reports::warn);
-      Optional<EpochEnd> conflicting = node.epochs.load();
+      state.notes().forEach(node.reports()::warn);
+      Optional<EpochEnd> conflicting = node.epochs().load();
       if (conflicting.isPresent()) {
         throw Founder.secondChain(conflicting.get());
       }
@@ -77,12 +77,13 @@ public final class Recovery {
       if (components.forcesRejoin()) {
         BlockLog log = new BlockLog(storage, genesis.block());
         log.readable(last)
-            .ifPresent(stored -> new StoredEnds(node.epochs, log).addUpTo(stored.record().block()));
+            .ifPresent(
+                stored -> new StoredEnds(node.epochs(), log).addUpTo(stored.record().block()));
       }
-      enter(node.epochs.history().at(last.next()).epoch());
+      enter(node.epochs().history().at(last.next()).epoch());
       Optional<ForcedRejoin> forced =
           components.forcesRejoin()
-              ? Optional.of(new ForcedRejoin(components, node.epochs.current().membership()))
+              ? Optional.of(new ForcedRejoin(components, node.epochs().current().membership()))
               : Optional.empty();
       StoredSafety safety = safety(state);
       if (forced.isPresent()) {
@@ -102,22 +103,23 @@ public final class Recovery {
   /** Forcing a rejoin in an epoch that has ended would continue that epoch as a second chain. */
   private boolean isStillInStoredEpoch() {
     startup.inquire();
-    Epoch stored = node.epochs.current().epoch();
-    if (!node.epochs.latest().equals(stored)) {
-      node.reports.warn(
-          ("does not force a rejoin: its stored chain is in epoch %s, but the network has reached"
-                  + " epoch %s. It catches up and rejoins through the reports of the members")
-              .formatted(stored, node.epochs.latest()));
+    Epoch stored = node.epochs().current().epoch();
+    if (!node.epochs().latest().equals(stored)) {
+      node.reports()
+          .warn(
+              ("does not force a rejoin: its stored chain is in epoch %s, but the network has reached"
+                      + " epoch %s. It catches up and rejoins through the reports of the members")
+                  .formatted(stored, node.epochs().latest()));
     }
-    return node.epochs.latest().equals(stored);
+    return node.epochs().latest().equals(stored);
   }
 
   /** With {@code EXISTING} it would not, but it needs the members' keys to ask for a snapshot. */
   private boolean couldBootstrapAlone(StoredSafety safety) {
     return safety.record().isEmpty()
         && !safety.lost()
-        && node.epochs.latest().equals(Epoch.FIRST)
-        && Founder.decidesAlone(components, node.epochs.current().membership());
+        && node.epochs().latest().equals(Epoch.FIRST)
+        && Founder.decidesAlone(components, node.epochs().current().membership());
   }
 
   /**
@@ -127,7 +129,7 @@ public final class Recovery {
   private RecoveredState begun(RecoveredState state, StoredSafety safety) {
     boolean isNew = safety.record().isEmpty() && state.lastDecided().isEmpty();
     BlockHeight last = state.lastDecided().orElse(BlockHeight.GENESIS);
-    if (!isNew && !startup.isOnTheWay(last)) {
+    if (!isNew && !startup.wasSwitchingToSnapshot(last)) {
       return state;
     }
     return startup
@@ -157,10 +159,10 @@ public final class Recovery {
       decided = last.record().block();
       proof = Optional.of(last.proof());
     }
-    new StoredEnds(node.epochs, log).addUpTo(decided);
+    new StoredEnds(node.epochs(), log).addUpTo(decided);
     enter(EpochTable.after(decided));
     requireCheckpoint(log);
-    Membership membership = node.epochs.current().membership();
+    Membership membership = node.epochs().current().membership();
     List<QuorumCertificate> certificates = new ArrayList<>();
     proof.flatMap(CommitProof::quorumCertificate).ifPresent(certificates::add);
     proof = proof.filter(last -> last.childQc().epoch().equals(membership.epoch()));
@@ -176,18 +178,19 @@ public final class Recovery {
     }
     StoredSafety safety = found;
     if (forced.isPresent()) {
-      long now = node.scheduling.wallMillis();
+      long now = node.scheduling().wallMillis();
       List<QuorumCertificate> ofEpoch =
           certificates.stream().filter(qc -> qc.epoch().equals(membership.epoch())).toList();
       safety = begin(Optional.of(forced.get().record(log, proof, undecided, ofEpoch, now)));
-      node.reports.warn(
-          "was forced to rejoin and moves the network past view "
-              + safety.record().orElseThrow().floor()
-              + ". Do not force the next start");
+      node.reports()
+          .warn(
+              "was forced to rejoin and moves the network past view "
+                  + safety.record().orElseThrow().floor()
+                  + ". Do not force the next start");
     }
     SafetyGuard guard = guard(safety);
     checkRollback(guard, certificates);
-    guard.enter(membership, node.epochs::endView);
+    guard.enter(membership, node.epochs()::endView);
     checkRollback(guard, certificates);
     proof
         .flatMap(CommitProof::commitCertificate)
@@ -205,9 +208,9 @@ public final class Recovery {
   }
 
   private void enter(Epoch epoch) {
-    node.epochs.enter(epoch);
-    node.members.update();
-    node.reports.setCommittee(node.epochs.current().membership().committee());
+    node.epochs().enter(epoch);
+    node.net().members().update();
+    node.reports().setCommittee(node.epochs().current().membership().committee());
   }
 
   private void requireCheckpoint(BlockLog log) {
@@ -251,7 +254,7 @@ public final class Recovery {
   }
 
   private Optional<Rollback> rollback(SafetyGuard guard, Epoch epoch) {
-    int self = guard.maySignIn(epoch) ? node.epochs.parts(epoch).custody().self() : -1;
+    int self = guard.maySignIn(epoch) ? node.epochs().parts(epoch).custody().self() : -1;
     return self >= 0 ? Optional.of(new Rollback(guard.record(), self)) : Optional.empty();
   }
 
@@ -272,7 +275,7 @@ public final class Recovery {
       try {
         records.add(BlockRecord.decode(encoded));
       } catch (DecodeException e) {
-        node.reports.trouble("cannot read a stored block: " + e.getMessage());
+        node.reports().trouble("cannot read a stored block: " + e.getMessage());
       }
     }
     return records;
@@ -354,9 +357,10 @@ public final class Recovery {
   }
 
   private void comesBack(String why) {
-    node.reports.info(
-        "this member "
-            + why
-            + ": it will not sign until a quorum of members has reported their latest views");
+    node.reports()
+        .info(
+            "this member "
+                + why
+                + ": it will not sign until a quorum of members has reported their latest views");
   }
 }

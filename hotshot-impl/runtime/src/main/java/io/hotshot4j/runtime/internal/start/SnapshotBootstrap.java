@@ -2,7 +2,6 @@ package io.hotshot4j.runtime.internal.start;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -44,12 +43,12 @@ final class SnapshotBootstrap implements InboundHandler {
     if (network != null) {
       return network.onFrame(from, frame);
     }
-    if (frame.remaining() > node.codec.limits().frameBytes()) {
+    if (frame.remaining() > node.net().codec().limits().frameBytes()) {
       return Admission.BANNED;
     }
     Bytes bytes = Bytes.wrap(frame);
     if (isRequest(bytes)) {
-      node.outbound.send(Recipients.only(from), SnapshotResponse.NONE);
+      node.net().outbound().send(from, SnapshotResponse.NONE);
     } else {
       replies.accept(from, bytes);
     }
@@ -59,7 +58,7 @@ final class SnapshotBootstrap implements InboundHandler {
   private boolean isRequest(Bytes frame) {
     try {
       return frame.length() <= MAX_REQUEST_BYTES
-          && node.codec.decode(frame) instanceof SnapshotRequest;
+          && node.net().codec().decode(frame) instanceof SnapshotRequest;
     } catch (DecodeException e) {
       return false;
     }
@@ -71,7 +70,7 @@ final class SnapshotBootstrap implements InboundHandler {
     if (network != null) {
       network.onPeer(peer, present);
     } else {
-      node.peers.note(peer, present);
+      node.net().peers().note(peer, present);
       onPeer.run();
     }
   }

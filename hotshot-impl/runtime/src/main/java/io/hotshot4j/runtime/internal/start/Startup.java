@@ -4,12 +4,12 @@ import io.hotshot4j.api.ForkEvidence;
 import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.SnapshotStore;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
@@ -18,11 +18,11 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.repair.LastBlockRepair;
-import io.hotshot4j.runtime.internal.snapshot.Downloads;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
-import io.hotshot4j.runtime.internal.snapshot.Streams;
+import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
+import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.transport.InboundHandler;
@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,59 +44,70 @@ public final class Startup {
   private final NodeComponents components;
 
   private final Lane applicationLane;
-  private final @Nullable Streams streams;
+  private final Snapshots snapshots;
+  private final Restorer restorer;
   private @Nullable SnapshotBootstrap bootstrap;
   private volatile @Nullable SnapshotFetch fetching;
   private volatile @Nullable LastBlockRepair repairing;
   private volatile @Nullable EarlyEnds learning;
   private Set<Topic> topics = Set.of();
 
-  /** What the application has said, unless it was given another state since. */
+  /** The height that the application has reported, unless it was restored since. */
   private Optional<BlockHeight> kept = Optional.empty();
 
-  public Startup(NodeContext node, Lane applicationLane, Consumer<Throwable> onFailure) {
+  /** Stores whole snapshots on the {@code io} lane. */
+  public Startup(NodeContext node, Lane io, Lane applicationLane) {
     this.node = node;
-    this.components = node.components;
+    this.components = node.components();
     this.applicationLane = applicationLane;
-    Optional<SnapshotStore> store = components.storage().snapshotStore();
+    this.snapshots = newSnapshots(io);
+    this.restorer =
+        new Restorer(
+            snapshots, payloads(), applicationLane, node.scheduling(), node.reports()::warn);
+  }
+
+  private Snapshots newSnapshots(Lane io) {
+    ConsensusStorage storage = components.storage();
+    int chunkBytes = node.net().codec().limits().chunkBytes();
+    Optional<SnapshotStore> store = storage.snapshotStore();
     if (components.application() instanceof StreamingSnapshotApplication able
         && store.isPresent()) {
-      streams =
-          new Streams(
-              able,
+      var streamed =
+          new StreamedSnapshots(
+              storage,
               store.get(),
-              node.codec.limits().chunkBytes(),
-              node.scheduling,
-              node.reports::info,
-              node.reports::trouble,
-              onFailure);
-      node.closers.add(streams::close);
-    } else {
-      streams = null;
+              able,
+              components.options(),
+              chunkBytes,
+              node.scheduling(),
+              node.reports()::info,
+              node.reports()::trouble,
+              node::fail);
+      node.onClose(streamed::close);
+      return streamed;
     }
+    return new WholeSnapshots(
+        storage,
+        components.application(),
+        components.options(),
+        chunkBytes,
+        applicationLane,
+        io,
+        node::nanoTime,
+        node.reports()::trouble);
   }
 
   /** Whether the node fetches a snapshot if its own is unusable and the blocks below are pruned. */
   public boolean replacesLostSnapshot() {
-    return streams != null && components.objectionToSnapshots().isEmpty();
+    return snapshots instanceof StreamedSnapshots && components.objectionToSnapshots().isEmpty();
   }
 
-  /** Snapshots of the application, kept and read on a lane. */
-  public Snapshots snapshots(Lane io) {
-    Snapshots snapshots =
-        new Snapshots(
-            components.storage(),
-            components.application(),
-            components.options(),
-            node.codec.limits().chunkBytes(),
-            applicationLane,
-            io,
-            node.scheduling::nanoTime,
-            node.reports::trouble);
-    if (streams != null) {
-      snapshots.streamWith(streams);
-    }
+  public Snapshots snapshots() {
     return snapshots;
+  }
+
+  public Restorer restorer() {
+    return restorer;
   }
 
   /**
@@ -107,8 +117,7 @@ public final class Startup {
    * @param optional whether the node can start without a snapshot
    */
   public Optional<BlockHeight> begin(BlockHeight last, boolean optional) {
-    Optional<Restorer> restorer = restorer();
-    if (restorer.isEmpty()
+    if (!components.supportsSnapshots()
         || node.sources().members().isEmpty()
         || components.custody().isDispersed()) {
       return Optional.empty();
@@ -117,8 +126,8 @@ public final class Startup {
     Optional<BlockHeight> begun;
     Epoch known;
     do { // The members of a later epoch may have a snapshot where those asked have none.
-      known = node.epochs.latest();
-      begun = join(last, optional, restorer.get(), known);
+      known = node.epochs().latest();
+      begun = join(last, optional, known);
     } while (begun.isEmpty() && !ends.settle().equals(known));
     learning = null;
     ends.close();
@@ -142,32 +151,30 @@ public final class Startup {
 
   private EarlyEnds exchangeEnds(@Nullable Inquiry inquiry) {
     EarlyEnds ends = new EarlyEnds(node, inquiry);
-    node.closers.add(ends::close);
+    node.onClose(ends::close);
     learning = ends;
     listenEarly();
     ends.start();
     return ends;
   }
 
-  private Optional<BlockHeight> join(
-      BlockHeight last, boolean optional, Restorer restorer, Epoch known) {
-    Snapshots snapshots = snapshots(applicationLane);
-    // One that is stored may be in the application already, which then does not go back.
+  private Optional<BlockHeight> join(BlockHeight last, boolean optional, Epoch known) {
+    // The application may have restored the stored snapshot already, and cannot go back.
     long stored = snapshots.load().map(record -> record.block().height().value()).orElse(0L);
-    if (streams != null) {
+    if (snapshots instanceof StreamedSnapshots) {
       stored--; // If members still offer the same one, its stored chunks are used.
     }
     long reached = kept.map(BlockHeight::value).orElse(0L) - 1;
     SnapshotFetch fetch =
         fetch(new BlockHeight(Math.max(Math.max(stored, reached), last.value())), optional);
-    node.closers.add(fetch::close);
+    node.onClose(fetch::close);
     // The members that it asks may be about to stop, and each would cost a minute.
-    fetch.abandonIf(() -> !node.epochs.latest().equals(known));
+    fetch.abandonIf(() -> !node.epochs().latest().equals(known));
     fetching = fetch;
     fetch.start();
     Optional<BlockHeight> begun =
         new Joining(node, last, readableBlock(last))
-            .begin(fetch, restorer, snapshots, node.epochs::mayBeginAt);
+            .begin(fetch, restorer, snapshots, node.epochs()::mayBeginAt);
     fetching = null;
     fetch.close();
     if (begun.isPresent()) {
@@ -193,26 +200,26 @@ public final class Startup {
    * @throws HotShotException if neither is available
    */
   BlockLog.Decided repairLast(BlockLog log, BlockHeight last, Throwable why) {
-    node.reports.trouble(
-        "cannot read the block at height " + last + "; requesting it from peers: " + why);
-    EpochParts epoch = node.epochs.parts(node.epochs.history().at(last).epoch());
+    node.reports()
+        .trouble("cannot read the block at height " + last + "; requesting it from peers: " + why);
+    EpochParts epoch = node.epochs().parts(node.epochs().history().at(last).epoch());
     MessageVerifier verifier =
         epoch.verifier(
             components.crypto().verifier(),
             CommitmentCheck.of(components.application(), components.genesis(), epoch.custody()));
     LastBlockRepair repair = new LastBlockRepair(node, log, last, verifier);
-    node.closers.add(repair::close);
+    node.onClose(repair::close);
     repairing = repair;
     listenEarly();
     repair.start();
     try {
-      node.scheduling.await(CompletableFuture.anyOf(repair.ended, repair.pruned));
+      node.scheduling().await(CompletableFuture.anyOf(repair.ended, repair.pruned));
       Optional<BlockLog.Decided> found = Optional.empty();
       if (!repair.ended.isDone()) {
         found = snapshotAbove(log, last);
       }
       return found
-          .or(() -> node.scheduling.await(repair.ended).map(this::requireNoFork))
+          .or(() -> node.scheduling().await(repair.ended).map(this::requireNoFork))
           .or(() -> snapshotAbove(log, last))
           .orElseThrow(() -> repair.search.failure(why));
     } finally {
@@ -269,21 +276,20 @@ public final class Startup {
   }
 
   /**
-   * Whether this node has ended on the way from its chain to a snapshot above it. If that cannot be
-   * read any more, the application may have taken it over before.
+   * Returns whether this node stopped while it was switching to a snapshot above its chain. If that
+   * snapshot is unreadable, an application that is ahead of the chain shows it.
    */
-  boolean isOnTheWay(BlockHeight last) {
+  boolean wasSwitchingToSnapshot(BlockHeight last) {
     if (!components.supportsSnapshots() || !components.storage().canBeginAnew()) {
       return false;
     }
-    Snapshots snapshots = snapshots(applicationLane);
     Optional<SnapshotRecord> stored = snapshots.load();
     return stored.isPresent()
         ? stored.get().block().height().isAfter(last)
         : snapshots.isUnreadable() && kept(last).isAfter(last);
   }
 
-  /** How far the application has come, asked once. */
+  /** Returns the application's height. It is asked only once. */
   private BlockHeight kept(BlockHeight lastDecided) {
     if (kept.isEmpty()) {
       CompletableFuture<BlockHeight> height =
@@ -304,39 +310,21 @@ public final class Startup {
         node.sources(),
         optional,
         above,
-        node.codec,
-        (peer, request) -> node.outbound.send(Recipients.only(peer), request),
-        node.epochs::mayBeginAt,
-        streams != null
-            ? streams.downloads(above, payloads())
-            : Downloads.whole(
-                node.codec.limits().chunkBytes(),
-                SnapshotRecord.maxContentBytes(
-                    components.genesis().maxBlockBytes(), components.options().maxSnapshotBytes())),
-        node.scheduling,
-        node.reports::info);
+        node.net().codec(),
+        node.net().outbound()::send,
+        node.epochs()::mayBeginAt,
+        snapshots.downloads(above, payloads(), components.genesis().maxBlockBytes()),
+        node.scheduling(),
+        node.reports()::info);
   }
 
   private PayloadCheck payloads() {
     return CommitmentCheck.of(components.application(), components.genesis(), components.custody());
   }
 
-  /** Hands snapshots to the application, if it takes any. */
-  public Optional<Restorer> restorer() {
-    return components.supportsSnapshots()
-        ? Optional.of(
-            new Restorer(
-                components.application(),
-                streams,
-                payloads(),
-                applicationLane,
-                node.scheduling,
-                node.reports::warn))
-        : Optional.empty();
-  }
-
-  /** How far the application has come, which is restored if it needs blocks that are gone. */
-  public BlockHeight startApplication(BlockLog log, Snapshots snapshots) {
+  /** Returns the application's height, after restoring a snapshot if its next block is pruned. */
+  public BlockHeight startApplication(BlockLog log) {
+    snapshots.load();
     BlockHeight lastDecided = log.lastDecided();
     BlockHeight kept = kept(lastDecided);
     if (kept.isAfter(lastDecided)) {
@@ -351,22 +339,18 @@ public final class Startup {
                   : ": they do not match. Restore the storage or reset the application"));
     }
     boolean isMissing = lastDecided.isAfter(kept) && !log.keeps(kept.next());
-    BlockHeight applied = isMissing ? restored(snapshots, kept, lastDecided) : kept;
-    if (streams != null) {
-      streams.start(applied);
-    }
+    BlockHeight applied = isMissing ? restored(kept, lastDecided) : kept;
+    snapshots.start(applied);
     return applied;
   }
 
-  /**
-   * What an application has forgotten, and the log does not hold any more, may be in a snapshot.
-   */
-  private BlockHeight restored(Snapshots snapshots, BlockHeight kept, BlockHeight lastDecided) {
+  /** Restores the stored snapshot if it is ahead of the application, and returns the height. */
+  private BlockHeight restored(BlockHeight kept, BlockHeight lastDecided) {
     return snapshots
         .load()
         .filter(record -> record.block().height().isAfter(kept))
         .filter(record -> !record.block().height().isAfter(lastDecided))
-        .filter(record -> restorer().map(each -> each.restore(record)).orElse(false))
+        .filter(record -> components.supportsSnapshots() && restorer.restore(record))
         .map(record -> record.block().height())
         .orElse(kept);
   }

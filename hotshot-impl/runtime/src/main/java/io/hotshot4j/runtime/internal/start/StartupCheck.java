@@ -25,7 +25,7 @@ public final class StartupCheck {
 
   public StartupCheck(NodeContext node, BlockLog log) {
     this.node = node;
-    this.components = node.components;
+    this.components = node.components();
     this.log = log;
   }
 
@@ -44,16 +44,16 @@ public final class StartupCheck {
         node.await(asked, "The application failed in stateCommitmentAtStart")
             .flatMap(reported -> verify(applied, reported))
             .orElseGet(this::unverified);
-    LateValidations validations = new LateValidations(node.scheduling, node.onFailure);
-    node.closers.add(validations::close);
+    LateValidations validations = new LateValidations(node.scheduling(), node::fail);
+    node.onClose(validations::close);
     return new DivergenceCheck.Setting(
         node.isMember(),
         components.genesis().initialState(),
         resumption,
         this::block,
         validations,
-        node.reports::trouble,
-        node.onFailure);
+        node.reports()::trouble,
+        node::fail);
   }
 
   /** Returns empty if there is nothing to compare the commitment with. */
@@ -87,7 +87,7 @@ public final class StartupCheck {
     BlockHeight stored = log.lastDecided();
     return stored.equals(BlockHeight.GENESIS)
             || components.options().startMode() == StartMode.REJOINING
-        ? Resumption.onReplacedStorage(stored, node.scheduling.wallMillis())
+        ? Resumption.onReplacedStorage(stored, node.scheduling().wallMillis())
         : Resumption.onIntactStorage(stored);
   }
 

@@ -33,7 +33,7 @@ import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
-import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.runtime.internal.verify.Arrival;
 import io.hotshot4j.storage.MemoryStorage;
 import java.time.Duration;
@@ -117,7 +117,7 @@ class ApplicationLaneTest {
           new DivergenceCheck(
               new WholeBlocks(
                   application,
-                  new Snapshots(
+                  new WholeSnapshots(
                       MemoryStorage.create(),
                       application,
                       NodeOptions.defaults(),

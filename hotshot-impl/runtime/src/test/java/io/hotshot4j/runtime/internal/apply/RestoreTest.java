@@ -33,6 +33,7 @@ import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.storage.MemoryStorage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ class RestoreTest {
           PoolLimits.defaults(), genesis, List.of(), any -> 0, any -> Optional.empty(), true, true);
   private final States states = new States(genesis.block(), BlockHeight.GENESIS);
   private final Snapshots snapshots =
-      new Snapshots(
+      new WholeSnapshots(
           MemoryStorage.create(),
           application,
           NodeOptions.defaults(),

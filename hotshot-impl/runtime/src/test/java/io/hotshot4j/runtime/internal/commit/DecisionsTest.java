@@ -75,7 +75,7 @@ class DecisionsTest {
             Ed25519.insecureKeyPair(SELF),
             storage,
             Assertions::fail);
-    return new Decisions(node, log, memory, null, null, null, Runnable::run, () -> 0);
+    return new Decisions(node, log, memory, null, null, null, Runnable::run, () -> 0, null);
   }
 
   private void store(boolean complete) {

@@ -84,14 +84,14 @@ class WaitingDecisionsTest {
             new ApplicationContext(
                 none,
                 new Inline(),
-                node.components.newPool(node.epochs.current()),
+                node.components().newPool(node.epochs().current()),
                 new Receipts(),
                 trouble -> {},
                 () -> {}),
             new WholeBlocks(none, null, null, null),
             Membership.of(GENESIS),
             new OneEpoch(GENESIS),
-            node.scheduling,
+            node.scheduling(),
             memory,
             new States(GENESIS.block(), BlockHeight.GENESIS),
             answer -> {});
@@ -106,7 +106,8 @@ class WaitingDecisionsTest {
           return given;
         },
         Runnable::run,
-        () -> 0);
+        () -> 0,
+        (block, proof) -> {});
   }
 
   @BeforeEach

@@ -20,7 +20,8 @@ class ClosersTest {
                 secondWaits.complete(null);
               }
               first.join();
-            });
+            },
+            Runnable::run);
     CompletableFuture<Void> second = new CompletableFuture<>();
     closers.add(() -> events.add("storage"));
     closers.add(

@@ -9,7 +9,6 @@ import io.hotshot4j.runtime.internal.NoApplication;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The surroundings of a part that is tested alone. */
@@ -27,7 +26,9 @@ public final class Contexts {
             storage,
             new NoApplication(),
             NodeOptions.defaults());
-    return new NodeContext(
-        components, new SystemScheduling("test"), new Closers(CompletableFuture::join), onFailure);
+    var scheduling = new SystemScheduling("test");
+    var lifecycle = new Lifecycle(scheduling);
+    var unused = lifecycle.failure().whenComplete((never, cause) -> onFailure.accept(cause));
+    return NodeContext.open(components, scheduling, lifecycle);
   }
 }

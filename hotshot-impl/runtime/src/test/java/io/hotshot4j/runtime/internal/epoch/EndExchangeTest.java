@@ -68,8 +68,12 @@ class EndExchangeTest {
       if (message instanceof Ends ends) {
         exchange.onEnds(peer(1), ends);
       } else {
-        exchange.onRequest(peer(1), (EndsRequest) message);
+        answer((EndsRequest) message);
       }
+    }
+
+    void answer(EndsRequest request) {
+      exchange.answer(peer(1), request).map(EpochFrames::encode).ifPresent(sent::add);
     }
   }
 
@@ -114,7 +118,7 @@ class EndExchangeTest {
     endEpochs(1, 1);
     for (now = 0; now < 1_000_000_000L; now += 10_000_000L) {
       ahead.exchange.onEpochSeen(peer(1), Epoch.FIRST);
-      ahead.exchange.onRequest(peer(1), new EndsRequest(Epoch.FIRST, BlockHeight.GENESIS));
+      ahead.answer(new EndsRequest(Epoch.FIRST, BlockHeight.GENESIS));
       behind.exchange.onEpochSeen(peer(1), new Epoch(9));
     }
     assertEquals(4, ahead.sent.size());

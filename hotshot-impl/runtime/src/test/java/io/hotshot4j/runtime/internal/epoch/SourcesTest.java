@@ -19,11 +19,11 @@ class SourcesTest {
     NodeContext node =
         Contexts.of(Chains.GENESIS, Ed25519.insecureKeyPair(0), storage, failure -> {});
     try {
-      node.epochs.addDecided(Chains.end(Chains.FIRST, Chains.committee(0, 3, 4), 1));
+      node.epochs().addDecided(Chains.end(Chains.FIRST, Chains.committee(0, 3, 4), 1));
       assertEquals(
           Map.of(peer(1), 0L, peer(2), 0L, peer(3), 1L, peer(4), 1L), node.sources().stakes());
     } finally {
-      node.closers.closeAll();
+      node.lifecycle().closers().closeAll();
     }
   }
 }

@@ -18,6 +18,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.Voting;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.sim.kit.Dice;
@@ -124,10 +125,11 @@ final class WanRun {
               wire.endpoint(i),
               MemoryStorage.create(STORAGE_BYTES),
               new Recorder(i),
-              NodeOptions.defaults().withStartMode(StartMode.FOUNDING));
-      nodes.start(
-          parts.withVoting(new Voting(settings.voteBroadcastLimit, settings.commitVotes)),
-          UnaryOperator.identity());
+              NodeOptions.defaults().withStartMode(StartMode.FOUNDING),
+              new Voting(settings.voteBroadcastLimit, settings.commitVotes),
+              false,
+              EpochSettings.defaults());
+      nodes.start(parts, UnaryOperator.identity());
     }
   }
 

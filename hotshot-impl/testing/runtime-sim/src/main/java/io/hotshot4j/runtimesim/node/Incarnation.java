@@ -101,14 +101,15 @@ public final class Incarnation
     boolean commitVotes = (world.genesis().chainId() + host.index + host.starts()) % 8 != 0;
     NodeComponents parts =
         new NodeComponents(
-                world.genesis(),
-                crypto,
-                transport,
-                storage,
-                world.mutant().application(application),
-                host.options())
-            .withVoting(new Voting(Voting.DEFAULT.broadcastLimit(), commitVotes))
-            .withEpochSettings(host.settings());
+            world.genesis(),
+            crypto,
+            transport,
+            storage,
+            world.mutant().application(application),
+            host.options(),
+            new Voting(Voting.DEFAULT.broadcastLimit(), commitVotes),
+            false,
+            host.settings());
     scheduling.onHostThread("start-" + host.index, () -> start(parts));
   }
 

@@ -100,10 +100,16 @@ public final class SimProcess {
             EpochSettings.PATIENCE,
             Optional.empty());
     return NodeRuntime.start(
-        new NodeComponents(genesis, crypto, transport, storage, application, options)
-            .withVoting(new Voting(Voting.DEFAULT.broadcastLimit(), true))
-            .withForcedRejoin(forcesRejoin)
-            .withEpochSettings(epochs),
+        new NodeComponents(
+            genesis,
+            crypto,
+            transport,
+            storage,
+            application,
+            options,
+            new Voting(Voting.DEFAULT.broadcastLimit(), true),
+            forcesRejoin,
+            epochs),
         scheduling);
   }
 

@@ -1,14 +1,18 @@
-package io.hotshot4j.runtime.internal;
+package io.hotshot4j.runtime.internal.context;
 
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.Termination;
+import io.hotshot4j.runtime.internal.lane.Scheduling;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Where a node is in its life. Any thread. */
-final class Lifecycle {
+/** The state of a node, and the components to close when it ends. Any thread. */
+public final class Lifecycle {
+  private final Closers closers;
+  private final CompletableFuture<Void> halted = new CompletableFuture<>();
+  private final CompletableFuture<Void> failure = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final CompletableFuture<Termination> termination = new CompletableFuture<>();
 
@@ -16,15 +20,33 @@ final class Lifecycle {
   private volatile NodeState state = NodeState.STARTING;
   private @Nullable Throwable cause;
 
-  NodeState state() {
+  public Lifecycle(Scheduling scheduling) {
+    closers = new Closers(scheduling::await, scheduling::runBounded);
+  }
+
+  public Closers closers() {
+    return closers;
+  }
+
+  /** Completes when the replica must stop, before anything is closed. */
+  public CompletableFuture<Void> halted() {
+    return halted;
+  }
+
+  /** Fails with the cause when the node fails, and never completes otherwise. */
+  public CompletableFuture<Void> failure() {
+    return failure;
+  }
+
+  public NodeState state() {
     return state;
   }
 
-  boolean isRunning() {
+  public boolean isRunning() {
     return state == NodeState.RUNNING;
   }
 
-  synchronized boolean running() {
+  public synchronized boolean running() {
     if (state == NodeState.STARTING) {
       state = NodeState.RUNNING;
       return true;
@@ -33,7 +55,7 @@ final class Lifecycle {
   }
 
   /** Begins the end on request; false if it has begun already. */
-  synchronized boolean stop() {
+  public synchronized boolean stop() {
     boolean first = state == NodeState.STARTING || state == NodeState.RUNNING;
     if (first) {
       state = NodeState.STOPPING;
@@ -51,7 +73,7 @@ final class Lifecycle {
     return first;
   }
 
-  synchronized Optional<Throwable> cause() {
+  private synchronized Optional<Throwable> cause() {
     return Optional.ofNullable(cause);
   }
 
@@ -71,13 +93,13 @@ final class Lifecycle {
   }
 
   /** Completes when everything is closed. */
-  CompletableFuture<Void> ended() {
+  public CompletableFuture<Void> ended() {
     return ended;
   }
 
-  CompletionStage<Termination> termination() {
+  public CompletionStage<Termination> termination() {
     if (ended.isDone()) {
-      tell(); // Whoever closed the node may ask before the thread that tore it down has told.
+      tell(); // The caller of close may get here before the closing thread does.
     }
     return termination.minimalCompletionStage();
   }

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class PaceTest {
+class SnapshotPeriodTest {
   /** When a member takes snapshots of 1 GiB in two hours, with a due height every 10 s. */
   private static List<Long> taken(long startMillis, long tookMillis) {
-    Pace pace = new Pace();
+    SnapshotPeriod pace = new SnapshotPeriod();
     List<Long> taken = new ArrayList<>();
     for (long millis = startMillis; millis < 7_200_000; millis += 10_000) {
       if (pace.admits(millis)) {

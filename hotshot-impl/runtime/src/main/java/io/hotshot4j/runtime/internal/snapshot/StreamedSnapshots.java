@@ -1,32 +1,40 @@
 package io.hotshot4j.runtime.internal.snapshot;
 
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.SnapshotStore;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.core.message.SnapshotRequest;
+import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
+import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.record.StreamName;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The streamed snapshots of one node. A loop of its own copies the application's chunks to a file,
- * one in each turn, verifies the files on offer, and deletes unused files. Any thread unless stated
- * otherwise.
+ * Snapshots that are a stream of chunks. A loop of its own copies the application's chunks to a
+ * file, one in each turn, verifies the files on offer, and deletes unused files. Any thread unless
+ * stated otherwise.
  */
-public final class Streams {
+public final class StreamedSnapshots extends Snapshots {
   private static final long SWEEP_NANOS = 5_000_000_000L;
 
   /** Taking or restoring a smaller snapshot is not logged. */
@@ -35,14 +43,11 @@ public final class Streams {
   /** One attempt in so many starts without room for the last length: the state may have shrunk. */
   private static final int ATTEMPTS_PER_TRIAL = 8;
 
-  final StreamOffers offers;
-  final StreamFiles files;
+  private final StreamOffers offers;
+  private final StreamFiles files;
   private final StreamingSnapshotApplication application;
-  private final int pieceBytes;
-  private final Scheduling scheduling;
   private final Consumer<String> info;
-  private final Consumer<String> trouble;
-  private final Pace pace = new Pace();
+  private final SnapshotPeriod period = new SnapshotPeriod();
   private final StreamChecks checks;
   private final Loop loop;
   private final AtomicReference<@Nullable Taking> taking = new AtomicReference<>();
@@ -56,42 +61,35 @@ public final class Streams {
   /** How many snapshots have been begun. On the application lane. */
   private long attempts;
 
-  private volatile Runnable onLost = () -> {};
-
-  private record Taking(
-      DecidedBlock at,
-      ChunkFile file,
-      SnapshotChunks chunks,
-      long begunNanos,
-      Consumer<SnapshotRecord> keep) {}
+  private record Taking(DecidedBlock at, ChunkFile file, SnapshotChunks chunks, long begunNanos) {}
 
   /**
    * Creates the loop without starting it.
    *
    * @param pieceBytes the most content in one frame
    */
-  public Streams(
-      StreamingSnapshotApplication application,
+  public StreamedSnapshots(
+      ConsensusStorage storage,
       SnapshotStore store,
+      StreamingSnapshotApplication application,
+      NodeOptions options,
       int pieceBytes,
       Scheduling scheduling,
       Consumer<String> info,
       Consumer<String> trouble,
       Consumer<Throwable> onFailure) {
+    super(storage, application, options, pieceBytes, scheduling::nanoTime, trouble);
     this.application = application;
-    this.pieceBytes = pieceBytes;
-    this.scheduling = scheduling;
     this.info = info;
-    this.trouble = trouble;
     this.offers = new StreamOffers(store, pieceBytes, scheduling::nanoTime);
     this.files = new StreamFiles(store, application, offers);
     this.checks = new StreamChecks(files, offers, scheduling::nanoTime, this::withdraw);
     this.loop = scheduling.loop("snapshot-writer", this::turn, onFailure);
   }
 
-  /** Starts the loop, once the application is known to be at this height. */
+  @Override
   public void start(BlockHeight height) {
-    onApplied(height);
+    applied = height.value();
     loop.start();
   }
 
@@ -104,24 +102,55 @@ public final class Streams {
     }
   }
 
-  /** Returns the downloads of a new search for snapshots above a height. One search at a time. */
-  public Downloads downloads(BlockHeight above, PayloadCheck payloads) {
-    return new StreamDownloads(files, above, pieceBytes, payloads, info, trouble, loop::wake);
+  @Override
+  public Downloads downloads(BlockHeight above, PayloadCheck payloads, int maxBlockBytes) {
+    return new StreamDownloads(files, above, chunkBytes, payloads, info, trouble, loop::wake);
   }
 
-  void onApplied(BlockHeight height) {
+  @Override
+  void requireFile(SnapshotRecord.Chunks file) throws IOException {
+    if (files.store.length(file.name().toString()) < file.length()) {
+      throw new IOException("its file " + file.name() + " is missing or truncated");
+    }
+  }
+
+  @Override
+  void keep(SnapshotRecord record, Bytes encoded) throws IOException {
+    files.onRecord(Optional.of(record));
+    super.keep(record, encoded);
+  }
+
+  @Override
+  public synchronized void onBegun(BlockHeight height) {
     applied = height.value();
+    offers.release();
+    load();
+    super.onBegun(height);
   }
 
-  /** Sets what to do when the latest snapshot has been withdrawn. */
-  void onLost(Runnable replace) {
-    onLost = replace;
+  @Override
+  public boolean isForStreamAbove(SnapshotRequest request, long bytes) {
+    return offers.available().stream()
+        .filter(each -> StreamOffers.length(each) > bytes)
+        .anyMatch(each -> StreamOffers.id(each.block()).equals(request.snapshot()));
   }
 
-  /** A peer has asked for a snapshot. */
-  void onRequest() {
+  @Override
+  public SnapshotResponse answer(SnapshotRequest request, BlockLog log) {
+    SnapshotRecord record = offers.hold(request.snapshot()).orElse(null);
     if (checks.request()) {
       loop.wake();
+    }
+    if (record == null || !log.keeps(record.block().height())) {
+      return SnapshotResponse.NONE;
+    }
+    // A restore takes time in proportion to the length, too.
+    retainAbove(record.block().height(), HOLD_NANOS + holdNanos(StreamOffers.length(record)));
+    try {
+      return offers.answer(record, request);
+    } catch (IOException e) {
+      withdraw(record.chunks().orElseThrow().name(), e);
+      return SnapshotResponse.NONE;
     }
   }
 
@@ -129,35 +158,44 @@ public final class Streams {
    * Stops offering a file that cannot be read or verified. The error may be temporary, so the file
    * is checked again, and is deleted only once it has been replaced.
    */
-  void withdraw(StreamName file, IOException why) {
+  private void withdraw(StreamName file, IOException why) {
     trouble.accept(
         "cannot serve the snapshot at height %d, and no longer offers it; check the disk: %s"
             .formatted(file.height(), why.getMessage()));
     if (offers.withdraw(file)) {
-      onLost.run();
+      onLost();
     }
   }
 
-  /** The stored record is this one, and may be offered. */
+  @Override
   void onStored(Optional<SnapshotRecord> record) {
     offers.setLatest(record);
     files.onRecord(record);
-    record
-        .filter(each -> each.chunks().isPresent())
-        .ifPresent(
-            each -> {
-              lastBytes = StreamOffers.length(each);
-              pace.onSnapshot(each.block().header().timestampMillis(), lastBytes, 0);
-            });
+    if (record.flatMap(SnapshotRecord::chunks).isPresent()) {
+      lastBytes = StreamOffers.length(record.get());
+      period.onSnapshot(record.get().block().header().timestampMillis(), lastBytes, 0);
+    } else if (record.isPresent()) {
+      onLost(); // The application has switched to streaming.
+    }
   }
 
-  boolean isTaking() {
+  @Override
+  public CompletionStage<Void> onApplied(DecidedBlock block, BlockHeight decided) {
+    applied = block.height().value();
+    boolean urgent = isUrgent(block) && !isTaking();
+    if (claimDue(block, decided, urgent) && block.height().value() > keptHeight()) {
+      take(block, urgent);
+    }
+    return CompletableFuture.completedFuture(null);
+  }
+
+  private boolean isTaking() {
     return taking.get() != null;
   }
 
   /** Starts to take a snapshot, unless it is too soon and not urgent. On the application lane. */
-  void take(DecidedBlock at, boolean urgent, Consumer<SnapshotRecord> keep) {
-    if (!pace.admits(at.block().header().timestampMillis()) && !urgent || isTaking()) {
+  private void take(DecidedBlock at, boolean urgent) {
+    if (!period.admits(at.block().header().timestampMillis()) && !urgent || isTaking()) {
       return;
     }
     try {
@@ -167,7 +205,7 @@ public final class Streams {
       ChunkFile file = files.open(StreamName.of(false, at.block()));
       SnapshotChunks chunks =
           Objects.requireNonNull(application.openSnapshot(at), "openSnapshot returned null");
-      taking.set(new Taking(at, file, chunks, scheduling.nanoTime(), keep));
+      taking.set(new Taking(at, file, chunks, now()));
     } catch (IOException | RuntimeException e) {
       // Failure policy: the node continues with its previous snapshot.
       failed(at, e);
@@ -184,7 +222,7 @@ public final class Streams {
       if (!copyChunk(current)) {
         return 0;
       }
-      pace.onSnapshot(
+      period.onSnapshot(
           current.at().block().header().timestampMillis(),
           current.file().position(),
           millis(current));
@@ -214,7 +252,7 @@ public final class Streams {
         file.append(chunk.get());
         return false;
       }
-      current.keep().accept(file.finish(at.block(), at.proof(), at.payload().encoded()));
+      write(file.finish(at.block(), at.proof(), at.payload().encoded()));
       if (file.position() >= REPORT_BYTES) {
         info.accept(
             "took the snapshot at height %s (%d bytes) in %d ms"
@@ -237,7 +275,7 @@ public final class Streams {
   }
 
   private long millis(Taking current) {
-    return (scheduling.nanoTime() - current.begunNanos()) / 1_000_000;
+    return (now() - current.begunNanos()) / 1_000_000;
   }
 
   /** Closes the application's chunks, and deletes the file unless it has been stored. */
@@ -264,8 +302,16 @@ public final class Streams {
     trouble.accept("cannot delete an unused snapshot: " + why);
   }
 
+  @Override
+  Supplier<CompletionStage<Hash>> restoration(SnapshotRecord record) throws DecodeException {
+    Hash state = record.block().header().stateCommitment();
+    return record.chunks().isEmpty()
+        ? super.restoration(record)
+        : () -> restore(record.block(), record.chunks().get()).thenApply(done -> state);
+  }
+
   /** Restores a stored snapshot, and verifies it again on the way. On the application lane. */
-  CompletionStage<Void> restore(Block at, SnapshotRecord.Chunks stored) {
+  private CompletionStage<Void> restore(Block at, SnapshotRecord.Chunks stored) {
     ChunkFile file = files.open(stored.name());
     return application.restore(
         at,
@@ -289,7 +335,7 @@ public final class Streams {
       return file.read();
     } catch (IOException e) {
       if (offers.withdraw(file.name)) {
-        onLost.run();
+        onLost();
       }
       throw e;
     }

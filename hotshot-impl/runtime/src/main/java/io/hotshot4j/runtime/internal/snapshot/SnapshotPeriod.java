@@ -5,7 +5,7 @@ package io.hotshot4j.runtime.internal.snapshot;
  * first due height of each is used. A period is a power of two, so members choose the same heights,
  * or a slower member a subset of them. Any thread.
  */
-final class Pace {
+final class SnapshotPeriod {
   /** A state of 1 GiB gets a period of about 9 minutes. */
   private static final long BYTES_PER_MILLI = 2 << 10;
 

@@ -1,0 +1,77 @@
+package io.hotshot4j.runtime.internal;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.runtime.internal.apply.ApplicationLane;
+import io.hotshot4j.runtime.internal.apply.ApplyCursor;
+import io.hotshot4j.runtime.internal.boundary.DueChange;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.health.Progress;
+import java.util.concurrent.CompletableFuture;
+
+/** Records how far the application is, and tells the parts that depend on it. */
+final class AppliedHeight implements ApplyCursor.Listener {
+  private final NodeContext node;
+  private final ApplicationLane application;
+  private final Progress progress;
+  private final DueChange change;
+  private final BlockHeight replayTo;
+  private final CompletableFuture<Void> replayed = new CompletableFuture<>();
+  private volatile BlockHeight applied;
+
+  AppliedHeight(
+      NodeContext node,
+      ApplicationLane application,
+      Progress progress,
+      DueChange change,
+      BlockHeight applied,
+      BlockHeight replayTo) {
+    this.node = node;
+    this.application = application;
+    this.progress = progress;
+    this.change = change;
+    this.applied = applied;
+    this.replayTo = replayTo;
+    if (!replayTo.isAfter(applied)) {
+      replayed.complete(null);
+    }
+  }
+
+  /** Any thread. */
+  BlockHeight get() {
+    return applied;
+  }
+
+  /** Completes once the application has the blocks that were stored before this start. */
+  CompletableFuture<Void> replayed() {
+    return replayed;
+  }
+
+  @Override
+  public void onStateAfter(Block block) {
+    progress.onApplied(block);
+    change.onApplied(block);
+  }
+
+  @Override
+  public void onApplied(BlockHeight height) {
+    applied = height;
+    application.onApplied(height);
+    if (!replayed.isDone() && !replayTo.isAfter(height)) {
+      replayed.complete(null);
+    }
+  }
+
+  @Override
+  public void onLateDelivered(Block block, Payload payload) {
+    application.onRetrieved(block, payload);
+  }
+
+  @Override
+  public void onFailure(Throwable cause) {
+    if (!replayed.completeExceptionally(cause)) {
+      node.fail(cause);
+    }
+  }
+}

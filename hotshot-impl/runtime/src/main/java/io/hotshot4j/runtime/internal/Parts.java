@@ -1,0 +1,304 @@
+package io.hotshot4j.runtime.internal;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.core.Recipients;
+import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.runtime.internal.apply.ApplicationContext;
+import io.hotshot4j.runtime.internal.apply.ApplicationLane;
+import io.hotshot4j.runtime.internal.apply.ApplyCursor;
+import io.hotshot4j.runtime.internal.apply.DivergenceCheck;
+import io.hotshot4j.runtime.internal.apply.States;
+import io.hotshot4j.runtime.internal.apply.WholeBlocks;
+import io.hotshot4j.runtime.internal.attest.Attestations;
+import io.hotshot4j.runtime.internal.boundary.DueChange;
+import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
+import io.hotshot4j.runtime.internal.commit.DecidedBefore;
+import io.hotshot4j.runtime.internal.commit.Decisions;
+import io.hotshot4j.runtime.internal.commit.PeerRepair;
+import io.hotshot4j.runtime.internal.commit.RepairRequests;
+import io.hotshot4j.runtime.internal.commit.SnapshotSync;
+import io.hotshot4j.runtime.internal.context.Networking;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.context.PeerPositions;
+import io.hotshot4j.runtime.internal.context.ReadinessTracker;
+import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.custody.Wanted;
+import io.hotshot4j.runtime.internal.epoch.EndingBlocks;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.runtime.internal.epoch.NamedCommittee;
+import io.hotshot4j.runtime.internal.health.Progress;
+import io.hotshot4j.runtime.internal.inbox.InboxLimits;
+import io.hotshot4j.runtime.internal.inbox.MessageInbox;
+import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.loop.Forwarder;
+import io.hotshot4j.runtime.internal.loop.LoopEvent;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.net.Answers;
+import io.hotshot4j.runtime.internal.net.ForwardAdmission;
+import io.hotshot4j.runtime.internal.net.Serving;
+import io.hotshot4j.runtime.internal.net.Strangers;
+import io.hotshot4j.runtime.internal.pool.Receipts;
+import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.start.Recovery;
+import io.hotshot4j.runtime.internal.start.Startup;
+import io.hotshot4j.runtime.internal.start.StartupCheck;
+import io.hotshot4j.runtime.internal.verify.Arrivals;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.runtime.internal.verify.EpochSink;
+import io.hotshot4j.runtime.internal.verify.FrameReader;
+import io.hotshot4j.runtime.internal.verify.InlineArrivals;
+import io.hotshot4j.runtime.internal.verify.LaneArrivals;
+import io.hotshot4j.runtime.internal.verify.RequestSink;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+
+/**
+ * The composition root. It creates the parts of a node in three groups, each part from earlier ones
+ * only. A part reaches a later one through a {@link LoopEvent}.
+ */
+final class Parts {
+  private Parts() {}
+
+  /** The stored chain, with the replica and the pool that resume from it. */
+  static final class Base {
+    final Lane applicationLane;
+    final Startup startup;
+    final SafetyGuard guard;
+    final BlockLog log;
+    final ReplicaLoop loop;
+    final Attestations attestations;
+    final RepairRequests repairRequests;
+    final PayloadMemory memory;
+    final TransactionPool pool;
+    final DecidedBefore decidedBefore;
+    final Forwarder forwarder;
+
+    /** Recovers. The pool calls the application of {@code forPool}. */
+    Base(NodeContext node, NodeComponents forPool) {
+      Application application = node.components().application();
+      application.setProposerSchedule(node.epochs().history());
+      application.setEpochHistory(node.epochs().history());
+      Lane io = node.lane("io");
+      applicationLane = node.lane("app");
+      startup = new Startup(node, io, applicationLane);
+      Recovery.Resume resume = new Recovery(node, startup).resume();
+      guard = resume.guard();
+      log = resume.log();
+      loop = new ReplicaLoop(node, EpochSwitch.newReplica(node, guard, resume.stored()));
+      attestations = new Attestations(node, loop, guard);
+      repairRequests = new RepairRequests(loop, node.reports());
+
+      EpochParts epoch = node.epochs().current();
+      memory =
+          new PayloadMemory(
+              application, epoch.custody(), node.net().codec().limits().payloadBytes());
+      pool = forPool.newPool(epoch);
+      pool.onEpoch(epoch.membership(), epoch.custody().storesPayloads());
+      node.net().members().follow(pool::setMembers);
+      decidedBefore = new DecidedBefore(pool, ApplicationLane.effective(application));
+      decidedBefore.read(log, node.reports());
+      forwarder =
+          new Forwarder(
+              epoch.membership(),
+              pool,
+              node.net().outbound()::send,
+              node.components().self().toPeerId(),
+              node.components().options().timing().minTransactions(),
+              node::nanoTime,
+              () -> loop.dispatch(new LoopEvent.ForwardsRepeated()));
+    }
+
+    /** Any thread. */
+    void onPoolChanged() {
+      if (forwarder.isDue()) {
+        loop.wake();
+      }
+    }
+  }
+
+  /** The parts that call the application or follow its state. */
+  static final class Applying {
+    final AvailabilityMode mode;
+    final DueChange change;
+    final ApplicationLane application;
+    final Progress progress;
+    final AppliedHeight applied;
+    final ApplyCursor cursor;
+    final PeerPositions positions;
+    final ReadinessTracker readiness;
+
+    /** Starts the application and checks its state against the chain. */
+    Applying(NodeContext node, Base base, Receipts receipts) {
+      NodeComponents own = node.components();
+      Application app = own.application();
+      Lane lane = base.applicationLane;
+      BlockLog log = base.log;
+      BlockHeight height = base.startup.startApplication(log);
+      States states = new States(log.last(), height);
+      mode =
+          own.custody().isDispersed()
+              ? new DispersedMode(node, log, lane, base.loop).assemble(base.pool)
+              : AvailabilityMode.replicated(
+                  node.net().outbound(),
+                  new WholeBlocks(app, base.startup.snapshots(), states, lane));
+      var setting = new StartupCheck(node, log).run(height, lane);
+      var execution = new DivergenceCheck(mode.execution(), states, lane, setting);
+
+      var named = new NamedCommittee(app, own.crypto().verifier(), node.reports()::trouble);
+      change = new DueChange(node, base.loop, base.forwarder, base.guard, base.attestations, named);
+      Consumer<EpochMessage> broadcast =
+          message -> node.net().outbound().send(Recipients.EVERYONE, message);
+      var endings = new EndingBlocks(node.epochs().history(), named, change::book, broadcast);
+      var context =
+          new ApplicationContext(
+              app, lane, base.pool, receipts, node.reports()::trouble, base::onPoolChanged);
+      Membership epoch = node.epochs().current().membership();
+      application =
+          new ApplicationLane(
+              context,
+              execution,
+              epoch,
+              endings,
+              node.scheduling(),
+              base.memory,
+              states,
+              base.loop::post);
+
+      progress =
+          new Progress(
+              node, change::status, due -> change.book().proposal(due.committee()).isPresent());
+      applied = new AppliedHeight(node, application, progress, change, height, log.lastDecided());
+      boolean repairsPruned = base.startup.replacesLostSnapshot();
+      cursor =
+          new ApplyCursor(
+              execution, log, base.repairRequests, lane, height, repairsPruned, applied);
+
+      positions = new PeerPositions(epoch.committee(), own.self());
+      readiness = new ReadinessTracker(positions, applied::get, execution::doubt, node::nanoTime);
+      own.epochSettings().checkpoint().ifPresent(each -> readiness.require(each.height()));
+      onLatestEpoch(node.epochs().history().latest());
+      node.epochs().onEnd(end -> onLatestEpoch(node.epochs().history().latest()));
+    }
+
+    private void onLatestEpoch(Membership latest) {
+      positions.setCommittee(latest.committee());
+      readiness.onDecidedElsewhere(latest.root().height());
+    }
+  }
+
+  /** The parts that execute the replica's effects, and that feed it messages. */
+  static final class Consensus {
+    final EpochSwitch epochSwitch;
+    final Decisions decisions;
+    final SnapshotSync snapshotSync;
+    final PeerRepair repair;
+    final EffectRunner effects;
+    final Arrivals arrivals;
+
+    Consensus(NodeContext node, Base base, Applying applying) {
+      ReplicaLoop loop = base.loop;
+      ApplicationLane application = applying.application;
+      AvailabilityMode mode = applying.mode;
+      epochSwitch =
+          new EpochSwitch(
+              node, loop, base.guard, applying.change, base.attestations, mode.inventory());
+      decisions =
+          new Decisions(
+              node,
+              base.log,
+              base.memory,
+              application,
+              applying.cursor,
+              base.repairRequests,
+              loop,
+              () -> keptFrom(node, applying.applied.get(), base.startup.snapshots()),
+              epochSwitch::onDurable);
+      snapshotSync =
+          new SnapshotSync(
+              node, base.startup, application, applying.cursor, decisions, loop, epochSwitch);
+      node.onClose(snapshotSync::close);
+      repair = new PeerRepair(node, loop, base.log, snapshotSync, decisions);
+      effects =
+          new EffectRunner(
+              node,
+              loop,
+              base.memory,
+              application,
+              decisions,
+              base.forwarder,
+              mode.disseminator(),
+              base.attestations,
+              snapshotSync);
+      arrivals =
+          newArrivals(
+              node, base, mode.wanted(), newRequests(node, base, applying.positions), epochSwitch);
+    }
+  }
+
+  /** Returns the lowest height that the log must keep, by its retention and for its peers. */
+  private static long keptFrom(NodeContext node, BlockHeight applied, Snapshots snapshots) {
+    long retained = Math.max(0, applied.value() - node.components().options().retainedBlocks());
+    return Math.min(retained, Math.min(snapshots.neededFrom(), node.epochs().neededFrom()));
+  }
+
+  private static Arrivals newArrivals(
+      NodeContext node, Base base, Wanted wanted, RequestSink requests, EpochSink epochs) {
+    FrameReader.Shared shared =
+        new FrameReader.Shared(
+            node.epochs(),
+            node.net().codec(),
+            node.components().application(),
+            node.components().crypto().verifier(),
+            base.memory,
+            wanted,
+            node.net().pendingRequests(),
+            node.net().rejections(),
+            base.loop::progress,
+            requests,
+            epochs);
+    int threads = node.components().options().verifyThreads();
+    if (threads == 0) {
+      return new InlineArrivals(newInbox(node.net()), shared, base.loop::wake);
+    }
+    var lanes =
+        new LaneArrivals(
+            node.scheduling(),
+            threads,
+            () -> newInbox(node.net()),
+            shared,
+            base.loop::wake,
+            node::fail);
+    node.onClose(lanes::close);
+    return lanes;
+  }
+
+  private static MessageInbox newInbox(Networking net) {
+    IntFunction<InboxLimits> limits =
+        members -> InboxLimits.of(members + 1, net.codec().limits().frameBytes());
+    MessageInbox inbox = new MessageInbox(List.of(), limits.apply(0), net.strangers()::account);
+    net.members().follow(peers -> inbox.setMembers(peers, limits.apply(peers.size())));
+    return inbox;
+  }
+
+  /** Creates the handler of the requests and forwards that bypass the replica. */
+  private static RequestSink newRequests(NodeContext node, Base base, PeerPositions positions) {
+    EpochTable epochs = node.epochs();
+    Strangers strangers = node.net().strangers();
+    Snapshots snapshots = base.startup.snapshots();
+    var answers =
+        new Answers(base.log, each -> epochs.parts(each).custody(), epochs::rootIfEnded, snapshots);
+    var serving =
+        new Serving(answers, node.net().outbound(), strangers, node.scheduling(), node::fail);
+    node.onClose(serving::close);
+    var admission =
+        new ForwardAdmission(strangers, () -> base.loop.progress().view(), node::nanoTime);
+    return new Network.Requests(serving, admission, base.pool, base::onPoolChanged, positions);
+  }
+}

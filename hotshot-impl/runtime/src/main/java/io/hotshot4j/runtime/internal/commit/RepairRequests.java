@@ -1,0 +1,46 @@
+package io.hotshot4j.runtime.internal.commit;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.runtime.internal.apply.BlockRepair;
+import io.hotshot4j.runtime.internal.apply.FinalBlock;
+import io.hotshot4j.runtime.internal.context.Reports;
+import io.hotshot4j.runtime.internal.loop.LoopEvent;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Passes requests for unreadable blocks to the replica thread, for {@link PeerRepair}. */
+public final class RepairRequests implements BlockRepair {
+  private final ReplicaLoop loop;
+  private final Reports reports;
+  private final CompletableFuture<Void> needed = new CompletableFuture<>();
+
+  public RepairRequests(ReplicaLoop loop, Reports reports) {
+    this.loop = loop;
+    this.reports = reports;
+  }
+
+  /** Completes when the node first waits for a block, which needs the replica thread to run. */
+  public CompletableFuture<Void> needed() {
+    return needed;
+  }
+
+  @Override
+  public CompletableFuture<FinalBlock> get(
+      BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why) {
+    reports.trouble(
+        "cannot read the block at height " + height + "; requesting it from peers: " + why);
+    CompletableFuture<FinalBlock> found = new CompletableFuture<>();
+    loop.post(new LoopEvent.BlockUnreadable(height, again, why, true, found));
+    needed.complete(null);
+    return found;
+  }
+
+  /** Requests a block that the node can do without. */
+  CompletableFuture<FinalBlock> getIfAvailable(BlockHeight height, Throwable why) {
+    CompletableFuture<FinalBlock> found = new CompletableFuture<>();
+    loop.post(new LoopEvent.BlockUnreadable(height, Optional::empty, why, false, found));
+    return found;
+  }
+}

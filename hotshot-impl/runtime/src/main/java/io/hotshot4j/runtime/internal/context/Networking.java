@@ -1,0 +1,40 @@
+package io.hotshot4j.runtime.internal.context;
+
+import io.hotshot4j.runtime.internal.epoch.EndExchange;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.runtime.internal.net.Outbound;
+import io.hotshot4j.runtime.internal.net.Strangers;
+import io.hotshot4j.runtime.internal.verify.PendingRequests;
+import io.hotshot4j.runtime.internal.verify.Rejections;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.transport.PeerId;
+import java.util.function.LongSupplier;
+
+/** A node's knowledge of its peers, and its means of exchanging frames with them. */
+public record Networking(
+    PeerTable peers,
+    Connection connection,
+    MemberPeers members,
+    Strangers strangers,
+    Rejections rejections,
+    WireCodec codec,
+    PendingRequests pendingRequests,
+    Outbound outbound,
+    EndExchange ends) {
+
+  static Networking of(
+      NodeComponents components, EpochTable epochs, Connection connection, LongSupplier nanoTime) {
+    var peers = new PeerTable(connection);
+    var members = new MemberPeers(epochs);
+    var strangers = new Strangers(epochs.current().peers(), nanoTime);
+    members.follow(strangers::setMembers);
+    var rejections = new Rejections(nanoTime);
+    var codec = new WireCodec(components.wireLimits());
+    var pending = new PendingRequests();
+    PeerId self = components.self().toPeerId();
+    var outbound = new Outbound(components.transport(), codec, self, pending, strangers);
+    var ends = new EndExchange(epochs, outbound::send, rejections::add, nanoTime);
+    return new Networking(
+        peers, connection, members, strangers, rejections, codec, pending, outbound, ends);
+  }
+}

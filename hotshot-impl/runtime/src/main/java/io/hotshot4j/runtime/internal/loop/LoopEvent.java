@@ -1,0 +1,43 @@
+package io.hotshot4j.runtime.internal.loop;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.runtime.internal.apply.FinalBlock;
+import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** An event that a part raises on the {@link ReplicaLoop} for parts that are created after it. */
+public sealed interface LoopEvent {
+  /** Transactions that a proposer has received are still pending, and were forwarded again. */
+  record ForwardsRepeated() implements LoopEvent {}
+
+  /** The replica of another epoch is about to start. */
+  record EpochEntered(EpochParts epoch) implements LoopEvent {}
+
+  /** A snapshot has replaced the application's state after this block was accepted. */
+  record StateDiscarded(Block block) implements LoopEvent {}
+
+  /** The payload of a decided block has been retrieved. {@code then} runs once it is stored. */
+  record PayloadRetrieved(BlockRecord whole, Runnable then) implements LoopEvent {}
+
+  /** A retrieved payload is stored, and the application is waiting for it. */
+  record PayloadStored(Block block, Payload payload) implements LoopEvent {}
+
+  /**
+   * The storage cannot read a decided block.
+   *
+   * @param again tries the storage once more
+   * @param essential whether the node cannot continue without the block
+   */
+  record BlockUnreadable(
+      BlockHeight height,
+      Supplier<Optional<FinalBlock>> again,
+      Throwable why,
+      boolean essential,
+      CompletableFuture<FinalBlock> found)
+      implements LoopEvent {}
+}

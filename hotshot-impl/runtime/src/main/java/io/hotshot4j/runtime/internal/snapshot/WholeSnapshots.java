@@ -1,0 +1,186 @@
+package io.hotshot4j.runtime.internal.snapshot;
+
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Sha256;
+import io.hotshot4j.core.message.SnapshotRequest;
+import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.core.verify.PayloadCheck;
+import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.lane.Stages;
+import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Snapshots that are one array of bytes. The one being served stays the same, and in memory, for
+ * long enough that a peer can download all of it.
+ */
+public final class WholeSnapshots extends Snapshots {
+  /** Requests for chunks extend the hold, but only to cover a download at this rate. */
+  private static final long SLOWEST_BYTES_PER_SECOND = 64 << 10;
+
+  /** How far one request extends the hold. */
+  private static final long EXTENSION_NANOS = 30_000_000_000L;
+
+  private final @Nullable SnapshotApplication application;
+  private final int maxBytes;
+  private final Lane applicationLane;
+  private final Lane ioLane;
+  private volatile boolean writing;
+
+  /** Guarded by this, as is the storage's snapshot. */
+  private @Nullable Held held;
+
+  private record Held(
+      SnapshotResponse.Offer offer, Bytes content, long untilNanos, long latestNanos) {
+    Held extended(long now) {
+      long until = Math.max(untilNanos, Math.min(latestNanos, now + EXTENSION_NANOS));
+      return new Held(offer, content, until, latestNanos);
+    }
+
+    long height() {
+      return offer.block().height().value();
+    }
+  }
+
+  /**
+   * Creates the snapshots of one node. There are none unless the application supports them.
+   *
+   * @param chunkBytes most bytes of content in one answer
+   * @param trouble takes errors the node can live with, from any thread
+   */
+  public WholeSnapshots(
+      ConsensusStorage storage,
+      Application application,
+      NodeOptions options,
+      int chunkBytes,
+      Lane applicationLane,
+      Lane ioLane,
+      LongSupplier nanoTime,
+      Consumer<String> trouble) {
+    super(storage, application, options, chunkBytes, nanoTime, trouble);
+    this.application = application instanceof SnapshotApplication able ? able : null;
+    this.maxBytes = options.maxSnapshotBytes();
+    this.applicationLane = applicationLane;
+    this.ioLane = ioLane;
+  }
+
+  @Override
+  public synchronized Optional<SnapshotRecord> load() {
+    return application == null ? Optional.empty() : super.load();
+  }
+
+  @Override
+  void requireFile(SnapshotRecord.Chunks file) throws IOException {
+    throw new IOException("it is streamed, but this application's snapshots are not");
+  }
+
+  @Override
+  public synchronized void onBegun(BlockHeight height) {
+    super.onBegun(height);
+    held = null;
+  }
+
+  @Override
+  public synchronized void putBack(Optional<SnapshotRecord> before) throws IOException {
+    held = null; // A peer may have asked for the rejected one.
+    super.putBack(before);
+  }
+
+  @Override
+  public Downloads downloads(BlockHeight above, PayloadCheck payloads, int maxBlockBytes) {
+    return Downloads.whole(chunkBytes, SnapshotRecord.maxContentBytes(maxBlockBytes, maxBytes));
+  }
+
+  @Override
+  public CompletionStage<Void> onApplied(DecidedBlock block, BlockHeight decided) {
+    SnapshotApplication able = application;
+    if (able == null || writing || !claimDue(block, decided, isUrgent(block))) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<Void> taken = new CompletableFuture<>();
+    Stages.then(
+        Stages.called(() -> able.snapshot(block)),
+        applicationLane::execute,
+        (state, failure) -> {
+          if (state == null) {
+            trouble.accept("cannot take a snapshot at height " + block.height() + ": " + failure);
+          } else if (state.length() > maxBytes) {
+            trouble.accept(
+                "discarded the snapshot at height %s: it has %d bytes, but at most %d are allowed"
+                    .formatted(block.height(), state.length(), maxBytes));
+          } else {
+            var record =
+                SnapshotRecord.of(block.block(), block.proof(), block.payload().encoded(), state);
+            writing = true;
+            ioLane.execute(() -> replace(record));
+          }
+          taken.complete(null);
+        });
+    return taken;
+  }
+
+  private synchronized void replace(SnapshotRecord record) {
+    if (write(record) && held != null && now() >= held.untilNanos()) {
+      held = null;
+    }
+    writing = false;
+  }
+
+  @Override
+  public synchronized SnapshotResponse answer(SnapshotRequest request, BlockLog log) {
+    Held current = current();
+    if (current == null || !log.keeps(current.offer().block().height())) {
+      // A snapshot is useless without the blocks above it.
+      return SnapshotResponse.NONE;
+    }
+    // The peer has yet to restore the snapshot and fetch the blocks above it.
+    retainAbove(current.offer().block().height(), 2 * HOLD_NANOS);
+    SnapshotResponse.Offer offer = current.offer();
+    long from = (long) request.chunk() * chunkBytes;
+    if (!request.snapshot().equals(offer.hash()) || from >= offer.length()) {
+      return new SnapshotResponse(Optional.of(offer), 0, Bytes.EMPTY);
+    }
+    int length = (int) Math.min(chunkBytes, offer.length() - from);
+    if (from + length < offer.length()) { // The peer will ask for more.
+      held = current.extended(now());
+    }
+    return new SnapshotResponse(
+        Optional.of(offer), request.chunk(), current.content().slice((int) from, length));
+  }
+
+  private @Nullable Held current() {
+    Held current = held;
+    if (keptHeight() == NONE && current == null) {
+      return null;
+    }
+    long now = now();
+    if (current == null || now >= current.untilNanos() && keptHeight() > current.height()) {
+      current = load().map(record -> held(record, now)).orElse(null);
+      held = current;
+    }
+    return current;
+  }
+
+  private static Held held(SnapshotRecord record, long now) {
+    Bytes content = record.content();
+    return new Held(
+        new SnapshotResponse.Offer(
+            record.block(), record.proof(), content.length(), Sha256.hash(content)),
+        content,
+        now + holdNanos(content.length()),
+        now + HOLD_NANOS + content.length() * 1_000_000_000L / SLOWEST_BYTES_PER_SECOND);
+  }
+}
